@@ -1,9 +1,9 @@
 /** What the chat list and the chats show after somebody has changed keys. */
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { ada, admin, lockOutAndReturn, member, messageIn } from './club';
-import { addressOf, closeAll, dialog, openGroup, rowOf, say } from './people';
-import { newAdmin, newcomer } from './private-network';
+import { ada, admin, lockOutAndReturn, member, messageIn, node } from './club';
+import { addressOf, browser, closeAll, dialog, openGroup, rowOf, say } from './people';
+import { follow, newAdmin, newcomer } from './private-network';
 import { idle, until } from './wait.mjs';
 
 after(closeAll);
@@ -93,4 +93,29 @@ test('an admin learns beforehand that a replacement revokes the link by which th
     accounts.map(({ hasLiveLink }) => hasLiveLink),
     [true, false],
   );
+});
+
+test('a group shows nothing of a lock-out’s key that its owner has never used', async () => {
+  const [lea, max] = [await member('Lea'), await member('Max')];
+  const old = addressOf(lea);
+  const group = await max.groups.create('group', 'Crew', [old]);
+  const chat = await openGroup(max, group);
+  await max.groups.setRole(group, old, 'admin');
+  await until(() => rowOf(lea, group)?.role === 'admin', 'the promotion');
+  await lea.lostDevice.lockOut();
+
+  const returned = await browser(node);
+  await follow(returned, await admin.replace(old), 'Lea');
+  await until(() => chat.replacements.value.length === 1, 'the offer');
+  const unnamed = () =>
+    [
+      ...chat.members.value.map(({ person }) => person),
+      ...chat.messages.value.flatMap(({ content }) => (content.type === 'member' ? (content.whom ?? []) : [])),
+    ].filter(({ name }) => !name);
+  assert.deepEqual(unnamed(), []);
+
+  await max.lostDevice.replaceIn(group, chat.replacements.value[0]!);
+  await idle(max);
+  assert.deepEqual(unnamed(), []);
+  assert.equal(chat.members.value.length, 2);
 });

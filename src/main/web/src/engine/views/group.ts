@@ -71,11 +71,11 @@ export class GroupView {
     const appointed = this.networkAdminsIn(state);
     const returned = new Set(this.stored.value?.log?.returned);
     const members = membersOf(state);
-    // A replaced key gets no chat keys, so omitting it hides no reader.
+    // A replaced or superseded key gets no chat keys, so omitting it hides no reader.
     const isSucceeded = (key: Address): boolean =>
       this.successors.chain(key).some(one => one !== key && members.has(one));
     return [...members]
-      .filter(([user]) => !isSucceeded(user))
+      .filter(([user]) => !isSucceeded(user) && !this.isSuperseded(user))
       .map(([user, role]): Member => {
         const person = this.personOf(user);
         // An admin whom the node has appointed cannot be demoted or removed, since the node would revert that.
@@ -167,10 +167,19 @@ export class GroupView {
     private readonly chat: ChatId,
   ) {}
 
-  /** Returns a member. The new key of an admin who awaits her link stands for her, although it is not in the network yet. */
+  /** Returns a member. A key that a lock-out has named stands for its owner, although it is not in the network yet. */
   private personOf(member: Address): Person {
-    const old = this.successors.lockedKeyNaming(member);
-    return old ? { address: member, name: this.people.show(old).name } : this.people.at(member).value;
+    const person = this.people.at(member).value;
+    const old = person.outside && this.successors.lockedKeyNaming(member);
+    if (!old) return person;
+    const { name } = this.people.show(old);
+    return this.successors.awaitsLink(old) ? { address: member, name } : { ...person, name };
+  }
+
+  /** Whether a lock-out has named a key, but its owner has returned with another one. */
+  private isSuperseded(key: Address): boolean {
+    const old = this.successors.lockedKeyNaming(key);
+    return !!old && !!this.successors.of(old)?.next && !!this.people.at(key).value.outside;
   }
 
   private newAccountsIn(state: GroupState): Replacement[] {
@@ -292,6 +301,7 @@ export class GroupView {
         }),
       ];
     if (op.op === 'configure') return this.configured(event);
+    if (this.isSuperseded(op.target)) return [];
     if (op.op === 'remove' && this.mayBeReplaced(op.target) && this.isHandedOver(op, state)) return [];
     if (op.op === 'remove' && hasLeftForSuccessor(state, this.ops.value, this.successors, op))
       return [
@@ -383,7 +393,7 @@ export class GroupView {
     if (op === 'set_title') return this.pictureLines.value.get(op_id) ?? { type: 'title', title: clean(title ?? '') };
     if (op === 'create') return { type: 'member', change: 'created' };
     const himself = author === target;
-    const whom = himself ? {} : { whom: this.people.at(target).value };
+    const whom = himself ? {} : { whom: this.personOf(target) };
     if (op === 'remove') return { type: 'member', change: himself ? 'left' : 'removed', ...whom };
     if (!wasMember) return { type: 'member', change: 'added', ...whom };
     return { type: 'member', change: role === 'admin' ? 'made_admin' : 'made_member', ...whom };

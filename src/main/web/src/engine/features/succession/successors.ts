@@ -74,12 +74,18 @@ export class Successors {
     return this.hasSuccession(address).value ? this.tables.person.getRequired(address).succession : undefined;
   }
 
-  /** Returns the old key that has named a key in a lock-out, while its owner awaits a link. Reactive. */
+  /** Returns the old key that has named a key in a lock-out, unless that has become its next key. Reactive. */
   lockedKeyNaming(key: Address): Address | undefined {
     return this.replaced.value.find(old => {
-      const { next, named, time } = required(this.of(old), 'succession');
-      return !next && named?.includes(key) && this.session.store.env.now() - time < STAND_IN_MS;
+      const { next, named } = required(this.of(old), 'succession');
+      return next !== key && named?.includes(key);
     });
+  }
+
+  /** Whether the owner of a locked key is still expected to return with the key that her lock-out has named. */
+  awaitsLink(old: Address): boolean {
+    const { next, time } = required(this.of(old), 'succession');
+    return !next && this.session.store.env.now() - time < STAND_IN_MS;
   }
 
   /** Returns the retired keys that have neither a next key nor a live replacement link. Reactive. */
