@@ -64,7 +64,7 @@ export const isPending = (chat: Chat | undefined, outgoing: Outgoing): boolean =
   !outgoing.problem && !isHeld(chat, outgoing);
 
 /** When the user's membership began, but no later than this device learned of it. */
-export const membershipStart = ({ joined = '0', joinReceived }: Chat): string => joinReceived ?? joined;
+const membershipStart = ({ joined = '0', joinReceived }: Chat): string => joinReceived ?? joined;
 
 /** The read position by which the user accepts the current membership. It is never in the future. */
 export const acceptingPosition = ({ joinReceived, rejoined, joined = '0' }: Chat): string =>

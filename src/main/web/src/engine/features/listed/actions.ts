@@ -6,7 +6,7 @@ import { required, tolerate } from '../../base/errors';
 import { clean } from '../../protocol/names';
 import { writeTerms } from '../../protocol/terms';
 import { isHash, require } from '../../protocol/wire';
-import { membershipStart } from '../../store/chat-state';
+import { acceptingPosition } from '../../store/chat-state';
 import type { Roster } from '../../sync/roster';
 import { acceptChat } from '../actions/accept';
 import { changeAsAdmin, explained } from '../network/invitations';
@@ -89,6 +89,6 @@ export class ListedActions implements ListedGroups {
     const stored = this.session.store.tables.chat.at(id);
     if (!stored.peek()) await this.parts.groups.refresh(id);
     const chat = stored.peek();
-    if (chat?.role && chat.listed && chat.position === '0') await acceptChat(this.parts, id, membershipStart(chat));
+    if (chat?.role && chat.listed && chat.position === '0') await acceptChat(this.parts, id, acceptingPosition(chat));
   }
 }

@@ -5,7 +5,7 @@ import { reportIfUnexpected } from '../../base/errors';
 import { clean } from '../../protocol/names';
 import { resolved } from '../../protocol/rules/resolve';
 import { isAddress, isHash, require } from '../../protocol/wire';
-import { membershipStart } from '../../store/chat-state';
+import { acceptingPosition } from '../../store/chat-state';
 import type { Groups } from '../../sync/groups';
 import { isDailyLimit, isTemporary } from '../../sync/node/problems';
 import { postOps } from '../../sync/op-sender';
@@ -81,7 +81,7 @@ export async function joinListed(parts: ListingParts, id: ChatId): Promise<void>
   const chat = parts.session.store.tables.chat.at(id).peek();
   // A node that lacks the user's leave reports success without signing a join.
   if (!chat?.role) throw new Refusal({ code: 'node_withholds', chat: id });
-  await acceptChat(parts, id, membershipStart(chat));
+  await acceptChat(parts, id, acceptingPosition(chat));
 }
 
 /** Checks locally whether the user has left a group, since a node restored from a backup may have lost the leave. */

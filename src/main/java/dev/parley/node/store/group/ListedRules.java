@@ -124,6 +124,7 @@ final class ListedRules {
             rows.ids(GroupKeys.prefix(chat, GroupKeys.ADMIN))
                 .filter(add -> !add.equals(group.created()))
                 .count();
+    Membership last = lastMembership(keys);
     return new ListedGroup(
         chat,
         group.group().kind(),
@@ -134,18 +135,17 @@ final class ListedRules {
         creator,
         link(),
         forEveryone,
-        lastMembership(keys) != null,
-        stateOf(keys, forEveryone));
+        last != null,
+        stateOf(keys, last, forEveryone));
   }
 
-  private State stateOf(List<Address> keys, boolean forEveryone) {
+  private State stateOf(List<Address> keys, @Nullable Membership last, boolean forEveryone) {
     if (rows.role(chat, keys.get(0)) != null) {
       return State.MEMBER;
     }
     if (isBanned(keys)) {
       return State.BANNED;
     }
-    Membership last = lastMembership(keys);
     if (last == null) {
       return forEveryone ? State.DUE : State.OPEN;
     }
