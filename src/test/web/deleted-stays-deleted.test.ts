@@ -1,12 +1,28 @@
 /** What an admin has deleted stays deleted, whatever becomes of that admin. Only another admin can restore it. */
 import assert from 'node:assert/strict';
 import { DAY } from 'engine/base/time';
+import * as accountActions from './histories/account-actions';
+import { MINUTE } from './histories/clock';
 import type { Device } from './histories/device';
 import { endRound, runOracle } from './histories/oracle';
 import { restoreText } from './histories/page-actions';
 import type { Room, Text } from './histories/record';
-import { type Cast, pageOf, say, shown, story, storyOfBoth } from './histories/story';
+import {
+  type Cast,
+  erase,
+  linesOf,
+  linesOn,
+  newDevice,
+  say,
+  setClockErrors,
+  setRole,
+  shown,
+  story,
+  storyOfBoth,
+} from './histories/story';
+import { pageOf } from './histories/tab';
 import * as userActions from './histories/user-actions';
+import { badGateway, MESSAGE } from './histories/wire';
 
 /** Ben, a junior admin, deletes a text of Cem. */
 async function deletedByBen({ world, ada, ben, cem, club }: Cast): Promise<Text> {
@@ -18,18 +34,10 @@ async function deletedByBen({ world, ada, ben, cem, club }: Cast): Promise<Text>
   return text;
 }
 
-async function newDevice(of: Device, kind = of.kind): Promise<Device> {
-  const device = (await userActions.anotherDevice(of, kind, of.home))!;
-  await of.world.settle();
-  return device;
-}
-
-/** The texts and placeholders that a device shows, and its preview. It bypasses the oracle. */
-async function linesOn(device: Device, { id }: Room): Promise<string[]> {
+/** The lines of a chat, followed by its preview. */
+async function linesAndPreviewOn(device: Device, { id }: Room): Promise<string[]> {
   const { row, messages } = await device.app.scrollThrough(id);
-  return [...messages, row.last!].flatMap(({ content }) =>
-    content.type === 'text' ? content.text : content.type === 'deleted' ? 'deleted' : [],
-  );
+  return linesOf([...messages, row.last!]);
 }
 
 const ENDS: Record<string, (cast: Cast) => Promise<unknown>> = {
@@ -57,7 +65,7 @@ story('a text stays deleted when the admin locks out a lost phone', 1, async cas
   await world.settle();
 
   for (const device of [ada, await newDevice(ada)])
-    assert.deepEqual(await linesOn(device, club), ['deleted', 'deleted']);
+    assert.deepEqual(await linesAndPreviewOn(device, club), ['deleted', 'deleted']);
 });
 
 story('a text stays deleted on new devices when the admin’s data is purged', 1, async cast => {
@@ -75,11 +83,15 @@ story('a text stays deleted on new devices when the admin’s data is purged', 1
   await world.settle();
 
   for (const kind of ['page', 'Java'] as const)
-    assert.deepEqual(await linesOn(await newDevice(old.device, kind), club), ['deleted', 'deleted', 'deleted'], kind);
+    assert.deepEqual(
+      await linesAndPreviewOn(await newDevice(old.device, kind), club),
+      ['deleted', 'deleted', 'deleted'],
+      kind,
+    );
   assert.ok(await restoreText(ada, recent));
   await world.settle();
   for (const device of old.device.person.devices)
-    assert.deepEqual(await linesOn(device, club), ['deleted', recent.name, recent.name], device.name);
+    assert.deepEqual(await linesAndPreviewOn(device, club), ['deleted', recent.name, recent.name], device.name);
 });
 
 story('an admin restores what a former admin has deleted, but not what a current one has', 1, async cast => {
@@ -110,7 +122,7 @@ story('an admin restores all that one former admin has deleted, and nothing that
   assert.ok(await restoreText(ada, texts[0]!, true));
 
   await world.settle();
-  assert.deepEqual(await linesOn(cem, club), [texts[0]!.name, texts[1]!.name, 'deleted', 'deleted']);
+  assert.deepEqual(await linesAndPreviewOn(cem, club), [texts[0]!.name, texts[1]!.name, 'deleted', 'deleted']);
 });
 
 story('a device that was off for a week does not erase a text that was restored meanwhile', 1, async cast => {
@@ -131,4 +143,169 @@ story('a device that was off for a week does not erase a text that was restored 
 
   const verdict = await runOracle(world);
   for (const device of [cem, java]) assert.deepEqual(shown(verdict, device, club), [text.name]);
+});
+
+story('a delete that waits in the outbox at a lock-out is carried out', 1, async cast => {
+  const { world, ada, cem, club } = cast;
+  const text = await say(cem, club);
+  ada.trap(MESSAGE, Infinity, badGateway);
+  assert.ok(await userActions.erase(ada, text));
+  await world.quiet();
+  assert.deepEqual(await linesOn(ada, club), ['deleted']);
+
+  await world.clock.finish(pageOf(ada).lostDevice.lockOut());
+  await world.heal();
+  await world.settle(2 * MINUTE);
+
+  assert.deepEqual(await linesOn(cem, club), ['deleted']);
+});
+
+story('a delete stays when its admin leaves after a clock was put back', 1, async cast => {
+  const { world, ada, ben, cem, club } = cast;
+  const java = await newDevice(cem, 'Java');
+  await setRole(cast, ben, 'admin');
+  const text = await say(cem, club);
+  await world.clock.skip(20 * MINUTE);
+  await world.settle();
+  await erase(ben, text);
+  await setClockErrors(cast, -5 * MINUTE, ben);
+
+  await userActions.leave(ben, club);
+  await world.heal();
+  await world.settle();
+
+  assert.deepEqual([await linesOn(ada, club), await linesOn(java, club)], [['deleted'], ['deleted']]);
+});
+
+story('restoring all of one account on a new device restores nothing of another purged admin', 1, async cast => {
+  const { world, a, ada, ben, cem, club } = cast;
+  const dora = (await userActions.newcomer(world, 'Dora', 'page', a, club))!;
+  await world.settle();
+  const [good, insult] = [await say(dora, club), await say(dora, club)];
+  for (const one of [ben, cem]) await setRole(cast, one, 'admin');
+  await erase(ben, good);
+  await erase(cem, insult);
+  for (const { person } of [ben, cem]) {
+    const admin = await pageOf(ada).admin();
+    await world.clock.finish(admin.remove(person.address, { purge: true, withUsedLinks: false }));
+    await world.settle();
+  }
+
+  assert.ok(await restoreText(await newDevice(ada), good, true), 'setup');
+  await world.settle();
+
+  assert.deepEqual(await linesOn(dora, club), ['t1', 'deleted']);
+});
+
+story('restoring all of one account undoes no delete of another former admin', 1, async cast => {
+  const { world, ada, ben, cem, club } = cast;
+  const [good, insult] = [await say(ada, club), await say(ada, club)];
+  for (const one of [ben, cem]) await setRole(cast, one, 'admin');
+  await erase(ben, good);
+  cem.setOnline(false);
+  await erase(ben, insult);
+  await erase(cem, insult);
+  cem.setOnline(true);
+  await world.settle();
+  for (const one of [ben, cem]) await setRole(cast, one, 'member');
+
+  assert.ok(await restoreText(ada, good, true));
+  await world.settle();
+
+  assert.deepEqual(await linesOn(cem, club), ['t1', 'deleted']);
+});
+
+story('a replaced key cannot delete what was written after its retirement', 2, async cast => {
+  const { world, b, ada, ben, cem, club } = cast;
+  const laptop = await newDevice(cem, 'page', b);
+  await setRole(cast, ben, 'admin');
+  await world.clock.skip(20 * MINUTE);
+  await world.settle();
+  await world.servers.isolate(b);
+  await accountActions.makeReplacementLink(ada, ben.person);
+  await world.settle();
+  const text = await say(cem, club);
+  // An accomplice, or a node, hands the text to the thief.
+  await userActions.write(laptop, club);
+  await world.settle();
+  const later = world.record.texts.get('t2')!;
+  await world.servers.setClockError(b, -10 * MINUTE);
+  ben.setClockError(-10 * MINUTE);
+  assert.ok(await userActions.erase(ben, later), 'setup');
+  await world.quiet();
+  await world.heal();
+  await world.settle();
+
+  for (const device of [ada, await newDevice(ada, 'Java')])
+    assert.deepEqual(await linesOn(device, club), [text.name, later.name], device.name);
+});
+
+storyOfBoth('a delete outlasts its admin’s account, although no other admin has received it', 1, async cast => {
+  const { world, ada, ben, cem, club } = cast;
+  await setRole(cast, ben, 'admin');
+  const text = await say(cem, club);
+  ada.kill();
+  await erase(ben, text);
+
+  await accountActions.leaveClub(await newDevice(ben, 'page'));
+  await world.settle(2 * MINUTE);
+
+  assert.deepEqual(await linesOn(await newDevice(cem), club), ['deleted']);
+});
+
+storyOfBoth('an admin’s device re-uploads the lost deletes of those who have left', 1, async cast => {
+  const { world, a, ada, ben, cem, club } = cast;
+  await setRole(cast, ben, 'admin');
+  const [ofCem, ofBen] = [await say(cem, club), await say(ben, club)];
+  await world.servers.backUp(a);
+  for (const text of [ofCem, ofBen]) await erase(ben, text);
+  await userActions.leave(ben, club);
+  await world.settle();
+  ben.kill();
+
+  await world.servers.restore(a);
+  await world.settle(3 * MINUTE);
+
+  // The node erases Ben's own text, which then leaves no placeholder.
+  assert.deepEqual(await linesOn(await newDevice(ada), club), ['deleted']);
+});
+
+story('an admin re-uploads the lost delete of her former key', 1, async ({ world, a, ada, cem, club }) => {
+  const text = await say(cem, club);
+  await world.servers.backUp(a);
+  await erase(ada, text);
+  await world.clock.finish(pageOf(ada).lostDevice.lockOut());
+  await world.settle();
+
+  await world.servers.restore(a);
+  await world.settle(3 * MINUTE);
+
+  assert.deepEqual(await linesOn(await newDevice(cem), club), ['deleted']);
+});
+
+story('a delete reaches a member who has waited for her replacement link for days', 1, async cast => {
+  const { world, ada, ben, cem, club } = cast;
+  const text = await say(ben, club);
+  await accountActions.lockOut(cem);
+  await world.settle();
+  await erase(ada, text);
+  await world.clock.skip(3 * DAY);
+  await world.settle();
+
+  await accountActions.makeReplacementLink(ada, cem.person);
+  await accountActions.replaceKey(cem, cem.person.replacementLink!);
+  assert.ok(await userActions.add(ada, club, cem.person));
+  await world.settle(3 * MINUTE);
+
+  assert.deepEqual(await linesOn(cem, club), ['deleted']);
+});
+
+story('an admin’s new device cannot restore what the other devices have erased', 1, async cast => {
+  const { world, ada, ben } = cast;
+  const text = await deletedByBen(cast);
+  await setRole(cast, ben, 'member');
+  await world.clock.skip(8 * DAY);
+  await world.settle();
+
+  assert.equal(await restoreText(await newDevice(ada), text), false);
 });

@@ -80,8 +80,8 @@ const rsvp = (index: number, choice: Choice | undefined): Answer =>
 function viewAfter(responses: readonly Change[], blocked?: string): Occurrence[] {
   const content = { type: TEXT, ...eventFormat.encode(TRAINING) } as const;
   const text = { id: idOf(99), author: BEN, ts: POSTED, hlc: hlcAt(POSTED), type: TEXT, encrypted: true, content };
-  const stored = responses.reduce<readonly Change[]>((known, one) => mergeChanges(known, [one]), []);
   const facts = { self: CEM, group, roster: undefined, blocked: (one: string) => one === blocked };
+  const stored = responses.reduce<readonly Change[]>((known, one) => mergeChanges(known, [one], facts), []);
   return occurrencesOf(TRAINING, messageView(text, stored, facts, POSTED).responses);
 }
 

@@ -1,10 +1,13 @@
 /** An action happens once and whole. What has taken effect is not reported as failed, and nothing secondary holds up a text. */
 import assert from 'node:assert/strict';
+import { MINUTE } from './histories/clock';
 import { runOracle } from './histories/oracle';
 import { cancelEvent, mention, planEvent } from './histories/page-actions';
-import { pageOf, say, shown, story } from './histories/story';
+import { type Text } from './histories/record';
+import { type Cast, erase, linesOn, say, setClockErrors, setRole, shown, story } from './histories/story';
+import { pageOf } from './histories/tab';
 import * as userActions from './histories/user-actions';
-import { jsonIn, killBeforeResponse, MESSAGE, rateLimited } from './histories/wire';
+import { badGateway, jsonIn, killBeforeResponse, loseResponse, MESSAGE, rateLimited } from './histories/wire';
 
 story('a cancellation whose response was lost sends its notice, although the chat key has changed', 1, async cast => {
   const { world, ada, ben, cem, club } = cast;
@@ -54,4 +57,106 @@ story('a change of a group is not reported as failed if only the refresh after i
   });
 
   assert.ok(await userActions.remove(ada, club, cem.person));
+});
+
+story('the delete of an admin whose promotion is dated ahead is reported as refused', 1, async cast => {
+  const { world, ada, ben, cem, club } = cast;
+  const text = await say(cem, club);
+  await setClockErrors(cast, 60 * MINUTE, ada);
+  assert.ok(await userActions.setRole(ada, club, ben.person, 'admin'));
+  await setClockErrors(cast, 0, ada);
+  await world.settle();
+
+  await erase(ben, text);
+
+  assert.equal(pageOf(ben).opened.value!.refused.value?.change, 'delete');
+});
+
+/** The node takes a text of Ada, but her phone hears nothing of it. */
+async function unanswered({ world, ada, cem, club }: Cast): Promise<Text> {
+  await say(ada, club);
+  ada.trap(/^GET \/events|^GET .*\/messages|^POST \/compare/, Infinity, badGateway);
+  ada.trap(MESSAGE, 1, (request, pass) => {
+    ada.app.streams.forEach(stream => stream.cut());
+    return loseResponse(request, pass);
+  });
+  const text = (await userActions.write(ada, club))!;
+  await world.quiet();
+  assert.deepEqual(await linesOn(cem, club), ['t1', 't2'], 'setup');
+  return text;
+}
+
+story('a text whose response was lost before a lock-out is shown once', 1, async cast => {
+  const { world, ada, cem, club } = cast;
+  await unanswered(cast);
+
+  await world.clock.finish(pageOf(ada).lostDevice.lockOut());
+  await world.heal();
+  await world.settle(2 * MINUTE);
+
+  assert.deepEqual(await linesOn(cem, club), ['t1', 't2']);
+});
+
+story('a lock-out does not send a text again that its author has deleted', 1, async cast => {
+  const { world, ada, cem, club } = cast;
+  assert.ok(await userActions.erase(ada, await unanswered(cast)));
+
+  await world.clock.finish(pageOf(ada).lostDevice.lockOut());
+  await world.heal();
+  await world.settle(2 * MINUTE);
+
+  assert.deepEqual(await linesOn(cem, club), ['t1', 'deleted']);
+});
+
+story('an edit that waits in the outbox at a lock-out is reported as not sent', 1, async ({ world, ada, club }) => {
+  const text = await say(ada, club);
+  ada.trap(MESSAGE, Infinity, badGateway);
+  assert.ok(await userActions.edit(ada, text));
+
+  await world.clock.finish(pageOf(ada).lostDevice.lockOut());
+  await world.heal();
+  await world.settle();
+
+  await ada.app.open(club.id);
+  assert.equal(pageOf(ada).opened.value!.refused.value?.change, 'edit');
+});
+
+story('a lock-out does not repeat a dialog’s text whose response was lost', 1, async ({ world, ada, cem }) => {
+  const dialog = await userActions.dialogOf(ada.person, cem.person);
+  await say(ada, dialog);
+  ada.trap(/^GET \/events/, Infinity, badGateway);
+  ada.trap(MESSAGE, 1, (request, pass) => {
+    ada.app.streams.forEach(stream => stream.cut());
+    return loseResponse(request, pass);
+  });
+  await userActions.write(ada, dialog);
+  await world.quiet();
+
+  await world.clock.finish(pageOf(ada).lostDevice.lockOut());
+  await world.heal();
+  await world.settle(2 * MINUTE);
+
+  const dialogs = [...pageOf(cem).conversations.value, ...pageOf(cem).requests.value].filter(({ peer }) => peer);
+  const lines = [];
+  for (const one of dialogs) lines.push(...(await linesOn(cem, one)));
+  assert.deepEqual(lines, ['t1', 't2']);
+});
+
+story('a delete is reported as refused if its admin has not heard of his demotion', 1, async cast => {
+  const { world, ada, ben, cem, club } = cast;
+  await setRole(cast, ben, 'admin');
+  const text = await say(cem, club);
+  ben.trap(MESSAGE, 1, async (_, pass) => {
+    ben.trap(/^GET \/events/, Infinity, badGateway);
+    ben.app.streams.forEach(stream => stream.cut());
+    await ada.app.setRole(club.id, ben.person.address, 'member');
+    return pass();
+  });
+
+  await erase(ben, text);
+  await world.heal();
+  await world.settle(2 * MINUTE);
+
+  assert.equal(pageOf(ben).opened.value!.refused.value?.change, 'delete');
+  assert.deepEqual(await linesOn(cem, club), [text.name]);
 });

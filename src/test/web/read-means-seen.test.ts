@@ -5,7 +5,8 @@ import { MINUTE } from './histories/clock';
 import { endRound, runOracle } from './histories/oracle';
 import { read } from './histories/page-actions';
 import type { Room, Text } from './histories/record';
-import { type Cast, pageOf, say, shown, story, storyOfBoth } from './histories/story';
+import { type Cast, linesOn, newDevice, say, setClockErrors, shown, story, storyOfBoth } from './histories/story';
+import { pageOf } from './histories/tab';
 import * as userActions from './histories/user-actions';
 
 /** Cem has a text of Ben, whose key nobody who is online has. */
@@ -142,4 +143,67 @@ storyOfBoth('a join that is dated an hour ahead suppresses no unread count', 1, 
   await say(ada, team);
 
   assert.equal(cem.rowOf(team)!.unread, 1);
+});
+
+story('a text that waits for its key is not confirmed after read receipts were switched on', 2, async cast => {
+  const { world, b, ada, ben, cem } = cast;
+  const team = (await userActions.createGroup(ada, 'Team', [ben.person], true))!;
+  await world.settle();
+  await world.servers.isolate(b);
+  await userActions.add(ada, team, cem.person);
+  await world.settle();
+  await say(ben, team);
+  for (const device of [ada, ben]) device.kill();
+  await world.servers.bringBack(b);
+  await world.settle();
+  pageOf(cem).change({ tellReads: false });
+  await world.quiet();
+  assert.ok(await read(cem, team));
+  const [time] = world.record.readings.at(-1)!.waiting;
+  assert.ok(time, 'setup');
+  await world.settle();
+  pageOf(cem).change({ tellReads: true });
+  await say(cem, team);
+  pageOf(cem).chats.markRead(team.id);
+  await world.settle();
+
+  const receipts = world.record.readReceipts.filter(one => one.device === cem && one.chat === team.id);
+  assert.equal(receipts.filter(({ position }) => position >= time).length, 0);
+});
+
+story('a second add that is dated an hour ahead suppresses no unread count', 1, async cast => {
+  const { world, ada, ben, cem, club } = cast;
+  await userActions.remove(ada, club, cem.person);
+  await world.settle();
+  await setClockErrors(cast, 60 * MINUTE, ada);
+  assert.ok(await userActions.add(ada, club, cem.person));
+  await setClockErrors(cast, 0, ada);
+  await world.settle();
+  await cem.app.open(club.id);
+  await world.quiet();
+  pageOf(cem).close();
+
+  await say(ben, club);
+
+  assert.equal(cem.rowOf(club)!.unread, 1);
+});
+
+storyOfBoth('a demotion in a channel with a slow clock hides no post', 1, async cast => {
+  const { world, kind, ada, ben, cem } = cast;
+  const members = [ben.person.address, cem.person.address];
+  const page = kind === 'page' ? ada : await newDevice(ada, 'page');
+  const id = (await page.app.finish(pageOf(page).groups.create('channel', 'News', members, true)))!;
+  await page.app.finish(page.app.setRole(id, ben.person.address, 'admin'));
+  await world.clock.skip(20 * MINUTE);
+  await world.settle();
+  await ben.app.finish((await ben.app.open(id))!.send('post', undefined, undefined));
+  await world.settle();
+  assert.deepEqual(await linesOn(ada, { id }), ['post']);
+  await setClockErrors(cast, -5 * MINUTE, ada);
+
+  await ada.app.finish(ada.app.setRole(id, ben.person.address, 'member')).catch(() => undefined);
+  await world.heal();
+  await world.settle();
+
+  assert.deepEqual(await linesOn(cem, { id }), ['post']);
 });

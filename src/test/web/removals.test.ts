@@ -9,7 +9,7 @@ import { endRound, runOracle, runOracleAfterRestart } from './histories/oracle';
 import { KeyOracle } from './histories/key-oracle';
 import type { Room } from './histories/record';
 import { say, shown, story, storyOfBoth } from './histories/story';
-import type { Tab } from './histories/tab';
+import { pageOf, type Tab } from './histories/tab';
 import { badGateway, jsonIn, MESSAGE, type Request } from './histories/wire';
 import { codeOf } from './private-network';
 
@@ -135,8 +135,6 @@ async function granteesOfText(device: Device, room: Room): Promise<Set<string>> 
 }
 
 const addressesOf = (...devices: Device[]) => new Set(devices.map(({ person }) => person.address));
-
-const pageOf = ({ app }: Device) => (app as Tab).parley;
 
 async function lockOut(device: Device): Promise<void> {
   await device.app.finish(pageOf(device).lostDevice.lockOut());

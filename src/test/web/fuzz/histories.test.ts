@@ -42,6 +42,7 @@ async function runSeed(seed: number, isTimeUp: () => boolean): Promise<void> {
     count('votes', result.votes);
     count('pins', result.pins);
     count('texts on devices', result.deliveries);
+    count('keys replaced', result.replacements);
     count('restores and lost disks', result.losses);
     count('verdicts repeated after a pause', result.repeatedVerdicts);
     result.keyExceptions.forEach((grants, exception) => count(`grants with the exception "${exception}"`, grants));

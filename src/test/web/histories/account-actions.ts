@@ -1,14 +1,11 @@
 /** How people enter and leave the network, and change their keys, in the page. */
+import { codeIn } from 'engine/features/network/pending-link';
 import type { Node } from '../nodes.mjs';
 import { Device } from './device';
 import type { Person } from './record';
-import type { Tab } from './tab';
+import { pageOf } from './tab';
 import { actionOf, attempt, change } from './user-actions';
 import type { World } from './world';
-
-const pageOf = ({ app }: Device) => (app as Tab).parley;
-
-const codeOf = (url: string): string => url.split('#join=')[1]!;
 
 /** Lets an admin make the link with approval. */
 export const makePoster = (device: Device) =>
@@ -74,7 +71,7 @@ export async function replaceKey(device: Device, link: string): Promise<void> {
   const { person, world } = device;
   for (const room of world.groups.filter(one => device.rowOf(one))) change(device, room, person, true);
   await attempt(actionOf(device), 'joins with a new key', {}, () =>
-    pageOf(device).joining.join(codeOf(link), '', { replaces: person.address }),
+    pageOf(device).joining.join(codeIn(link)!, '', { replaces: person.address }),
   );
   if (!device.isRunning) await device.start();
   await world.quiet();

@@ -111,15 +111,14 @@ export class Guarantees {
     if (!change.done) return 'it was never shown as sent';
     const deletion = text.deletes.find(one => one === change);
     if (deletion?.isPurge) return deletion.undo ? 'an admin has undone it' : undefined;
-    // Deleted stays deleted, whatever happens to the deleter later.
-    if (change.device.person.accountDeletion && !(deletion && text.wasDeleted))
-      return 'its author has deleted the account';
-    if (this.isPermanentlyLost(change)) return 'the nodes have lost it, and its author is out';
-    // An author's delete is not encrypted.
-    const isPlain = deletion && change.device.person === text.device.person;
-    const notCounted = isPlain ? undefined : this.notCounted(change, text, reader);
+    if (change.device.person.accountDeletion && !deletion) return 'its author has deleted the account';
+    // The admins' devices re-upload a delete that they have received.
+    const isKeptByAdmins = deletion && text.wasDeleted && this.room.admin;
+    if (!isKeptByAdmins && this.isPermanentlyLost(change)) return 'the nodes have lost it, and its author is out';
+    // A delete is not encrypted.
+    const notCounted = deletion ? undefined : this.notCounted(change, text, reader);
     if (notCounted) return notCounted;
-    if (deletion && !isPlain && this.isByJuniorAdmin(change)) {
+    if (deletion && change.device.person !== text.device.person && this.isByJuniorAdmin(change)) {
       if (text.restores.length > 0) return 'an admin has undone it';
       if (text.wasDeleted) return undefined;
       if (this.mayHaveLostRole(change)) return 'its author was no admin';

@@ -51,6 +51,7 @@ export const runHistory = (name: string, setup: Setup, stepsIn: (world: World) =
       changes: changes.length,
       votes,
       pins,
+      replacements: world.record.people.flatMap(({ formerKeys }) => formerKeys).length,
       losses: world.record.losses.length,
     };
   });

@@ -1,12 +1,13 @@
 /** The setup of hand-written histories: three people in one group. */
+import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Parley } from 'model';
+import type { Role } from 'model';
 import type { Node } from '../nodes.mjs';
+import { type Shown } from './app';
 import * as userActions from './user-actions';
 import { type Device, type Kind, KINDS } from './device';
 import { endRound, inWorld } from './oracle';
-import type { Room } from './record';
-import type { Tab } from './tab';
+import type { Room, Text } from './record';
 import type { Verdict } from './verdict';
 import type { World } from './world';
 
@@ -46,9 +47,6 @@ export function storyOfBoth(name: string, nodes: 1 | 2, tell: (cast: Cast) => Pr
   for (const kind of KINDS) story(name, nodes, tell, kind);
 }
 
-/** The engine of a device that runs the page. */
-export const pageOf = ({ app }: Device): Parley => (app as Tab).parley;
-
 /** Writes a text, and lets it get as far as it can. */
 export async function say(...args: Parameters<typeof userActions.write>) {
   const text = (await userActions.write(...args))!;
@@ -61,3 +59,36 @@ export const shown = ({ views }: Verdict, device: Device, room: Room): string[] 
   views
     .find(view => view.device === device && view.room === room)!
     .messages.flatMap(({ content }) => (content.type === 'text' ? content.text : content.type === 'closed' ? '?' : []));
+
+/** Deletes a text, and lets the delete get as far as it can. */
+export async function erase(device: Device, text: Text): Promise<void> {
+  assert.ok(await userActions.erase(device, text));
+  await device.world.settle();
+}
+
+/** Lets Ada change somebody's role in the club. */
+export async function setRole({ world, ada, club }: Cast, { person }: Device, role: Role): Promise<void> {
+  assert.ok(await userActions.setRole(ada, club, person, role));
+  await world.settle();
+}
+
+export async function newDevice(of: Device, kind = of.kind, home = of.home): Promise<Device> {
+  const device = (await userActions.anotherDevice(of, kind, home))!;
+  await of.world.settle();
+  return device;
+}
+
+/** Gives the first node and some devices the same clock error. */
+export async function setClockErrors({ world, a }: Cast, ms: number, ...devices: Device[]): Promise<void> {
+  await world.servers.setClockError(a, ms);
+  for (const device of devices) device.setClockError(ms);
+}
+
+export const linesOf = (messages: readonly Pick<Shown, 'content'>[]): string[] =>
+  messages.flatMap(({ content }) =>
+    content.type === 'text' ? content.text : content.type === 'deleted' ? 'deleted' : [],
+  );
+
+/** The texts and placeholders that a device shows. It bypasses the oracle. */
+export const linesOn = async (device: Device, { id }: Pick<Room, 'id'>): Promise<string[]> =>
+  linesOf((await device.app.scrollThrough(id)).messages);

@@ -9,6 +9,7 @@ import { until } from '../wait.mjs';
 import { App, type OpenChat, type Shown, type WholeChat } from './app';
 import { engineWith } from './engine';
 import { encodeChange } from 'engine/features/events/format';
+import { type Device } from './device';
 
 const MAX_PAGES = 200;
 
@@ -276,3 +277,6 @@ export class Tab extends App {
     return result;
   }
 }
+
+/** The engine of a device that runs the page. */
+export const pageOf = ({ app }: Device): Parley => (app as Tab).parley;

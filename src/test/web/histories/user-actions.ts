@@ -288,7 +288,7 @@ export const makeLink = (device: Device, room: Room) =>
 export async function dialogOf(one: Person, other: Person): Promise<Room> {
   const { app, world } = one.devices[0]!;
   const id = (await app.finish(app.startDialog(other.address)))!;
-  const members = new Map([[0, new Set([one, other])]]);
+  const members = new Map([0, world.record.round].map(round => [round, new Set([one, other])]));
   const name = `the dialog of ${one.name} and ${other.name}`;
   world.record.rooms.push({ id, name, hasHistory: false, members, changes: [], titles: [] });
   return world.record.rooms.at(-1)!;

@@ -129,9 +129,11 @@ function revealsMessages(state: GroupState, ops: readonly Op[], known: OpCounts,
 
 /** Derives a chat document's group fields from the group's ops. */
 function withOps(chat: Chat, state: GroupState, ops: readonly Op[], self: Address, now: Time): Chat {
+  // The texts of a former key's time can have been deleted before the new key has joined.
+  const formerJoins = chat.handover && chat.joined ? [chat.joined] : [];
   // Ignore join timestamps in the future. The margin covers other clock skew.
-  const joins = membershipsOf(state, self)
-    .map(({ from }) => timeOf(String(from)))
+  const joins = [...formerJoins, ...membershipsOf(state, self).map(({ from }) => String(from))]
+    .map(timeOf)
     .map(time => (time > now + IN_TRANSIT_MS ? 0 : time - DAY));
   const { derivedFrom, joinLost, synced } = chat;
   const isRecheckDue = joinLost || (derivedFrom ? revealsMessages(state, ops, derivedFrom, self, now) : synced);

@@ -2,11 +2,13 @@
 import { type ChatId, Refusal } from '../../model';
 import { sleep } from '../base/environment';
 import { required, tolerate } from '../base/errors';
-import { DELETE } from '../protocol/content';
-import { LAST } from '../protocol/cursors';
+import { orderAfter } from '../protocol/cursors';
 import { type GroupState, MAX_HEADS, membershipsOf, type Op, roleOf } from '../protocol/group';
-import { timeOf } from '../protocol/records';
+import { hlcAt, timeOf } from '../protocol/records';
 import { type TermValues, writeTerms } from '../protocol/terms';
+import { IN_TRANSIT_MS } from '../store/chat-state';
+import type { Message } from '../store/documents';
+import { signedSince } from '../store/signed';
 import type { Groups } from './groups';
 import { hasCode } from './node/api';
 import { type Change, sendOps, storedOps } from './op-sender';
@@ -14,8 +16,8 @@ import type { Session } from './session';
 
 /** Nodes tolerate this much clock skew. */
 const MAX_WAIT_MS = 30_000;
-/** How many of a group's newest messages are searched for records from the future. */
-const MAX_SEARCHED = 500;
+/** How many of a group's messages from the future are searched. */
+const MAX_SEARCHED = 1_000;
 
 export class GroupWriter {
   constructor(
@@ -60,9 +62,15 @@ export class GroupWriter {
     const number = store.tables.chat.numberOf(chat);
     if (removed.size === 0 || number === undefined) return;
     const now = api.nodeNow();
-    const recent = await store.db.messagesBefore(number, LAST, MAX_SEARCHED);
-    const waitMs = recent
-      .flatMap(message => [message, ...(message.changes ?? []).filter(({ type }) => type === DELETE)])
+    const records: Pick<Message, 'author' | 'hlc'>[] = await store.db.messagesAfter(
+      number,
+      orderAfter(hlcAt(now)),
+      MAX_SEARCHED,
+    );
+    // Deletes are stored with their targets, which can be old. Their signed copies are sorted by time.
+    for await (const page of signedSince(store.db, now - IN_TRANSIT_MS))
+      records.push(...page.map(({ wire }) => wire).filter(({ chat_id, erases }) => chat_id === chat && erases));
+    const waitMs = records
       .filter(({ author }) => removed.has(author))
       .reduce((longest, { hlc }) => Math.max(longest, timeOf(hlc) - now), 0);
     if (waitMs > MAX_WAIT_MS) throw new Refusal({ code: 'texts_ahead', ms: waitMs });

@@ -15,7 +15,7 @@ import { isHash, isHlc, signedMessageOf, type WireMessage } from '../protocol/wi
 import type { Chat, Message, Outgoing, SignedCopy } from '../store/documents';
 import { knownAmong, type Listing } from '../store/inventory';
 import type { ExtraWrites, Messages } from '../store/messages/messages';
-import { REUPLOAD_MS } from '../store/signed';
+import { mayReupload, REUPLOAD_MS } from '../store/signed';
 import type { GrantReader } from './e2ee/grant-reader';
 import type { KeyStore } from './e2ee/key-store';
 import type { Opener } from './e2ee/opener';
@@ -95,10 +95,9 @@ export class Ingest {
     const opened = await this.reader.open(chat, genuine, pause);
     const valid = renewedPins ? opened.map(message => restrictRenewed({ ...message, renewedPins })) : opened;
     const invalid = range ? incoming.filter(wire => !genuine.includes(wire)).map(positionOf) : [];
-    const own = genuine.filter(
-      ({ author, ts }) => author === this.session.self && ts > this.session.env.now() - REUPLOAD_MS,
-    );
-    const signed = own.map(wire => this.signedCopyOf(wire));
+    const signed = genuine
+      .filter(wire => mayReupload(chat, wire, this.session.self) && wire.ts > this.session.env.now() - REUPLOAD_MS)
+      .map(wire => this.signedCopyOf(wire));
     const added = await this.store(chat, valid, { ...along, listing: { valid, invalid, known, range }, signed });
     if (grants.length > 0 || valid.some(({ encrypted }) => encrypted)) added.push(...(await this.openWaiting(id)));
     return added;

@@ -11,6 +11,7 @@ import { reportIfUnexpected, tolerate } from '../base/errors';
 import { computedList } from '../base/signals';
 import { HOUR } from '../base/time';
 import {
+  type Delete,
   DELETE,
   encodeContent,
   type Fields,
@@ -28,7 +29,7 @@ import { MAX_CONTENT, seal } from '../protocol/e2ee/sealed';
 import { isByAdmin, NOW } from '../protocol/conversation/chat-facts';
 import { isAmendment, mayAmend } from '../protocol/conversation/responses';
 import { encryptedFiles } from '../protocol/files/item';
-import type { Previous } from '../protocol/items';
+import { encodeItem, Item, NOTHING, type Previous } from '../protocol/items';
 import { MAX_NAMED } from '../protocol/records';
 import type { WireMessage } from '../protocol/wire';
 import { isHeld } from '../store/chat-state';
@@ -339,8 +340,7 @@ export class Outbox {
     const outgoing = this.withSentIds(unsent);
     const { type } = outgoing.content;
     const targets = await this.targetsOf(outgoing);
-    if (type === DELETE && targets.every(({ author }) => author === self))
-      return this.signErasure(chat, outgoing, targets);
+    if (outgoing.content.type === DELETE) return this.signDelete(chat, outgoing.content, targets);
 
     // Nodes accept any message from a channel's non-admins, but clients would show only responses.
     if (chat.kind === 'channel' && chat.role === 'member' && !messageKind(type).isResponse)
@@ -360,11 +360,15 @@ export class Outbox {
     return { ...signed, keyId: key.id, timer, conditions };
   }
 
-  /** Signs a delete of the user's own messages. It is unencrypted, since nodes must read its targets. */
-  private signErasure(chat: Chat, outgoing: Outgoing, stored: readonly Message[]): Promise<Signed> {
-    const all = new Set([...changedBy(outgoing), ...stored.flatMap(({ attempts = [] }) => attempts)]);
+  /** Signs a delete. It is unencrypted, so that nodes and all later readers can apply it. */
+  private async signDelete(chat: Chat, { targets, isCopy }: Delete, stored: readonly Message[]): Promise<Signed> {
+    const all = new Set([...targets, ...stored.flatMap(({ attempts = [] }) => attempts)]);
     const erases = [...all].slice(0, MAX_NAMED).sort();
-    return signMessage(this.session, chat, { msg_type: DELETE, text: '', control: new Uint8Array(), erases });
+    const control = isCopy ? encodeItem(Item.forwarded, NOTHING) : NOTHING;
+    // The preconditions reveal a change of roles that this device has missed.
+    const needsRole = stored.some(({ author }) => author !== this.session.self);
+    const conditions = needsRole ? (await this.sealer.audienceOf(chat)).conditions : undefined;
+    return { ...(await signMessage(this.session, chat, { msg_type: DELETE, text: '', control, erases })), conditions };
   }
 
   /** Returns the stored targets of a change. */
@@ -387,11 +391,9 @@ export class Outbox {
    */
   private sharingOf(chat: Chat, outgoing: Pick<Outgoing, 'content'>, targets: readonly Message[]): Sharing {
     if (outgoing.content.type === TEXT) return audience => audience.history && !this.timerFor(chat, outgoing, audience);
-    // Whoever may read a text must learn of its delete and its amendments, even if the history is off now.
-    const { type } = outgoing.content;
-    const isForAllReaders = type === DELETE || type === RESTORE || isAmendment(contentToSend(outgoing));
-    // A tombstone no longer says whether its text had a shared key.
-    const mayBeShared = targets.some(({ shared, erased }) => shared ?? erased);
+    // Whoever may read a text must learn of its restore and its amendments, even if the history is off now.
+    const isForAllReaders = outgoing.content.type === RESTORE || isAmendment(contentToSend(outgoing));
+    const mayBeShared = targets.some(({ shared }) => shared);
     return ({ history }) => (history || isForAllReaders) && !chat.peer && mayBeShared;
   }
 

@@ -8,6 +8,7 @@ import { keepValid, pacer } from '../base/pace';
 import { DELETE, encodeContent } from '../protocol/content';
 import { bySignedTime } from '../protocol/conversation/posted';
 import { isSealed } from '../protocol/e2ee/sealed';
+import { findItem, Item } from '../protocol/items';
 import { checkMessage, controlOf, type WireMessage } from '../protocol/wire';
 import type { ChatAddress, Message } from '../store/documents';
 import type { GrantReader } from './e2ee/grant-reader';
@@ -19,7 +20,8 @@ export function messageOf(wire: WireMessage): Message {
   const { msg_id: id, author, ts, hlc, msg_type: type, text, control = '', erases, until } = wire;
   const message = { id, author, ts, hlc, type, text, control, encrypted: false, ...(until && { until }) };
   if (erases) {
-    const items = base64(encodeContent({ type: DELETE, targets: erases }).control);
+    const isCopy = findItem(controlOf(wire), Item.forwarded, 0) !== undefined;
+    const items = base64(encodeContent({ type: DELETE, targets: erases, isCopy }).control);
     return { ...message, type: DELETE, text: '', control: items, isErasure: true };
   }
   return isSealed(text, controlOf(wire)) ? { ...message, encrypted: true, closed: 'waiting' } : message;

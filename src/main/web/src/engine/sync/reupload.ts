@@ -1,6 +1,6 @@
 /**
- * Re-uploads the records that a node has lost, for example in a restore from a backup: the local ops, and the user's
- * own recent messages. Runs only in the leader tab.
+ * Re-uploads the records that a node has lost, for example in a restore from a backup: the local ops, the user's own
+ * recent messages, and the deletes in her groups if she is an admin. Runs only in the leader tab.
  */
 import type { ChatId, MessageId, Time } from '../../model';
 import { utf8 } from '../base/bytes';
@@ -17,7 +17,7 @@ import { resolved } from '../protocol/rules/resolve';
 import { require, type WireMessage } from '../protocol/wire';
 import type { Group, NodeState, Outgoing } from '../store/documents';
 import { filesToSend } from '../store/messages/outgoing';
-import { eraseSigned, expireSigned, REUPLOAD_MS, signedCopyOf, signedSince } from '../store/signed';
+import { eraseSigned, expireSigned, mayReupload, REUPLOAD_MS, signedCopyOf, signedSince } from '../store/signed';
 import { ChatJobs } from './chat-jobs';
 import type { Groups } from './groups';
 import type { ErrorCode } from './node/api';
@@ -191,26 +191,26 @@ export class Reupload {
   /** Re-uploads missing messages and files. Returns the chats in which some are still missing. */
   private async reuploadMessages({ since, chats }: Scope): Promise<ChatId[]> {
     const { db } = this.session.store;
-    const own: Pick<WireMessage, 'msg_id' | 'chat_id'>[] = [];
+    const asked: Pick<WireMessage, 'msg_id' | 'chat_id'>[] = [];
     const files: OwnFile[] = [];
     for await (const page of signedSince(db, chats.size > 0 ? 0 : since)) {
       const wires = page
         .map(({ wire }) => wire)
-        .filter(({ ts, chat_id }) => (ts >= since || chats.has(chat_id)) && this.mayWrite(chat_id));
-      own.push(...wires.map(({ msg_id, chat_id }) => ({ msg_id, chat_id })));
+        .filter(wire => (wire.ts >= since || chats.has(wire.chat_id)) && this.mayPost(wire));
+      asked.push(...wires.map(({ msg_id, chat_id }) => ({ msg_id, chat_id })));
       files.push(...(await Promise.all(wires.map(wire => this.filesOf(wire)))).flat());
     }
     const missing = await this.missing(
       'messages',
-      own.map(({ msg_id }) => msg_id),
+      asked.map(({ msg_id }) => msg_id),
     );
     const refused = new Set<MessageId>();
     for (const ids of chunks(
-      own.map(({ msg_id }) => msg_id).filter(id => missing.has(id)),
+      asked.map(({ msg_id }) => msg_id).filter(id => missing.has(id)),
       MAX_RECORDS,
     ))
       for (const id of await this.reuploadCopies(ids)) refused.add(id);
-    await this.markUndelivered(own, refused);
+    await this.markUndelivered(asked, refused);
     const lost = await this.missing(
       'files',
       files.map(({ item }) => item.id),
@@ -219,12 +219,12 @@ export class Reupload {
       files.filter(({ item }) => lost.has(item.id)),
       () => this.runSoon(),
     );
-    return [...own.filter(({ msg_id }) => refused.has(msg_id)).map(({ chat_id }) => chat_id), ...uploading];
+    return [...asked.filter(({ msg_id }) => refused.has(msg_id)).map(({ chat_id }) => chat_id), ...uploading];
   }
 
-  private mayWrite(id: ChatId): boolean {
-    const { peer, role } = this.tables.chat.at(id).peek() ?? {};
-    return peer !== undefined || role !== undefined;
+  private mayPost(wire: WireMessage): boolean {
+    const chat = this.tables.chat.at(wire.chat_id).peek();
+    return !!chat && !!(chat.peer ?? chat.role) && mayReupload(chat, wire, this.session.self);
   }
 
   /** The files of a text, unless the nodes have deleted them by now. */

@@ -35,7 +35,6 @@ import dev.parley.client.store.History;
 import dev.parley.client.store.Position;
 import dev.parley.client.store.StoredChat;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.membership.GroupState;
@@ -52,7 +51,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -386,16 +384,27 @@ final class ChatWriter {
             .filter(Objects::nonNull)
             .toList();
     // The texts are erased last, so that an interrupted delete can be retried.
-    List<Hash> erased =
-        Stream.concat(
+    List<Hash> ids =
+        Stream.of(
                 texts.stream().flatMap(text -> history.editsOf(chat.chat(self), text).stream()),
-                texts.stream().flatMap(text -> text.ids().stream()))
+                texts.stream().flatMap(text -> text.ids().stream()),
+                targets.stream().filter(text -> !text.own()).map(ChatMessage::id))
+            .flatMap(Function.identity())
             .toList();
+    return postDeletes(chat, ids, false, check);
+  }
+
+  /** Signs copies of the deletes of other users' texts. See {@link PurgedDeletes}. */
+  void copyDeletes(Recipient group, List<FullMessage> texts) {
+    List<Hash> ids = texts.stream().flatMap(text -> text.ids().stream()).distinct().toList();
+    postDeletes(group, ids, true, signed -> {});
+  }
+
+  private @Nullable Sent postDeletes(
+      Recipient chat, List<Hash> ids, boolean areCopies, Consumer<Message> check) {
     Sent sent = null;
-    for (List<Hash> some : Chunks.of(erased, Limits.DIRECTIVE_ENTRIES)) {
-      Draft delete =
-          Drafts.withDirective(
-              Draft.control(Content.Type.DELETE.number(), Bytes.EMPTY), Directive.erases(some));
+    for (List<Hash> some : Chunks.of(ids, Limits.DIRECTIVE_ENTRIES)) {
+      Draft delete = Drafts.erasure(new Content.Delete(some, areCopies));
       sent =
           post(
               chat,
@@ -411,32 +420,7 @@ final class ChatWriter {
                           check.andThen(onSigned))
                       .map(receipt -> new SentImpl(receipt, false, false, List.of())));
     }
-    Map<Boolean, List<Hash>> byShared =
-        targets.stream()
-            .filter(text -> !text.own())
-            .collect(
-                Collectors.groupingBy(
-                    text -> text.posted().isShared(),
-                    Collectors.mapping(ChatMessage::id, Collectors.toList())));
-    for (Map.Entry<Boolean, List<Hash>> others : byShared.entrySet()) {
-      sent = post(chat, new Content.Delete(others.getValue()).toDraft(), 0, others.getKey(), check);
-    }
     return sent;
-  }
-
-  /** Signs copies of the deletes of other users' texts. See {@link PurgedDeletes}. */
-  void copyDeletes(Recipient group, List<FullMessage> texts) {
-    for (boolean isShared : List.of(false, true)) {
-      List<Hash> ids =
-          texts.stream()
-              .filter(text -> text.posted().isShared() == isShared)
-              .flatMap(text -> text.ids().stream())
-              .distinct()
-              .toList();
-      for (List<Hash> some : Chunks.of(ids, Content.Delete.MAX_TARGETS)) {
-        post(group, new Content.Delete(some, true).toDraft(), 0, isShared, signed -> {});
-      }
-    }
   }
 
   private Sent setTimer(Recipient chat, Content.Timer timer, Consumer<Message> check) {

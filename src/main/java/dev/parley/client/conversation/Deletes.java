@@ -37,9 +37,7 @@ record Deletes(Hash id, long hlc, Posted text, ChatFacts facts) {
   }
 
   private boolean isInForce(Posted delete, List<Posted> restores) {
-    if (delete.erases()) {
-      return delete.author().equals(text.author());
-    } else if (!delete.mayChange(text)) {
+    if (!delete.mayChange(text)) {
       return false;
     }
     return facts.people().chain(text.author()).contains(delete.author())

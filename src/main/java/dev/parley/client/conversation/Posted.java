@@ -113,17 +113,17 @@ public record Posted(
     return byTimer == 0 || until == 0 ? byTimer + until : Math.min(byTimer, until);
   }
 
-  /** Whether this is an author's delete, by which nodes erase the messages too. */
+  /** Whether this is a delete by which nodes erase those of its targets that have its author. */
   public boolean erases() {
     return !directive.erases().isEmpty();
   }
 
   /**
    * Whether this change may apply to a text. An unencrypted change never applies to an encrypted
-   * text.
+   * text, except for an erasure, which has no content to display.
    */
   boolean mayChange(Posted text) {
-    return isEncrypted || !text.isEncrypted;
+    return isEncrypted || erases() || !text.isEncrypted;
   }
 
   /** Whether this is a text whose timer has run out. No change of it can alter that. */

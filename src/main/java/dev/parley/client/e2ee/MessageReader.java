@@ -11,6 +11,7 @@ import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Draft;
+import dev.parley.client.content.Drafts;
 import dev.parley.client.http.Results.RejectedImpl;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.clock.Hlc;
@@ -183,7 +184,7 @@ final class MessageReader {
   private static ReadMessage plain(Message message) {
     List<Hash> erased = message.directive().erases();
     return new ReadMessage(
-        erased.isEmpty() ? message : with(message, new Content.Delete(erased).toDraft()),
+        erased.isEmpty() ? message : with(message, Drafts.ofErasure(message)),
         message,
         new Protection.None());
   }

@@ -139,15 +139,9 @@ final class MessageSender {
       return draft;
     }
 
-    /**
-     * Whether to encrypt with a shared key. The delete of a shared text uses one even if history is
-     * now off, so that all readers of the text can read it.
-     */
+    /** Whether to encrypt with a key that later members may get. */
     private boolean isShared(Draft content, Audience audience) {
       Content.Type type = Content.Type.of(content.type());
-      if (type == Content.Type.DELETE) {
-        return delivery.isTargetShared() && audience.sharedState() != null;
-      }
       return audience.hasHistory()
           && (type.isChange() ? delivery.isTargetShared() : Drafts.directive(content).until() == 0);
     }

@@ -226,17 +226,22 @@ public final class GroupClientImpl implements GroupClient {
         encrypts()
             ? ops(chat)
                 .compose(ops -> requests.compute(() -> requireRoom(GroupState.of(ops), target)))
+                .compose(
+                    state ->
+                        role == Role.MEMBER && state.membership(target).isAdmin()
+                            ? sender.awaitTextsOf(chat, target)
+                            : Future.succeededFuture())
             : Future.succeededFuture();
     return checked
-        .compose(room -> sender.send(chat, Change.add(target, role)))
+        .compose(passed -> sender.send(chat, Change.add(target, role)))
         .compose(receipt -> added(chat, target).map(receipt));
   }
 
-  private static @Nullable Void requireRoom(GroupState state, Address newcomer) {
+  private static GroupState requireRoom(GroupState state, Address newcomer) {
     if (isFull(state) && !state.membership(newcomer).isMember()) {
       throw full();
     }
-    return null;
+    return state;
   }
 
   /** Whether a group or channel has no room for another member. */

@@ -92,8 +92,8 @@ public final class OpSender {
   }
 
   /**
-   * Waits until the node's clock has passed the newest text of a user who leaves or is removed. The
-   * node dates the removal, and readers hide that user's later texts.
+   * Waits until the node's clock has passed the newest text of a user whose role ends. The node
+   * dates that op, and readers ignore what follows it without the role.
    */
   Future<Void> awaitTextsOf(Hash chat, Address removed) {
     if (store == null) {

@@ -12,8 +12,8 @@ import dev.parley.client.MessagePage;
 import dev.parley.client.MessagePage.Rejected;
 import dev.parley.client.Receipt;
 import dev.parley.client.Sent;
-import dev.parley.client.content.Content;
 import dev.parley.client.content.Draft;
+import dev.parley.client.content.Drafts;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
@@ -77,7 +77,7 @@ public final class Results {
      */
     public static Preview of(Message message) {
       List<Hash> erased = message.directive().erases();
-      Draft says = erased.isEmpty() ? Draft.of(message) : new Content.Delete(erased).toDraft();
+      Draft says = erased.isEmpty() ? Draft.of(message) : Drafts.ofErasure(message);
       return new PreviewImpl(
           message.key(),
           message.author(),

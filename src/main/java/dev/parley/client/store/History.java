@@ -256,12 +256,12 @@ public final class History {
         });
   }
 
-  /** Returns the ids that some users have deleted as admins, whether or not that is in force. */
+  /** Returns the ids that some users have deleted, whether or not that is in force. */
   public List<Hash> takenDownBy(Hash group, Set<Address> users) {
     return rows.authorsAmong(group, users).stream()
         .flatMap(user -> rows.newest(group, Kind.CHANGE, user, Integer.MAX_VALUE).stream())
         .map(StoredMessage::posted)
-        .filter(change -> change.content() instanceof Content.Delete && !change.erases())
+        .filter(change -> change.content() instanceof Content.Delete)
         .flatMap(delete -> delete.content().targets().stream())
         .distinct()
         .toList();

@@ -13,8 +13,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The signed records of the user's recent messages, kept for re-upload to a node that has lost
- * them.
+ * The signed records of the user's recent messages and of an admin's received deletes, kept for
+ * re-upload to a node that has lost them.
  */
 public final class SignedCopies {
 

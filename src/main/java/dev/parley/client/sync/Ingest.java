@@ -78,7 +78,8 @@ final class Ingest {
               // deleted text.
               kept.stream()
                   .map(ReadMessage::record)
-                  .filter(record -> isOwnAndRecent(record, nowMs))
+                  .filter(record -> record.signed().originTs() > nowMs - SignedCopies.KEPT_MS)
+                  .filter(record -> Reupload.isAllowed(record, self, facts.group()))
                   .forEach(storage.signed()::put);
               return store(chat, kept, facts, inTransaction);
             });
@@ -95,11 +96,6 @@ final class Ingest {
     return (group == null || group.requireGroup().kind() == record.kind())
         && History.mayKeep(record.hlc(), nowMs)
         && !settings.isDeleted(chat, record.hlc(), record.author());
-  }
-
-  private boolean isOwnAndRecent(Message record, long nowMs) {
-    return record.author().equals(self)
-        && record.signed().originTs() > nowMs - SignedCopies.KEPT_MS;
   }
 
   private boolean store(

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Re-uploads records that a node is missing, for example after a restore from a backup: the ops on
- * this device, and the user's own recent messages. Thread-safe.
+ * this device, the user's own recent messages, and an admin's copies of deletes. Thread-safe.
  */
 final class Reupload {
 
@@ -44,6 +44,19 @@ final class Reupload {
     this.sync = sync;
     this.client = sync.client;
     this.self = client.plain().address();
+  }
+
+  /**
+   * A user re-uploads her own messages. An admin also does so for everybody's deletes, whose
+   * authors may be gone.
+   *
+   * @param group null for a dialog
+   */
+  static boolean isAllowed(Message message, Address self, @Nullable GroupState group) {
+    return message.author().equals(self)
+        || !message.directive().erases().isEmpty()
+            && group != null
+            && group.membership(self).isAdmin();
   }
 
   /**
@@ -117,7 +130,9 @@ final class Reupload {
         !copies.isEmpty();
         copies = signed.after(chat, copies.get(copies.size() - 1), BATCH)) {
       Map<Recipient, List<Message>> byChat =
-          copies.stream().collect(Collectors.groupingBy(copy -> Recipient.of(copy, self)));
+          copies.stream()
+              .filter(copy -> copy.author().equals(self) || isAdminOf(copy.chat()))
+              .collect(Collectors.groupingBy(copy -> Recipient.of(copy, self)));
       byChat.keySet().removeIf(one -> sync.storage.chats().get(one).isRemoved);
       Set<Hash> missing =
           sync.api.missing(

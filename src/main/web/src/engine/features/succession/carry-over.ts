@@ -11,7 +11,7 @@ import { backupKeysOf } from '../../store/backup-keys';
 import type { Edit } from '../../store/database';
 import type { Account, Chat, Documents, DocumentType, LockOutPlan, Outgoing } from '../../store/documents';
 import { changedBy, refusedAs } from '../../store/messages/outgoing';
-import { expireSigned } from '../../store/signed';
+import { eraseSigned, signedSince } from '../../store/signed';
 import type { Store } from '../../store/store';
 import { identityOf, newPerson } from '../../sync/people';
 import { secretOf, signingKey } from '../keys/words';
@@ -65,22 +65,41 @@ export function carryOver(store: Store, env: Environment): Promise<void> {
 
 async function follow(store: Store, self: Address, { from, groups }: NonNullable<Account['carryOver']>): Promise<void> {
   const { tables, db } = store;
-  const editAll = async <T extends DocumentType>(type: T, edit: (old: Documents[T]) => Documents[T] | undefined) => {
-    const edits = (await db.all(type)).map(({ id }): [string, Edit<T>] => [id, old => old && edit(old)]);
-    await tables[type].changeAll(new Map(edits));
-  };
   await tables.person.change(from, old => ({
     ...(old ?? newPerson(from)),
     formerSelf: true,
     out: true,
   }));
-  await editAll('chat', chat => (chat.peer ? { ...chat, untold: false } : handedOver(chat, groups[chat.id])));
+  await editAll(store, 'chat', chat => (chat.peer ? { ...chat, untold: false } : handedOver(chat, groups[chat.id])));
+  await moveOutbox(store, from, self);
+  await editAll(store, 'keyRequests', () => undefined);
+  await editAll(store, 'withdrawal', () => undefined);
+  await editAll(store, 'transfer', () => undefined);
+  await editAll(store, 'entry', entry => (entry.kind === Kind.device ? undefined : { ...entry, sent: 0 }));
+  await editAll(store, 'device', device => ({ ...device, read: undefined }));
+  await editAll(store, 'node', () => undefined);
+  // Only the old key could re-upload its messages, but an admin can re-upload any delete.
+  for await (const page of signedSince(db, 0)) {
+    const ids = page.flatMap(({ wire }) => (wire.erases ? [] : wire.msg_id));
+    await db.write(write => eraseSigned(write, ids));
+  }
+  await editAll(store, 'network', old => ({ ...old, joinedBy: undefined, replaced: undefined }));
+}
+
+/** Prepares the outbox for signing with the new key, and reports the changes that this key cannot make. */
+async function moveOutbox(store: Store, from: Address, self: Address): Promise<void> {
+  const { tables, db } = store;
   const continued = (id: ChatId): ChatId => {
     const peer = tables.chat.at(id).peek()?.peer;
     return peer ? dialogId(self, peer === from ? self : peer) : id;
   };
-  const unsent = (await db.all('outgoing')).map(({ value }) => value);
   const isDialog = (id: ChatId): boolean => continued(id) !== id;
+  const all = (await db.all('outgoing')).map(({ value }) => value);
+  // The new key cannot ask for the old dialog, so only its stored messages tell what has arrived there.
+  const delivered = new Set<string>();
+  for (const { id, chat, attempts = [] } of all.filter(one => isDialog(one.chat)))
+    for (const attempt of attempts) if (await db.message(tables.chat.requiredNumber(chat), attempt)) delivered.add(id);
+  const unsent = all.filter(({ id }) => !delivered.has(id));
   // Only the author's key can edit a text, and a dialog knows no successors.
   const needsOldKey = (one: Outgoing): boolean =>
     (one.content.type === EDIT || isDialog(one.chat)) &&
@@ -94,8 +113,8 @@ async function follow(store: Store, self: Address, { from, groups }: NonNullable
     unsent.filter(one => needsOldKey(one) || one.content.type === MOVED || one.heartbeatUntil).map(({ id }) => id),
   );
   // Earlier uploads are invalid, since files are encrypted for their author and chat.
-  await editAll('outgoing', one =>
-    dropped.has(one.id)
+  await editAll(store, 'outgoing', one =>
+    dropped.has(one.id) || delivered.has(one.id)
       ? undefined
       : {
           ...one,
@@ -109,15 +128,15 @@ async function follow(store: Store, self: Address, { from, groups }: NonNullable
           withdraws: undefined,
         },
   );
-  await editAll('keyRequests', () => undefined);
-  await editAll('withdrawal', () => undefined);
-  await editAll('transfer', () => undefined);
-  await editAll('entry', entry => (entry.kind === Kind.device ? undefined : { ...entry, sent: 0 }));
-  await editAll('device', device => ({ ...device, read: undefined }));
-  await editAll('node', () => undefined);
-  // Drop the signed copies, since only the old key could re-upload them.
-  await expireSigned(db, Infinity);
-  await editAll('network', old => ({ ...old, joinedBy: undefined, replaced: undefined }));
+}
+
+async function editAll<T extends DocumentType>(
+  { tables, db }: Store,
+  type: T,
+  edit: (old: Documents[T]) => Documents[T] | undefined,
+): Promise<void> {
+  const edits = (await db.all(type)).map(({ id }): [string, Edit<T>] => [id, old => old && edit(old)]);
+  await tables[type].changeAll(new Map(edits));
 }
 
 function handedOver(chat: Chat, standing: LockOutPlan['groups'][ChatId] | undefined): Chat {

@@ -158,8 +158,11 @@ async function withRetries(env: Environment, work: () => Promise<unknown>): Prom
  * Downloads the dialogs, newest pages first, while the old key still works. Nodes serve a dialog only to its two keys.
  */
 async function fetchDialogs({ session, history }: LockOutParts): Promise<void> {
-  const { chat } = session.store.tables;
+  const { chat, outgoing } = session.store.tables;
   const until = session.env.now() + FETCH_MS;
+  // A text without a response may have arrived, and the new key must not repeat it.
+  for (const { chat: id, attempts } of outgoing.peekAll())
+    if (attempts && chat.at(id).peek()?.peer) await history.resync(id).catch(tolerate(session.env));
   const isIncomplete = (id: ChatId): boolean => !isComplete(session, chat.peekRequired(id));
   let left = chat
     .peekAll()

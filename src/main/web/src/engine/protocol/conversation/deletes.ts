@@ -12,7 +12,6 @@ export function deletesOf(text: Deletable, changes: readonly Posted[], facts: Ch
     changes.filter(({ content }) => content?.type === type && targetsOf(content).includes(text.id));
   const restores = ofType(RESTORE).filter(one => mayChange(one, text) && isByAdmin(facts, one, text));
   return ofType(DELETE).filter(one => {
-    if (one.isErasure) return one.author === text.author;
     if (!mayChange(one, text)) return false;
     if (isByAuthor(facts, one, text)) return true;
     // A retired key has no power over later texts, whatever the date of its delete.

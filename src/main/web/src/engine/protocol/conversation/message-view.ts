@@ -4,6 +4,7 @@ import { DAY } from '../../base/time';
 import { type Content, type Edit, EDIT, type Text, TEXT } from '../content';
 import { isEditable, questionOf } from '../extensions';
 import { ALL, type Mention } from '../items';
+import { timeOf } from '../records';
 import { type ChatFacts, isAdminSince, isAfterRetirement, isMember, mayWrite, NOW, personOf } from './chat-facts';
 import { deletesOf, isUndoneBy } from './deletes';
 import { bySignedTime, type Erased, mayChange, type Posted } from './posted';
@@ -74,8 +75,12 @@ export function messageView(message: Posted, received: readonly Posted[], facts:
     all.reduce((first, { receivedAt = Infinity }) => Math.min(first, receivedAt), Infinity) + ADMIN_DELAY_MS;
   if (finalAt <= now) return { ...deleted, admin, isRevocable: true };
   const eraseAt = Math.min(finalAt, disappearsAt ?? Infinity);
+  // A new device receives old deletes, whose texts the other devices have erased.
+  const isErasedElsewhere = deletes.some(one => one.cameWithText && timeOf(one.hlc) + ADMIN_DELAY_MS <= now);
   const isRestorable =
-    purges.length === 0 && deletes.every(one => isUndoneBy({ author: facts.self, hlc: NOW }, one, message, facts));
+    purges.length === 0 &&
+    !isErasedElsewhere &&
+    deletes.every(one => isUndoneBy({ author: facts.self, hlc: NOW }, one, message, facts));
   return {
     ...deleted,
     state: 'hidden',

@@ -21,10 +21,7 @@ export interface Posted {
   /** The decrypted message type, or the outer type while the message is undecryptable. */
   readonly type: number;
   readonly encrypted: boolean;
-  /**
-   * Whether this is a delete by the signed directive `erases`, which needs no chat key and applies only to its author's
-   * messages.
-   */
+  /** Whether this is a delete by the signed directive `erases`, which needs no chat key. */
   readonly isErasure?: boolean | undefined;
   /** The signed expiry time, at which nodes and devices erase the message. */
   readonly until?: Time | undefined;
@@ -32,6 +29,8 @@ export interface Posted {
   readonly content?: Content | undefined;
   /** When this device received the message. Without this time, an admin's delete only hides and never erases. */
   readonly receivedAt?: Time | undefined;
+  /** Whether this delete has arrived no later than its text, as on a new device. */
+  readonly cameWithText?: true | undefined;
   readonly erased?: Erased | undefined;
 }
 
@@ -42,6 +41,9 @@ export const compareIds = (a: MessageId, b: MessageId): number => (a < b ? -1 : 
 /** The last-write-wins order of changes: by signed time, then by id. */
 export const bySignedTime = (a: Signed, b: Signed): number => a.ts - b.ts || compareIds(a.id, b.id);
 
-/** An unencrypted change applies only to an unencrypted text. Otherwise plaintext would be displayed as encrypted. */
+/**
+ * An unencrypted change applies only to an unencrypted text, or plaintext would be displayed as encrypted. An erasure
+ * has no content to display.
+ */
 export const mayChange = (change: Posted, text: Pick<Posted, 'encrypted'>): boolean =>
-  change.encrypted || !text.encrypted;
+  change.encrypted || change.isErasure === true || !text.encrypted;

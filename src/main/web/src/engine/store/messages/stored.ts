@@ -15,7 +15,7 @@ import {
   type Text,
   withTarget,
 } from '../../protocol/content';
-import { type ChatFacts, personOf } from '../../protocol/conversation/chat-facts';
+import { type ChatFacts, isByAdmin, personOf } from '../../protocol/conversation/chat-facts';
 import { plain } from '../../protocol/conversation/markdown';
 import { ADMIN_DELAY_MS, type MessageView, messageView } from '../../protocol/conversation/message-view';
 import { bySignedTime, compareIds, type Erased, type Posted } from '../../protocol/conversation/posted';
@@ -107,12 +107,13 @@ const keyOf = ({ id, author, type, encrypted, isErasure = false, content }: Chan
 const dependsOnRole = (type: number): boolean => type === DELETE || type === RESTORE;
 
 /**
- * Keeps the first and the last of each author's deletes, and likewise of the restores. Either may be the only one within
- * the author's term as an admin.
+ * Keeps the first and the last of each author's deletes, and likewise of the restores. Those that the author has signed
+ * as an admin count separately, so that void ones cannot displace them.
  */
-function withinDeleteLimit(changes: readonly Change[]): readonly Change[] {
+function withinDeleteLimit(changes: readonly Change[], facts: ChatFacts): readonly Change[] {
   const byAuthor = new Map<string, Change[]>();
-  for (const one of changes) if (dependsOnRole(one.type)) append(byAuthor, keyOf({ ...one, id: '' }), one);
+  for (const one of changes)
+    if (dependsOnRole(one.type)) append(byAuthor, `${keyOf({ ...one, id: '' })} ${isByAdmin(facts, one, one)}`, one);
   const byHlc = (a: Change, b: Change): number => compareHlc(a.hlc, b.hlc) || compareIds(a.id, b.id);
   const dropped = new Set([...byAuthor.values()].flatMap(all => all.sort(byHlc).slice(1, -1)));
   return changes.filter(one => !dropped.has(one));
@@ -122,7 +123,11 @@ function withinDeleteLimit(changes: readonly Change[]): readonly Change[] {
  * Merges changes and drops superseded ones, which bounds the storage for a flood. A known change adopts the node's HLC
  * timestamp. Returns `known` if nothing is new.
  */
-export function mergeChanges(known: readonly Change[], incoming: readonly Change[]): readonly Change[] {
+export function mergeChanges(
+  known: readonly Change[],
+  incoming: readonly Change[],
+  facts: ChatFacts,
+): readonly Change[] {
   if (incoming.length === 0) return known;
   const latest = new Map(known.map(change => [keyOf(change), change]));
   let hasChanged = false;
@@ -132,7 +137,7 @@ export function mergeChanges(known: readonly Change[], incoming: readonly Change
     latest.set(keyOf(change), change);
     hasChanged = true;
   }
-  return hasChanged ? withinResponseLimit(withinDeleteLimit([...latest.values()])) : known;
+  return hasChanged ? withinResponseLimit(withinDeleteLimit([...latest.values()], facts)) : known;
 }
 
 /** Reduces an erased message to its tombstone. */

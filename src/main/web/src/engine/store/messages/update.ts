@@ -59,6 +59,8 @@ const retargeted = (change: Change, target: MessageId): Change => ({
   content: withTarget(change.content, target),
 });
 
+const withItsText = (change: Change): Change => (isDelete(change) ? { ...change, cameWithText: true } : change);
+
 /** Returns the ids of all records that contain a message's text or that of its changes. */
 const recordsOf = (...versions: Message[]): MessageId[] => [
   ...new Set(
@@ -238,9 +240,9 @@ export class Update {
       if (!changes.every(isDelete)) this.rows.shred(target);
     }
     const ids = [...new Set([...(text.attempts ?? []), ...attempts])].slice(0, MAX_ATTEMPTS);
-    const own = all.map(change => retargeted(change, text.id));
+    const own = all.map(change => retargeted(known ? change : withItsText(change), text.id));
     const named = { ...text, ...(ids.length > 0 && { attempts: ids }) };
-    const changes = mergeChanges(text.changes ?? [], own);
+    const changes = mergeChanges(text.changes ?? [], own, this.facts);
     const saved = await this.save(
       known,
       text.erased ? named : this.withChanges(named, changes, [...(text.changes ?? []), ...own]),
@@ -287,7 +289,7 @@ export class Update {
     if (message && message.type !== TEXT) return;
     const waiting = message ? undefined : await this.rows.waiting(target);
     const known = message?.changes ?? waiting?.changes ?? [];
-    const changes = mergeChanges(known, incoming);
+    const changes = mergeChanges(known, incoming, this.facts);
     if (!message) return changes === known ? undefined : this.wait({ ...required(waiting, 'row'), changes });
     const next = this.withChanges(message, changes, [...known, ...incoming]);
     if (changes !== known || next.replacedEdits?.length !== message.replacedEdits?.length)

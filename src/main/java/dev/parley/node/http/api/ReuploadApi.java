@@ -131,7 +131,9 @@ public final class ReuploadApi {
     } catch (Malformed malformed) {
       return new Checked(entry.id(), null, MALFORMED);
     }
-    if (record instanceof Message && !record.author().equals(caller)) {
+    if (record instanceof Message message
+        && !message.author().equals(caller)
+        && message.directive().erases().isEmpty()) {
       return new Checked(entry.id(), null, ErrorCode.USER_MISMATCH.toString());
     }
     return signatures.verify(record)

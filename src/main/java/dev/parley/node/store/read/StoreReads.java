@@ -32,6 +32,7 @@ import dev.parley.node.store.rows.IndexEntry;
 import dev.parley.node.store.rows.Keys;
 import dev.parley.node.store.rows.MemberRow;
 import dev.parley.node.store.rows.MerkleTrees;
+import dev.parley.node.store.rows.MessageKeys;
 import dev.parley.node.store.rows.NodeIdCache;
 import dev.parley.node.store.rows.ReadPositions;
 import dev.parley.node.store.rows.RecentMessagesCache;
@@ -39,6 +40,7 @@ import dev.parley.node.store.rows.RosterRows;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.ReadPosition;
+import dev.parley.protocol.Role;
 import dev.parley.protocol.membership.Group;
 import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.FileRef;
@@ -230,7 +232,7 @@ public final class StoreReads {
     List<FileRef> refs = asked.files().stream().map(id -> new FileRef(user, id)).toList();
     return new Query.MissingRecords(
         user,
-        asked.messages().stream().filter(id -> !isMessageOf(user, id)).toList(),
+        asked.messages().stream().filter(id -> !isConfirmedTo(user, id)).toList(),
         asked.ops().stream()
             .filter(id -> database.get(Column.SEEN_MEMBER, id.view()) == null)
             .toList(),
@@ -241,9 +243,15 @@ public final class StoreReads {
             .toList());
   }
 
-  private boolean isMessageOf(Address author, Hash id) {
+  /** Whether a message is stored, and the user is its author or an admin of its group. */
+  private boolean isConfirmedTo(Address user, Hash id) {
     byte[] seen = database.get(Column.SEEN_MSG, id.view());
-    return seen != null && IndexEntry.of(seen).author().equals(author);
+    if (seen == null) {
+      return false;
+    }
+    IndexEntry entry = IndexEntry.of(seen);
+    return entry.author().equals(user)
+        || groups.role(MessageKeys.chatOf(entry.keyPrefix()), user) == Role.ADMIN;
   }
 
   private MessagesPage withoutPurged(MessagesPage page) {

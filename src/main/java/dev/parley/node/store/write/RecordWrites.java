@@ -166,6 +166,11 @@ public final class RecordWrites implements AutoCloseable {
     };
   }
 
+  /** Whether a record's HLC timestamp is further ahead than clocks may drift. */
+  boolean isAhead(SignedRecord record) {
+    return clock.isAhead(record.hlc());
+  }
+
   private Admission admissionOf(SignedRecord record) {
     return Admission.of(
         record,

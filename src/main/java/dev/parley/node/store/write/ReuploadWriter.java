@@ -33,7 +33,8 @@ import org.rocksdb.RocksDBException;
 
 /**
  * Applies the ops and messages that a device re-uploads in one request. Each is checked like a
- * client's record, and then stored like a peer's. The messages must be the caller's own.
+ * client's record, and then stored like a peer's. A message must be the caller's own, or an
+ * erasure.
  */
 final class ReuploadWriter {
 
@@ -126,10 +127,22 @@ final class ReuploadWriter {
       return Refusal.NOT_INVITED;
     }
     Refusal refusal =
-        message.kind() == ChatKind.DM
-            ? null
-            : groups.refusal(message.chat(), message.kind(), caller, permissionFor(message));
-    return refusal == null ? limits.check(message) : refusal;
+        message.author().equals(caller) ? refusalOfOwn(message) : refusalOfOthers(message);
+    return refusal == null ? limits.check(message, caller) : refusal;
+  }
+
+  private @Nullable Refusal refusalOfOwn(Message message) {
+    return message.kind() == ChatKind.DM
+        ? null
+        : groups.refusal(message.chat(), message.kind(), caller, permissionFor(message));
+  }
+
+  /** An admin re-uploads the erasures of her group's members, who may have left since. */
+  private @Nullable Refusal refusalOfOthers(Message erasure) {
+    if (!permissions.isCallerAdmin(erasure.chat())) {
+      return Refusal.NOT_ADMIN;
+    }
+    return Visibility.isVisible(database, erasure) ? null : Refusal.NOT_MEMBER;
   }
 
   /**
@@ -183,6 +196,9 @@ final class ReuploadWriter {
       }
       return refusal;
     }
+    if (isPostdatedStepDown(op)) {
+      return Refusal.STALE;
+    }
     // Charge the caller before traversing the op's ancestors, whatever the result.
     refusal = orByLimits(op, permissions.precheck(op));
     if (refusal != null) {
@@ -195,6 +211,18 @@ final class ReuploadWriter {
       refusal = Refusal.STALE_PREV;
     }
     return refusal == null ? permissions.retirementRefusal(op) : refusal;
+  }
+
+  /**
+   * Whether an admin steps down with a date in the future, until which his deletes would count.
+   * Another admin may re-upload that op, since her own ops can descend from it.
+   */
+  private boolean isPostdatedStepDown(MemberOp op) {
+    boolean isVouchedFor = !caller.equals(op.author()) && permissions.isCallerAdmin(op.chat());
+    return op.type() == OpType.ADD
+        && op.target().equals(op.author())
+        && writes.isAhead(op)
+        && !isVouchedFor;
   }
 
   private @Nullable Refusal orByLimits(MemberOp op, @Nullable Refusal refusal)

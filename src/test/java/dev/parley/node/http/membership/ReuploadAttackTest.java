@@ -208,6 +208,39 @@ class ReuploadAttackTest {
   }
 
   @Test
+  void no_erasure_of_another_which_only_an_admin_may_reupload() {
+    TestUser ben = network.member();
+    change(ada, group, OpType.ADD, ben.address(), Role.MEMBER, Terms.NONE);
+    Directive erases = Directive.erases(List.of(malloryAdded));
+    Message ofBen = text(ben, "", erases);
+    JsonObject asked = JsonObject.of("messages", List.of(ofBen.key().toHex()));
+    Function<TestUser, List<?>> missingFor =
+        user ->
+            user.now()
+                .signed("POST", "/records/missing", asked.encode())
+                .json()
+                .getJsonArray("messages")
+                .getList();
+
+    assertThat(reupload(mallory, ofBen)).containsExactly("not_admin");
+    assertThat(missingFor.apply(ada)).hasSize(1);
+    assertThat(reupload(ada, ofBen, text(ben), text(network.member(), "", erases)))
+        .containsExactly("accepted", "user_mismatch", "not_member");
+    assertThat(missingFor.apply(ada)).isEmpty();
+    assertThat(missingFor.apply(mallory)).hasSize(1);
+  }
+
+  @Test
+  void no_step_down_that_would_let_her_delete_for_another_year() {
+    Hash promotion = makeAdmin(mallory);
+    ts = System.currentTimeMillis() + 365 * Hlc.DAY_MS;
+    MemberOp stepDown = add(mallory, group, mallory, promotion);
+
+    assertThat(reupload(mallory, stepDown)).containsExactly("stale_timestamp");
+    assertThat(reupload(ada, stepDown)).containsExactly("accepted");
+  }
+
+  @Test
   void no_message_after_her_removal_even_if_it_is_dated_before() {
     Message late = text(mallory);
     assertThat(reupload(mallory, late, remove(ada, mallory, malloryAdded)))
