@@ -1,10 +1,13 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { unbase64 } from 'engine/base/bytes';
+import { DELETE } from 'engine/protocol/content';
 import { type Parley, Refusal } from 'model';
+import { postRecord } from './dialogs';
 import { random } from './environment';
 import { fileProxy, fileWith, loaded, newFile, refuse, settled, talk } from './files';
-import { browser, closeAll, dialog, person, rowOf, say, storedIn, texts, withImportedKey } from './people';
+import { browser, closeAll, dialog, localNode, person, rowOf, say, storedIn, texts, withImportedKey } from './people';
+import { apiOf } from './private-network';
 import { vectors } from './vectors';
 import { eventually, until } from './wait.mjs';
 
@@ -61,12 +64,22 @@ test('a saved archive has the history, and brings back no deleted chat', async (
   assert.doesNotMatch(await storedIn(ada), /a secret plan/);
 });
 
-test('a file that the node no longer has is shown once an archive has brought it', async context => {
+test('a file that the node no longer has is shown once an archive has brought it, despite a void delete', async context => {
   const link = await fileProxy(context);
   const { ben, atAda, atBen } = await talk(undefined, link.url);
   await atAda.send({ text: 'the plan', files: [newFile('ten o’clock')] });
   const file = await fileWith(atBen, 'the plan');
   await loaded(file);
+  const erases = [atBen.messages.value.at(-1)!.id];
+  const chat = { id: atBen.id, kind: 'dm', peer: atBen.conversation.value.peer!.address } as const;
+  await postRecord(await apiOf(ben, localNode), chat, {
+    msg_type: DELETE,
+    text: '',
+    control: new Uint8Array(),
+    erases,
+  });
+  await say(atAda, 'after the delete');
+  await until(() => texts(atBen).includes('after the delete'), 'the next text');
   const backup = await ben.account.createBackup();
   file.cancel();
   await ben.files.clear(atBen.id);

@@ -253,21 +253,20 @@ storyOfBoth('a delete outlasts its admin’s account, although no other admin ha
   assert.deepEqual(await linesOn(await newDevice(cem), club), ['deleted']);
 });
 
-storyOfBoth('an admin’s device re-uploads the lost deletes of those who have left', 1, async cast => {
+storyOfBoth('a new admin’s device re-uploads the lost deletes of one who has left', 1, async cast => {
   const { world, a, ada, ben, cem, club } = cast;
-  await setRole(cast, ben, 'admin');
-  const [ofCem, ofBen] = [await say(cem, club), await say(ben, club)];
+  const [ofCem, ofAda] = [await say(cem, club), await say(ada, club)];
   await world.servers.backUp(a);
-  for (const text of [ofCem, ofBen]) await erase(ben, text);
-  await userActions.leave(ben, club);
+  for (const text of [ofCem, ofAda]) await erase(ada, text);
+  await setRole(cast, ben, 'admin');
+  await userActions.leave(ada, club);
   await world.settle();
-  ben.kill();
 
   await world.servers.restore(a);
   await world.settle(3 * MINUTE);
 
-  // The node erases Ben's own text, which then leaves no placeholder.
-  assert.deepEqual(await linesOn(await newDevice(ada), club), ['deleted']);
+  // The node erases Ada's own text, which then leaves no placeholder.
+  assert.deepEqual(await linesOn(await newDevice(ben), club), ['deleted']);
 });
 
 story('an admin re-uploads the lost delete of her former key', 1, async ({ world, a, ada, cem, club }) => {
@@ -283,12 +282,16 @@ story('an admin re-uploads the lost delete of her former key', 1, async ({ world
   assert.deepEqual(await linesOn(await newDevice(cem), club), ['deleted']);
 });
 
-story('a delete reaches a member who has waited for her replacement link for days', 1, async cast => {
+story('deletes and restores reach a member who has waited for her replacement link for days', 1, async cast => {
   const { world, ada, ben, cem, club } = cast;
-  const text = await say(ben, club);
+  await setRole(cast, ben, 'admin');
+  const [insult, good] = [await say(ada, club), await say(ada, club)];
   await accountActions.lockOut(cem);
   await world.settle();
-  await erase(ada, text);
+  for (const text of [insult, good]) await erase(ben, text);
+  await setRole(cast, ben, 'member');
+  assert.ok(await restoreText(ada, good));
+  await world.settle();
   await world.clock.skip(3 * DAY);
   await world.settle();
 
@@ -297,7 +300,7 @@ story('a delete reaches a member who has waited for her replacement link for day
   assert.ok(await userActions.add(ada, club, cem.person));
   await world.settle(3 * MINUTE);
 
-  assert.deepEqual(await linesOn(cem, club), ['deleted']);
+  assert.deepEqual(await linesOn(cem, club), ['deleted', good.name]);
 });
 
 story('an admin’s new device cannot restore what the other devices have erased', 1, async cast => {

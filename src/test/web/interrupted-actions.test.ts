@@ -160,3 +160,22 @@ story('a delete is reported as refused if its admin has not heard of his demotio
   assert.equal(pageOf(ben).opened.value!.refused.value?.change, 'delete');
   assert.deepEqual(await linesOn(cem, club), [text.name]);
 });
+
+story(
+  'a delete fails if its admin is demoted while it is on its way',
+  1,
+  async cast => {
+    const { ada, ben, cem, club } = cast;
+    await setRole(cast, ben, 'admin');
+    const text = await say(cem, club);
+    ben.trap(MESSAGE, 1, async (_, pass) => {
+      await ada.app.setRole(club.id, ben.person.address, 'member');
+      return pass();
+    });
+
+    await userActions.erase(ben, text);
+
+    assert.equal(text.deletes[0]!.done, undefined);
+  },
+  'Java',
+);

@@ -1,10 +1,9 @@
 /** Signed copies of recent messages, for re-uploading them to a node that has lost them. */
-import type { Address, MessageId, Time } from '../../model';
+import type { MessageId, Time } from '../../model';
 import { chunks } from '../base/lists';
 import { DAY } from '../base/time';
-import type { WireMessage } from '../protocol/wire';
 import type { Database } from './database';
-import type { Chat, SignedCopy } from './documents';
+import type { SignedCopy } from './documents';
 import { signedRow } from './rows';
 import type { Write } from './schema';
 
@@ -12,10 +11,6 @@ import type { Write } from './schema';
 export const REUPLOAD_MS = 30 * DAY;
 
 const PAGE = 100;
-
-/** A user re-uploads her own messages. An admin also does so for everybody's deletes, whose authors may be gone. */
-export const mayReupload = ({ role }: Chat, { author, erases }: WireMessage, self: Address): boolean =>
-  author === self || (role === 'admin' && erases !== undefined);
 
 /** Stores a signed copy, or updates the HLC timestamp of an existing one. */
 export async function putSigned({ tx, cipher }: Write, copy: SignedCopy): Promise<void> {

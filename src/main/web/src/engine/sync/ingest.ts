@@ -15,7 +15,7 @@ import { isHash, isHlc, signedMessageOf, type WireMessage } from '../protocol/wi
 import type { Chat, Message, Outgoing, SignedCopy } from '../store/documents';
 import { knownAmong, type Listing } from '../store/inventory';
 import type { ExtraWrites, Messages } from '../store/messages/messages';
-import { mayReupload, REUPLOAD_MS } from '../store/signed';
+import { REUPLOAD_MS } from '../store/signed';
 import type { GrantReader } from './e2ee/grant-reader';
 import type { KeyStore } from './e2ee/key-store';
 import type { Opener } from './e2ee/opener';
@@ -95,8 +95,10 @@ export class Ingest {
     const opened = await this.reader.open(chat, genuine, pause);
     const valid = renewedPins ? opened.map(message => restrictRenewed({ ...message, renewedPins })) : opened;
     const invalid = range ? incoming.filter(wire => !genuine.includes(wire)).map(positionOf) : [];
+    // Any member can become an admin, who re-uploads the deletes of those who have left.
     const signed = genuine
-      .filter(wire => mayReupload(chat, wire, this.session.self) && wire.ts > this.session.env.now() - REUPLOAD_MS)
+      .filter(({ author, erases }) => author === this.session.self || (erases && !chat.peer))
+      .filter(({ ts }) => ts > this.session.env.now() - REUPLOAD_MS)
       .map(wire => this.signedCopyOf(wire));
     const added = await this.store(chat, valid, { ...along, listing: { valid, invalid, known, range }, signed });
     if (grants.length > 0 || valid.some(({ encrypted }) => encrypted)) added.push(...(await this.openWaiting(id)));

@@ -19,6 +19,7 @@ import {
   messageKind,
   MOVED,
   NOT_FOR_READING,
+  type Restore,
   RESTORE,
   TEXT,
   TIMER,
@@ -340,7 +341,8 @@ export class Outbox {
     const outgoing = this.withSentIds(unsent);
     const { type } = outgoing.content;
     const targets = await this.targetsOf(outgoing);
-    if (outgoing.content.type === DELETE) return this.signDelete(chat, outgoing.content, targets);
+    if (outgoing.content.type === DELETE || outgoing.content.type === RESTORE)
+      return this.signUnencrypted(chat, outgoing.content, targets);
 
     // Nodes accept any message from a channel's non-admins, but clients would show only responses.
     if (chat.kind === 'channel' && chat.role === 'member' && !messageKind(type).isResponse)
@@ -360,15 +362,13 @@ export class Outbox {
     return { ...signed, keyId: key.id, timer, conditions };
   }
 
-  /** Signs a delete. It is unencrypted, so that nodes and all later readers can apply it. */
-  private async signDelete(chat: Chat, { targets, isCopy }: Delete, stored: readonly Message[]): Promise<Signed> {
-    const all = new Set([...targets, ...stored.flatMap(({ attempts = [] }) => attempts)]);
-    const erases = [...all].slice(0, MAX_NAMED).sort();
-    const control = isCopy ? encodeItem(Item.forwarded, NOTHING) : NOTHING;
+  /** Signs a delete or a restore. These need no chat key, so that they reach everybody who has their targets. */
+  private async signUnencrypted(chat: Chat, content: Delete | Restore, targets: readonly Message[]): Promise<Signed> {
+    const needsRole = content.type === RESTORE || targets.some(({ author }) => author !== this.session.self);
     // The preconditions reveal a change of roles that this device has missed.
-    const needsRole = stored.some(({ author }) => author !== this.session.self);
     const conditions = needsRole ? (await this.sealer.audienceOf(chat)).conditions : undefined;
-    return { ...(await signMessage(this.session, chat, { msg_type: DELETE, text: '', control, erases })), conditions };
+    const fields = content.type === DELETE ? erasureOf(content, targets) : { control: encodeContent(content).control };
+    return { ...(await signMessage(this.session, chat, { msg_type: content.type, text: '', ...fields })), conditions };
   }
 
   /** Returns the stored targets of a change. */
@@ -391,8 +391,8 @@ export class Outbox {
    */
   private sharingOf(chat: Chat, outgoing: Pick<Outgoing, 'content'>, targets: readonly Message[]): Sharing {
     if (outgoing.content.type === TEXT) return audience => audience.history && !this.timerFor(chat, outgoing, audience);
-    // Whoever may read a text must learn of its restore and its amendments, even if the history is off now.
-    const isForAllReaders = outgoing.content.type === RESTORE || isAmendment(contentToSend(outgoing));
+    // Whoever may read a text must learn of its amendments, even if the history is off now.
+    const isForAllReaders = isAmendment(contentToSend(outgoing));
     const mayBeShared = targets.some(({ shared }) => shared);
     return ({ history }) => (history || isForAllReaders) && !chat.peer && mayBeShared;
   }
@@ -455,6 +455,15 @@ function withAttempt(outgoing: Outgoing, chat: Chat, signed: Signed): Outgoing {
     attempts = [],
   } = outgoing;
   return { ...outgoing, signed, first, attempts: [...attempts.slice(0, MAX_ATTEMPTS - 1), signed.id] };
+}
+
+/** Encodes a delete with the directive `erases`, which also names the other attempts of its stored targets. */
+function erasureOf({ targets, isCopy }: Delete, stored: readonly Message[]) {
+  const all = new Set([...targets, ...stored.flatMap(({ attempts = [] }) => attempts)]);
+  return {
+    control: isCopy ? encodeItem(Item.forwarded, NOTHING) : NOTHING,
+    erases: [...all].slice(0, MAX_NAMED).sort(),
+  };
 }
 
 /** Encodes an entry's content. A text of maximum length has room for only one of the items `previous` and `repeats`. */

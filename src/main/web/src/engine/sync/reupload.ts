@@ -17,7 +17,7 @@ import { resolved } from '../protocol/rules/resolve';
 import { require, type WireMessage } from '../protocol/wire';
 import type { Group, NodeState, Outgoing } from '../store/documents';
 import { filesToSend } from '../store/messages/outgoing';
-import { eraseSigned, expireSigned, mayReupload, REUPLOAD_MS, signedCopyOf, signedSince } from '../store/signed';
+import { eraseSigned, expireSigned, REUPLOAD_MS, signedCopyOf, signedSince } from '../store/signed';
 import { ChatJobs } from './chat-jobs';
 import type { Groups } from './groups';
 import type { ErrorCode } from './node/api';
@@ -191,13 +191,13 @@ export class Reupload {
   /** Re-uploads missing messages and files. Returns the chats in which some are still missing. */
   private async reuploadMessages({ since, chats }: Scope): Promise<ChatId[]> {
     const { db } = this.session.store;
-    const asked: Pick<WireMessage, 'msg_id' | 'chat_id'>[] = [];
+    const asked: Pick<WireMessage, 'msg_id' | 'chat_id' | 'author'>[] = [];
     const files: OwnFile[] = [];
     for await (const page of signedSince(db, chats.size > 0 ? 0 : since)) {
       const wires = page
         .map(({ wire }) => wire)
         .filter(wire => (wire.ts >= since || chats.has(wire.chat_id)) && this.mayPost(wire));
-      asked.push(...wires.map(({ msg_id, chat_id }) => ({ msg_id, chat_id })));
+      asked.push(...wires.map(({ msg_id, chat_id, author }) => ({ msg_id, chat_id, author })));
       files.push(...(await Promise.all(wires.map(wire => this.filesOf(wire)))).flat());
     }
     const missing = await this.missing(
@@ -210,7 +210,10 @@ export class Reupload {
       MAX_RECORDS,
     ))
       for (const id of await this.reuploadCopies(ids)) refused.add(id);
-    await this.markUndelivered(asked, refused);
+    await this.markUndelivered(
+      asked.filter(({ author }) => author === this.session.self),
+      refused,
+    );
     const lost = await this.missing(
       'files',
       files.map(({ item }) => item.id),
@@ -222,9 +225,9 @@ export class Reupload {
     return [...asked.filter(({ msg_id }) => refused.has(msg_id)).map(({ chat_id }) => chat_id), ...uploading];
   }
 
-  private mayPost(wire: WireMessage): boolean {
-    const chat = this.tables.chat.at(wire.chat_id).peek();
-    return !!chat && !!(chat.peer ?? chat.role) && mayReupload(chat, wire, this.session.self);
+  private mayPost({ chat_id, author }: WireMessage): boolean {
+    const { peer, role } = this.tables.chat.at(chat_id).peek() ?? {};
+    return author === this.session.self ? !!(peer ?? role) : role === 'admin';
   }
 
   /** The files of a text, unless the nodes have deleted them by now. */

@@ -21,6 +21,7 @@ import dev.parley.client.content.Draft;
 import dev.parley.client.content.Drafts;
 import dev.parley.client.content.SendConditions;
 import dev.parley.client.conversation.Actions;
+import dev.parley.client.conversation.ChatFacts;
 import dev.parley.client.conversation.Posted;
 import dev.parley.client.conversation.Repeats;
 import dev.parley.client.devices.DeviceMap;
@@ -391,7 +392,25 @@ final class ChatWriter {
                 targets.stream().filter(text -> !text.own()).map(ChatMessage::id))
             .flatMap(Function.identity())
             .toList();
-    return postDeletes(chat, ids, false, check);
+    Sent sent = postDeletes(chat, ids, false, check);
+    if (sent != null && own.size() < targets.size()) {
+      requireRole(chat, targets, sent.receipt().hlc());
+    }
+    return sent;
+  }
+
+  /**
+   * Nodes cannot check an admin's delete, and readers silently ignore one whose author has lost the
+   * role in the meantime.
+   */
+  private void requireRole(Recipient chat, List<ChatMessage> deleted, long hlc) {
+    ChatReader.tryToFetch(() -> await(client.readGroup(chat.chat(self))));
+    ChatFacts facts = reader.sync.facts(chat, user -> false);
+    boolean needsRole =
+        deleted.stream().anyMatch(text -> !facts.people().isSamePerson(text.author(), self));
+    if (needsRole && !facts.wasAdmin(self, hlc)) {
+      throw new RefusedException(NOT_ALLOWED, "only admins can delete the messages of others");
+    }
   }
 
   /** Signs copies of the deletes of other users' texts. See {@link PurgedDeletes}. */

@@ -84,7 +84,8 @@ final class PurgedDeletes {
   }
 
   private void copy(Recipient.Group group, Set<Address> purged) {
-    List<Hash> targets = history.takenDownBy(group.chat(), purged);
+    List<Hash> targets =
+        history.takenDownBy(group.chat(), purged, reader.sync.facts(group, user -> false));
     if (targets.isEmpty() || !mayNeedCopies(group, targets)) {
       return;
     }

@@ -82,7 +82,7 @@ public record ChatFacts(
     return isAdminSince(self, Long.MAX_VALUE) || people().currentKey(author).equals(self);
   }
 
-  boolean wasAdmin(Address user, long hlc) {
+  public boolean wasAdmin(Address user, long hlc) {
     return group != null && group.membership(user).roleAt(hlc) == Role.ADMIN;
   }
 

@@ -21,9 +21,7 @@ record Deletes(Hash id, long hlc, Posted text, ChatFacts facts) {
   /** Returns the deletes that are authorized, and that no admin has undone. */
   List<Posted> inForce(Collection<Posted> changes) {
     List<Posted> restores =
-        ofType(Content.Type.RESTORE, changes).stream()
-            .filter(restore -> restore.mayChange(text) && isByAdmin(restore))
-            .toList();
+        ofType(Content.Type.RESTORE, changes).stream().filter(this::isByAdmin).toList();
     return ofType(Content.Type.DELETE, changes).stream()
         .filter(delete -> isInForce(delete, restores))
         .toList();

@@ -256,12 +256,16 @@ public final class History {
         });
   }
 
-  /** Returns the ids that some users have deleted, whether or not that is in force. */
-  public List<Hash> takenDownBy(Hash group, Set<Address> users) {
+  /**
+   * Returns the ids that some users have deleted while they were admins, whether or not that is in
+   * force.
+   */
+  public List<Hash> takenDownBy(Hash group, Set<Address> users, ChatFacts facts) {
     return rows.authorsAmong(group, users).stream()
         .flatMap(user -> rows.newest(group, Kind.CHANGE, user, Integer.MAX_VALUE).stream())
         .map(StoredMessage::posted)
         .filter(change -> change.content() instanceof Content.Delete)
+        .filter(delete -> facts.wasAdmin(delete.author(), delete.hlc()))
         .flatMap(delete -> delete.content().targets().stream())
         .distinct()
         .toList();

@@ -13,7 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The signed records of the user's recent messages and of an admin's received deletes, kept for
+ * The signed records of the user's recent messages and of the deletes in her groups, kept for
  * re-upload to a node that has lost them.
  */
 public final class SignedCopies {

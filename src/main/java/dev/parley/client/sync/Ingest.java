@@ -78,8 +78,7 @@ final class Ingest {
               // deleted text.
               kept.stream()
                   .map(ReadMessage::record)
-                  .filter(record -> record.signed().originTs() > nowMs - SignedCopies.KEPT_MS)
-                  .filter(record -> Reupload.isAllowed(record, self, facts.group()))
+                  .filter(record -> mayNeedReupload(record, nowMs))
                   .forEach(storage.signed()::put);
               return store(chat, kept, facts, inTransaction);
             });
@@ -96,6 +95,13 @@ final class Ingest {
     return (group == null || group.requireGroup().kind() == record.kind())
         && History.mayKeep(record.hlc(), nowMs)
         && !settings.isDeleted(chat, record.hlc(), record.author());
+  }
+
+  /** Any member can become an admin, who re-uploads the deletes of those who have left. */
+  private boolean mayNeedReupload(Message record, long nowMs) {
+    boolean isDeleteInGroup = record.peer() == null && !record.directive().erases().isEmpty();
+    return (record.author().equals(self) || isDeleteInGroup)
+        && record.signed().originTs() > nowMs - SignedCopies.KEPT_MS;
   }
 
   private boolean store(

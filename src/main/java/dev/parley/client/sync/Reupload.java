@@ -27,7 +27,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Re-uploads records that a node is missing, for example after a restore from a backup: the ops on
- * this device, the user's own recent messages, and an admin's copies of deletes. Thread-safe.
+ * this device, the user's own recent messages, and the deletes in her groups if she is an admin.
+ * Thread-safe.
  */
 final class Reupload {
 
@@ -44,19 +45,6 @@ final class Reupload {
     this.sync = sync;
     this.client = sync.client;
     this.self = client.plain().address();
-  }
-
-  /**
-   * A user re-uploads her own messages. An admin also does so for everybody's deletes, whose
-   * authors may be gone.
-   *
-   * @param group null for a dialog
-   */
-  static boolean isAllowed(Message message, Address self, @Nullable GroupState group) {
-    return message.author().equals(self)
-        || !message.directive().erases().isEmpty()
-            && group != null
-            && group.membership(self).isAdmin();
   }
 
   /**

@@ -241,13 +241,13 @@ public final class PushVerticle extends VerticleBase {
     if (message.type() == RESPONSE) {
       return null;
     }
-    // Any other message may delete or edit its author's text on display, so that push is repeated.
-    // In a muted chat, only a delete is worth it.
-    Notification shown =
-        push.subscriptions().recentNotifications(user).ofMessage(message.chat(), message.author());
-    return shown != null && (!isMuted || message.directive().erases().contains(shown.id()))
-        ? shown
-        : null;
+    // A delete of the text on display repeats its push, also that of an admin. So does any other
+    // message of its author, which may be an edit, unless the chat is muted.
+    RecentNotifications recent = push.subscriptions().recentNotifications(user);
+    Notification deleted = recent.deletedBy(message);
+    return deleted != null || isMuted
+        ? deleted
+        : recent.ofMessage(message.chat(), message.author());
   }
 
   private void delay(Address user, Notification notification) {

@@ -4,6 +4,7 @@ import dev.parley.node.bus.Notification;
 import dev.parley.node.bus.Notification.Cause;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.records.Message;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -56,6 +57,15 @@ final class RecentNotifications {
   synchronized @Nullable Notification ofMessage(Hash chat, Address author) {
     return all.stream()
         .filter(one -> one.id() != null && one.chat().equals(chat) && one.author().equals(author))
+        .findAny()
+        .orElse(null);
+  }
+
+  /** Returns the notification for a message that another one names in {@code erases}. */
+  synchronized @Nullable Notification deletedBy(Message delete) {
+    return all.stream()
+        .filter(one -> one.id() != null && one.chat().equals(delete.chat()))
+        .filter(one -> delete.directive().erases().contains(one.id()))
         .findAny()
         .orElse(null);
   }

@@ -3,7 +3,7 @@ import type { Address, ChatId } from '../../../model';
 import { equal, unhex } from '../../base/bytes';
 import { required } from '../../base/errors';
 import { DAY } from '../../base/time';
-import { DELETE, filesOf } from '../../protocol/content';
+import { filesOf } from '../../protocol/content';
 import { encryptedFiles, storedFileName } from '../../protocol/files/item';
 import { idInList, idOfBytes, recordSize } from '../../protocol/files/pieces';
 import type { GroupState } from '../../protocol/group';
@@ -172,7 +172,7 @@ export class Merge {
     require(number !== undefined, 'a record before its chat');
     const message = await new Rows(this.write, number).get(id);
     const item = message && encryptedFiles(filesOf(message)).find(one => one.id === file);
-    if (!item || message.changes?.some(({ type }) => type === DELETE)) return;
+    if (!item) return;
     const name = storedFileName({ chat, author: message.author }, item);
     const known = await tx.objectStore('held').index('name').get(name);
     const list = known && (await tx.objectStore('pieces').get([required(known.number, 'number'), LIST]));

@@ -10,7 +10,7 @@ type Deletable = Pick<Posted, 'id' | 'author' | 'hlc' | 'encrypted'>;
 export function deletesOf(text: Deletable, changes: readonly Posted[], facts: ChatFacts): Posted[] {
   const ofType = (type: number): Posted[] =>
     changes.filter(({ content }) => content?.type === type && targetsOf(content).includes(text.id));
-  const restores = ofType(RESTORE).filter(one => mayChange(one, text) && isByAdmin(facts, one, text));
+  const restores = ofType(RESTORE).filter(one => isByAdmin(facts, one, text));
   return ofType(DELETE).filter(one => {
     if (!mayChange(one, text)) return false;
     if (isByAuthor(facts, one, text)) return true;

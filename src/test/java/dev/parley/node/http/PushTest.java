@@ -282,6 +282,29 @@ class PushTest {
   }
 
   @Test
+  void an_admins_delete_repeats_the_push_of_the_text_on_display() {
+    Notified alice = Notified.at(service, node, "/alice");
+    TestUser admin = alice.friend();
+    Hash group = admin.found(ChatKind.GROUP, Terms.NONE, alice.user(), bob);
+    alice.user().markGroup(group, 1);
+    Message text = bob.message(group, ChatKind.GROUP, Directive.NONE);
+    alice.getsOneBy(() -> bob.send(text));
+    Directive erases = Directive.erases(List.of(text.key()));
+
+    alice.getsOneBy(
+        () ->
+            admin.send(
+                Message.group(
+                    group,
+                    ChatKind.GROUP,
+                    13,
+                    "",
+                    Bytes.EMPTY,
+                    erases,
+                    admin.unsigned(++admin.ts))));
+  }
+
+  @Test
   void a_hint_adds_no_push_without_a_mute() {
     Notified alice = Notified.at(service, node, "/alice");
     Notified marker = Notified.at(service, node, "/marker");

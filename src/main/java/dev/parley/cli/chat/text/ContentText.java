@@ -99,9 +99,10 @@ public final class ContentText {
 
   /** Describes a reaction, a vote, an edit, a delete or a new timer. The result is not escaped. */
   public static String change(ChatMessage change, Function<Address, String> name) {
-    // A delete with an erase directive is never encrypted, since nodes must read it.
-    boolean erases = !ChatMessages.read(change).record().directive().erases().isEmpty();
-    String remark = erases ? "" : ChatMessages.remark(change);
+    // Deletes and restores are never encrypted, and have no words that a warning could be about.
+    boolean isWordless =
+        change.content() instanceof Content.Delete || change.content() instanceof Content.Restore;
+    String remark = isWordless ? "" : ChatMessages.remark(change);
     return name.apply(change.author())
         + ' '
         + action(change.content(), name)

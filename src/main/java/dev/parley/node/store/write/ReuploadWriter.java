@@ -18,6 +18,7 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.clock.Hlc;
 import dev.parley.protocol.membership.Group;
+import dev.parley.protocol.membership.GroupOp;
 import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.Message;
 import dev.parley.protocol.records.OpType;
@@ -196,7 +197,7 @@ final class ReuploadWriter {
       }
       return refusal;
     }
-    if (isPostdatedStepDown(op)) {
+    if (isPostdatedResignation(op)) {
       return Refusal.STALE;
     }
     // Charge the caller before traversing the op's ancestors, whatever the result.
@@ -214,13 +215,14 @@ final class ReuploadWriter {
   }
 
   /**
-   * Whether an admin steps down with a date in the future, until which his deletes would count.
-   * Another admin may re-upload that op, since her own ops can descend from it.
+   * Whether a group's admin leaves or steps down with a date in the future, until which his deletes
+   * would count. Another admin may re-upload that op, since her own ops can descend from it.
    */
-  private boolean isPostdatedStepDown(MemberOp op) {
+  private boolean isPostdatedResignation(MemberOp op) {
     boolean isVouchedFor = !caller.equals(op.author()) && permissions.isCallerAdmin(op.chat());
-    return op.type() == OpType.ADD
-        && op.target().equals(op.author())
+    return op.kind() != ChatKind.NETWORK
+        && GroupOp.of(op).isGivingUp()
+        && groups.role(op.chat(), op.author()) == Role.ADMIN
         && writes.isAhead(op)
         && !isVouchedFor;
   }

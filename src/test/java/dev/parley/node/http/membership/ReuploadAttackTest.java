@@ -231,12 +231,13 @@ class ReuploadAttackTest {
   }
 
   @Test
-  void no_step_down_that_would_let_her_delete_for_another_year() {
+  void no_step_down_or_leave_that_would_let_her_delete_for_another_year() {
     Hash promotion = makeAdmin(mallory);
     ts = System.currentTimeMillis() + 365 * Hlc.DAY_MS;
     MemberOp stepDown = add(mallory, group, mallory, promotion);
 
-    assertThat(reupload(mallory, stepDown)).containsExactly("stale_timestamp");
+    assertThat(reupload(mallory, stepDown, remove(mallory, mallory, promotion)))
+        .containsExactly("stale_timestamp", "stale_timestamp");
     assertThat(reupload(ada, stepDown)).containsExactly("accepted");
   }
 
