@@ -118,4 +118,27 @@ test('a group shows nothing of a lock-out’s key that its owner has never used'
   await idle(max);
   assert.deepEqual(unnamed(), []);
   assert.equal(chat.members.value.length, 2);
+
+  await returned.colleagues.deleteAccount();
+  await until(() => chat.members.value.some(({ person }) => person.deleted), 'the deletion');
+  assert.ok(!chat.messages.value.some(({ content }) => content.type === 'new_account'));
+});
+
+test('the offer of a successor names its role, and does not mark a name that it has taken a moment later', async () => {
+  const [nia, oz] = [await member('Nia'), await member('Oz')];
+  const old = addressOf(nia);
+  const group = await oz.groups.create('group', 'Crew', [old]);
+  const chat = await openGroup(oz, group);
+  await oz.groups.setRole(group, old, 'admin');
+  const returned = await browser(node);
+  await follow(returned, await admin.replace(old));
+  await until(() => chat.replacements.value.length === 1, 'the offer');
+  await idle(returned);
+  await oz.people.lookUp(addressOf(returned));
+
+  await returned.account.rename('Nia');
+
+  await until(() => chat.replacements.value[0]?.now.name === 'Nia', 'the name');
+  const { before, becomesAdmin } = chat.replacements.value[0]!;
+  assert.deepEqual([before.nameMark, becomesAdmin], [undefined, true]);
 });

@@ -168,14 +168,14 @@ story(
     const { ada, ben, cem, club } = cast;
     await setRole(cast, ben, 'admin');
     const text = await say(cem, club);
-    ben.trap(MESSAGE, 1, async (_, pass) => {
+    ben.trap(/^POST .*\/control$/, 1, async (_, pass) => {
       await ada.app.setRole(club.id, ben.person.address, 'member');
       return pass();
     });
 
-    await userActions.erase(ben, text);
+    await erase(ben, text);
 
-    assert.equal(text.deletes[0]!.done, undefined);
+    assert.ok(cast.world.story.some(({ line }) => /gives up Delete.*only admins/.test(line)));
   },
   'Java',
 );

@@ -8,6 +8,8 @@ export interface NewAccount {
   readonly now?: Person;
   /** The admin whose link has admitted the successor. Absent if the old account, which may be stolen, has made it. */
   readonly confirmedBy?: Person;
+  /** Whether adding the successor to a group makes it an admin, as the old account was. */
+  readonly becomesAdmin?: boolean;
 }
 
 export interface Replacement extends NewAccount {

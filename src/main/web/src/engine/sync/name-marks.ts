@@ -78,9 +78,12 @@ export class NameMarks {
 
   private claimOf(key: Address, name: string): NameClaim {
     const known = this.session.store.tables.person.getRequired(key);
-    const hasKeptName = (later: Address): boolean =>
-      [this.profileSkeleton, this.skeleton].some(of => of(later).value === name) &&
-      !this.session.store.tables.person.getRequired(later).named?.notBefore;
+    const hasKeptName = (later: Address): boolean => {
+      const { named, formerNames } = this.session.store.tables.person.getRequired(later);
+      // A new key may publish its identity before its first name, as a bot does.
+      const wasRenamed = !!named?.notBefore && formerNames !== undefined;
+      return !wasRenamed && [this.profileSkeleton, this.skeleton].some(of => of(later).value === name);
+    };
     const successors = this.session.store.personMap.value.chain(key).slice(1);
     // Otherwise a retired key could reserve a name for its successor.
     const person = successors.every(hasKeptName) ? this.newestKey(key).value : key;

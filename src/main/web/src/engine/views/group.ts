@@ -186,9 +186,10 @@ export class GroupView {
     const person = (address: Address) => this.people.at(address).value;
     return vacanciesIn(state, this.ops.value, this.successors)
       .filter(({ next }) => !person(next).outside)
-      .map(({ old, next, confirmedBy }) => ({
+      .map(({ old, next, role, confirmedBy }) => ({
         before: this.people.show(old),
         now: person(next),
+        ...(role === 'admin' && { becomesAdmin: true }),
         ...(confirmedBy && { confirmedBy: person(confirmedBy) }),
       }));
   }
@@ -255,7 +256,10 @@ export class GroupView {
     const [first, last] = [isBeginning ? 0 : timeOf(from ?? '0'), until === undefined ? Infinity : timeOf(until)];
     const isInWindow = ({ shown }: { shown: Time }): boolean => first <= shown && shown <= last;
     return [
-      ...this.opEvents.value.filter(isInWindow).flatMap(event => this.show(event, state)),
+      ...this.opEvents.value
+        .filter(isInWindow)
+        .flatMap(event => this.show(event, state))
+        .filter(({ author, content }) => !(author.deleted && content.type === 'new_account')),
       ...this.accessChanges.value.filter(isInWindow).map(({ user, hasAccess, shown }) => {
         const change = hasAccess ? 'gained_access' : 'lost_access';
         return this.line(`${change}-${user}-${shown}`, user, shown, { type: 'member', change });

@@ -89,7 +89,7 @@ export function MessageRow({
           <p class={`author ${colourOf(author)}`}>
             <Name person={author} />
             <AdminBadge person={author} />
-            {author.replaced && !own && <span class="name-mark quiet">{t('person.previous')}</span>}
+            {author.replaced && !author.deleted && !own && <span class="name-mark quiet">{t('person.previous')}</span>}
           </p>
         )}
         {forwarded && (

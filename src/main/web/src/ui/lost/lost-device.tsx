@@ -75,6 +75,7 @@ function Waiting(): JSX.Element {
     <Page title={t('lost.done')}>
       <p class="page-intro quiet">{t('lost.waiting.text')}</p>
       <PasteField />
+      <p class="page-intro quiet">{t('lost.waiting.elsewhere')}</p>
     </Page>
   );
 }

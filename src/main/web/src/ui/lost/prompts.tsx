@@ -29,7 +29,9 @@ export function NewAccountPrompt({ chat, change }: { chat: Chat; change: NewAcco
       actions={[{ label: t(isDialog ? 'newAccount.accept' : 'newAccount.replace'), run: agree }]}
     >
       {now.name && now.name !== before.name && `${t('newAccount.named', { name: nameOf(now) })} `}
-      {t(isDialog ? 'newAccount.dialog' : 'newAccount.group', { name })}
+      {t(isDialog ? 'newAccount.dialog' : change.becomesAdmin ? 'newAccount.group.admin' : 'newAccount.group', {
+        name,
+      })}
     </Prompt>
   );
 }

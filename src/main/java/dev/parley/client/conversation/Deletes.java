@@ -58,10 +58,11 @@ record Deletes(Hash id, long hlc, Posted text, ChatFacts facts) {
    */
   private boolean undoes(Posted restore, Posted delete) {
     boolean isCopy = delete.content() instanceof Content.Delete it && it.isCopy();
+    boolean isOut =
+        facts.wasRetired().test(delete.author(), Long.MAX_VALUE) || facts.isPurged(delete);
     return delete.hlc() < restore.hlc()
         && (isCopy
-            || facts.wasRetired().test(delete.author(), Long.MAX_VALUE)
-                && !restore.author().equals(delete.author())
+            || isOut && !restore.author().equals(delete.author())
             || !facts.wasAdmin(delete.author(), Math.max(restore.hlc(), hlc)));
   }
 }

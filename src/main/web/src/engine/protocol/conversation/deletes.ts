@@ -1,7 +1,7 @@
 /** Decides which deletes of a text are in force. */
 import { DELETE, RESTORE, targetsOf } from '../content';
 import { compareHlc } from '../records';
-import { type ChatFacts, isAfterRetirement, isByAdmin } from './chat-facts';
+import { type ChatFacts, isAfterRetirement, isByAdmin, isPurged } from './chat-facts';
 import { mayChange, type Posted } from './posted';
 
 type Deletable = Pick<Posted, 'id' | 'author' | 'hlc' | 'encrypted'>;
@@ -37,6 +37,7 @@ export function isUndoneBy(
   const { author, content } = deletion;
   if (compareHlc(deletion.hlc, restore.hlc) >= 0 || isByAuthor(facts, deletion, text)) return false;
   if (content?.type === DELETE && content.isCopy) return true;
-  const isRetired = facts.retired?.[author] !== undefined && restore.author !== author;
-  return isRetired || !isByAdmin(facts, { author, hlc: restore.hlc }, text);
+  // A key that is out of the network can still be listed as the group's admin.
+  const isOut = facts.retired?.[author] !== undefined || isPurged(facts, deletion);
+  return (isOut && restore.author !== author) || !isByAdmin(facts, { author, hlc: restore.hlc }, text);
 }
