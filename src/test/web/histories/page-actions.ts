@@ -87,14 +87,17 @@ export async function purge(device: Device, text: Text): Promise<boolean> {
 /** Undoes the purge of a text, if it is the latest one that anybody has tried. */
 export async function undoPurge(device: Device, text: Text): Promise<boolean> {
   const { app, world } = device;
-  const purges = [...world.record.texts.values()].flatMap(one => one.deletes.filter(({ isPurge }) => isPurge));
+  const purges = [...world.record.texts.values()].flatMap(one =>
+    one.deletes.filter(deletion => deletion.isPurge && deletion !== one.device.person.accountDeletion),
+  );
   const latest = purges.sort((a, b) => a.time - b.time).at(-1);
   if (!(app instanceof Tab) || !latest?.done || latest.undo || latest.device !== device) return false;
   if (!text.deletes.includes(latest) || world.clock.now() - latest.time > DAY) return false;
   latest.undo = actionOf(device);
   await attempt(latest.undo, `undoes the purge of ${text.name}`, { room: text.room, text }, async () => {
     const admin = await app.parley.admin();
-    const [newest] = (await admin.overview()).recentPurges;
+    // The list also has the account deletions.
+    const newest = (await admin.overview()).recentPurges.find(({ authors }) => authors.length === 0);
     if (newest) await admin.undoPurge(newest);
   });
   return true;
