@@ -1,7 +1,9 @@
 /** Generates a random history. Its seed decides the choices, but not the timing. */
 import { ACTIONS } from './actions';
+import type { Device } from './device';
 import { SeededRandom } from './seeded-random';
 import { DEVICE_FAULTS, NETWORK_FAULTS, NODE_FAULTS } from './faults';
+import type { Person } from './record';
 import type { Setup, Step } from './steps';
 import type { World } from './world';
 
@@ -75,12 +77,29 @@ function aimed(world: World, rng: SeededRandom, newText: () => string): Step[] {
     rng.oneIn(20) && { action: 'node killed', node },
     { action: 'time passes', seconds: 0 },
     isRestored && { action: 'restore', node },
-    // A device that stays away meanwhile must send again with another key.
+    ...(rng.oneIn(2) && fault?.action === 'killed before an answer' ? keyRotation(world, rng, step, actor) : []),
     !rng.oneIn(4) && { action: 'recovery', device },
     isSplit && { action: 'reunion', node },
     rng.oneIn(3) && { action: 'time passes', seconds: 3, wait: 'quiet' },
   ];
   return steps.flatMap(one => one || []);
+}
+
+/** Removes a third person from a step's group, and adds her again. An interrupted device must then use another key. */
+function keyRotation({ record, groups, colleagues }: World, rng: SeededRandom, step: Step, actor: Device): Step[] {
+  const chat = 'text' in step ? record.texts.get(step.text)?.room.name : 'chat' in step && step.chat;
+  const room = groups.find(({ name }) => name === chat);
+  const admin = room?.admin?.devices.find(one => one.isLive && one !== actor);
+  if (!room || !admin) return [];
+  const isThird = (one: Person) => one !== room.admin && one !== actor.person && record.outcome(room, one) === 'in';
+  const person = rng.pick(colleagues.filter(isThird));
+  const fields = person && ({ device: admin.name, chat: room.name, person: person.name, wait: 'quiet' } as const);
+  return fields
+    ? [
+        { action: 'remove', ...fields },
+        { action: 'add', ...fields },
+      ]
+    : [];
 }
 
 const faultsIn = ({ servers }: World) => ({
