@@ -52,7 +52,8 @@ export async function leaveClub(device: Device): Promise<void> {
 export async function lockOut(device: Device): Promise<void> {
   const { person, world } = device;
   forgetDialogs(device);
-  for (const room of world.groups) change(device, room, person, false);
+  for (const room of world.groups)
+    change(device, room, person, false).isHandover = !room.isListed && device.rowOf(room)?.role === 'admin';
   person.lockOut = actionOf(device);
   await attempt(person.lockOut, 'locks its key out', {}, () => pageOf(device).lostDevice.lockOut());
 }

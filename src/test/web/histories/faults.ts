@@ -115,16 +115,25 @@ export const NETWORK_FAULTS: Table<Chooser> = {
       );
       if (!writer || !reader) return undefined;
       const member = { device: admin.name, chat: room.name, person: reader.person.name };
-      // The writer does not know of the reader, and is gone when the text reaches her.
+      const others = world.devices.filter(one => one.isRunning && one !== reader);
+      const text = (): Step => ({
+        action: 'text',
+        device: writer.name,
+        chat: room.name,
+        name: newText(),
+        wait: 'quiet',
+      });
+      // The writer does not know of the reader, and all who have the key are gone when the texts reach her.
       return [
         { action: 'remove', ...member, wait: 'settle' },
         { action: 'split', node: writer.node.name },
         { action: 'add', ...member, wait: 'quiet' },
-        { action: 'text', device: writer.name, chat: room.name, name: newText(), wait: 'quiet' },
-        ...live.filter(one => one !== reader).map((one): Step => ({ action: 'offline', device: one.name })),
+        text(),
+        text(),
+        ...others.map((one): Step => ({ action: 'offline', device: one.name })),
         { action: 'reunion', node: writer.node.name, wait: 'settle' },
         { action: 'read', device: reader.name, chat: room.name, wait: 'quiet' },
-        ...live.filter(one => one !== reader).map((one): Step => ({ action: 'recovery', device: one.name })),
+        ...others.map((one): Step => ({ action: 'recovery', device: one.name })),
       ];
     },
   ],

@@ -90,7 +90,8 @@ export class Guarantees {
   isForbidden(text: Text, person: Person): boolean {
     const cameLater = this.room.changes.some(one => one.person === person && one.isIn && one.time > text.time);
     const isForLater = cameLater && this.isShared(text);
-    return person !== text.device.person && this.membership(person, text) === 'out' && !isForLater;
+    const isForNewKey = this.room.changes.findLast(one => one.person === person && one.time <= text.time)?.isHandover;
+    return person !== text.device.person && this.membership(person, text) === 'out' && !isForLater && !isForNewKey;
   }
 
   /** Why a member need not see a text; undefined if the member must. */

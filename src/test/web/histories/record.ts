@@ -66,6 +66,8 @@ export interface Change extends UserAction {
   readonly person: Person;
   readonly isIn: boolean;
   readonly isBackdated?: boolean;
+  /** Set for an admin's lock-out, which puts her new key into a closed group. */
+  isHandover?: boolean;
   /** The role that a promotion or demotion gives. */
   readonly role?: Role;
 }

@@ -343,7 +343,8 @@ class RoomVerdict {
     const receipts = record.readReceipts.filter(one => one.device === device && one.chat === chat);
     const missed = this.texts.filter(text => {
       const skip = readings.find(({ waiting }) => waiting.some(time => text.timestamps.has(time)));
-      if (!skip || readings.some(({ seen }) => seen.has(text.name))) return false;
+      if (!skip) return false;
+      const seenAt = readings.find(({ seen }) => seen.has(text.name))?.time ?? Infinity;
       const [earlier, later] = [
         receipts.filter(one => one.time < skip.time),
         receipts.filter(one => one.time >= skip.time),
@@ -351,9 +352,9 @@ class RoomVerdict {
       const covers = ({ position }: ReadReceipt) => position > Math.max(...text.timestamps);
       // It has arrived behind a position that was already sent.
       if (earlier.some(covers)) return false;
-      if (later.some(one => covers(one) && one.time < skip.time + DAY))
+      if (later.some(one => covers(one) && one.time < Math.min(seenAt, skip.time + DAY)))
         this.find('read', view, `it has reported ${text.name} as read, which was waiting for its key`, text);
-      return view.texts.has(text.name);
+      return seenAt === Infinity && view.texts.has(text.name);
     });
     if (row.unread < missed.length)
       this.find('read', view, `it counts ${row.unread} unread texts, but decrypted ${missed.length} late`, missed[0]);
@@ -390,7 +391,13 @@ class RoomVerdict {
     const readings = this.readingsOf(device.person);
     // A text that arrives behind a read position counts as read on other devices.
     const isAfterReading = (text: Text) => readings.every(({ time }) => time <= text.time - MAX_CLOCK_ERROR_MS);
-    const unread = news.filter(text => view.texts.has(text.name) && isAfterJoin(text) && isAfterReading(text));
+    // A slow node can date a text behind the position by which the user has accepted the group.
+    const first = record.readReceipts.find(one => one.device.person === device.person && one.chat === this.room.id);
+    const accepted = Math.min(first?.position ?? 0, first?.time ?? 0);
+    const isAfterAcceptance = (text: Text) => Math.min(...text.timestamps) > accepted;
+    const unread = news
+      .filter(text => view.texts.has(text.name))
+      .filter(text => isAfterJoin(text) && isAfterReading(text) && isAfterAcceptance(text));
     const lines = messages.filter(({ own, content }) => !own && ['text', 'deleted', 'closed'].includes(content.type));
     // A line of an earlier round is new too, if the nodes list it only since its author is back.
     const most = lines.filter(({ id }) => !device.read.has(id)).length;
