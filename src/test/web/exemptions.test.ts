@@ -3,9 +3,9 @@ import assert from 'node:assert/strict';
 import * as accountActions from './histories/account-actions';
 import { MINUTE } from './histories/clock';
 import * as userActions from './histories/user-actions';
-import { runOracle } from './histories/oracle';
+import { endRound, runOracle } from './histories/oracle';
 import type { Exemption } from './histories/guarantees';
-import { say, story, storyOfBoth } from './histories/story';
+import { say, setRole, shown, story, storyOfBoth } from './histories/story';
 import { badGateway, MESSAGE } from './histories/wire';
 import type { World } from './histories/world';
 
@@ -85,4 +85,18 @@ story('a new key does not get a text that its predecessor has missed', 1, async 
   await world.settle();
 
   await assertOnlyExemption(world, 'it was written for a key that its reader has replaced');
+});
+
+story('a group’s admin gets what was written while she waited for her replacement link', 1, async cast => {
+  const { world, ada, cem, club } = cast;
+  await setRole(cast, cem, 'admin');
+  await endRound(world);
+  await accountActions.lockOut(cem);
+  await world.settle();
+  const { name } = await say(ada, club);
+
+  await accountActions.makeReplacementLink(ada, cem.person);
+  await accountActions.replaceKey(cem, cem.person.replacementLink!);
+
+  assert.deepEqual(shown(await runOracle(world), cem, club), [name]);
 });

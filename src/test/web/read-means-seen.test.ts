@@ -207,3 +207,15 @@ storyOfBoth('a demotion in a channel with a slow clock hides no post', 1, async 
 
   assert.deepEqual(await linesOn(cem, { id }), ['post']);
 });
+
+story('a text that is dated before its reader’s join is shown, although it is behind her position', 1, async cast => {
+  const { world, ada, ben } = cast;
+  const team = await userActions.createListed(ada, 'Team');
+  await userActions.join(ben, team);
+  await endRound(world);
+  await setClockErrors(cast, -5 * MINUTE, ben);
+
+  const { name } = await say(ben, team);
+
+  assert.deepEqual(shown(await runOracle(world), ada, team), [name]);
+});

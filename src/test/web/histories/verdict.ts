@@ -391,13 +391,12 @@ class RoomVerdict {
     const readings = this.readingsOf(device.person);
     // A text that arrives behind a read position counts as read on other devices.
     const isAfterReading = (text: Text) => readings.every(({ time }) => time <= text.time - MAX_CLOCK_ERROR_MS);
-    // A slow node can date a text behind the position by which the user has accepted the group.
-    const first = record.readReceipts.find(one => one.device.person === device.person && one.chat === this.room.id);
-    const accepted = Math.min(first?.position ?? 0, first?.time ?? 0);
-    const isAfterAcceptance = (text: Text) => Math.min(...text.timestamps) > accepted;
+    // A member's position starts at her join, and a slow node can date a text behind it.
+    const joined = Math.max(0, ...changes.map(({ time }) => time));
+    const isDatedAfterJoin = (text: Text) => Math.min(...text.timestamps) > joined;
     const unread = news
       .filter(text => view.texts.has(text.name))
-      .filter(text => isAfterJoin(text) && isAfterReading(text) && isAfterAcceptance(text));
+      .filter(text => isAfterJoin(text) && isAfterReading(text) && isDatedAfterJoin(text));
     const lines = messages.filter(({ own, content }) => !own && ['text', 'deleted', 'closed'].includes(content.type));
     // A line of an earlier round is new too, if the nodes list it only since its author is back.
     const most = lines.filter(({ id }) => !device.read.has(id)).length;
