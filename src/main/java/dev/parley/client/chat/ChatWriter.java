@@ -406,9 +406,11 @@ final class ChatWriter {
   private void requireRole(Recipient chat, List<ChatMessage> deleted, long hlc) {
     ChatReader.tryToFetch(() -> await(client.readGroup(chat.chat(self))));
     ChatFacts facts = reader.sync.facts(chat, user -> false);
-    boolean needsRole =
-        deleted.stream().anyMatch(text -> !facts.people().isSamePerson(text.author(), self));
-    if (needsRole && !facts.wasAdmin(self, hlc)) {
+    Predicate<ChatMessage> isAllowed =
+        text ->
+            facts.people().isSamePerson(text.author(), self)
+                || facts.wasAdmin(self, Math.max(hlc, text.posted().hlc()));
+    if (!deleted.stream().allMatch(isAllowed)) {
       throw new RefusedException(NOT_ALLOWED, "only admins can delete the messages of others");
     }
   }
