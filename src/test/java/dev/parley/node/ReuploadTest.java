@@ -102,7 +102,7 @@ class ReuploadTest {
 
       assertThat(missing(ada, "ops", ops)).isEmpty();
       assertThat(missing(ben, "messages", messages)).isEmpty();
-      assertThat(missing(ada, "messages", messages)).as("not her own").hasSize(1);
+      assertThat(missing(ada, "messages", messages)).as("for the admin of their group").isEmpty();
       assertThat(reupload(ada, ops)).containsOnly("known");
       assertThat(firstEvent(ada, oldCursor)).isInstanceOf(LiveEvent.Resync.class);
       assertThat(((ApiException) failure(xaver.conversations(1, null))).code())
