@@ -30,6 +30,7 @@ import dev.parley.client.files.FileClient;
 import dev.parley.client.files.FileDownload;
 import dev.parley.client.files.FileUpload;
 import dev.parley.client.groups.GroupClientImpl;
+import dev.parley.client.network.KeyChanges;
 import dev.parley.client.network.Link;
 import dev.parley.client.network.LinkClient;
 import dev.parley.client.network.LinkOptions;
@@ -573,7 +574,11 @@ public final class ChatClientImpl implements ChatClient {
   @Override
   public Future<GroupDetails> group(Hash chat) {
     return procedures.call(
-        () -> detailsOf(chat, reader.sync.groupState(new Recipient.Group(chat))));
+        () ->
+            detailsOf(
+                chat,
+                reader.sync.groupState(new Recipient.Group(chat)),
+                await(client.keyChanges())));
   }
 
   @Override
@@ -582,12 +587,12 @@ public final class ChatClientImpl implements ChatClient {
         () ->
             Optional.ofNullable(client.knownGroupState(chat))
                 .filter(state -> state.group() != null)
-                .map(state -> detailsOf(chat, state)));
+                .map(state -> detailsOf(chat, state, client.knownKeyChanges())));
   }
 
-  private GroupDetails detailsOf(Hash chat, GroupState state) {
+  private GroupDetails detailsOf(Hash chat, GroupState state, KeyChanges keyChanges) {
     return GroupDetailsImpl.of(
-        state, client.knownGroupOps(chat), address(), new Pins(reader, chat));
+        state, client.knownGroupOps(chat), address(), new Pins(reader, chat), keyChanges);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.parley.client.chat;
 
 import dev.parley.client.groups.GroupInfo;
+import dev.parley.client.network.KeyChanges;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -29,11 +30,13 @@ record GroupDetailsImpl(
     pins = List.copyOf(pins);
   }
 
-  static GroupDetails of(GroupState state, List<MemberOp> ops, Address self, Pins pins) {
+  static GroupDetails of(
+      GroupState state, List<MemberOp> ops, Address self, Pins pins, KeyChanges keyChanges) {
     Map<Address, Role> members = new HashMap<>();
     state
         .users()
         .forEach((user, membership) -> members.compute(user, (key, none) -> membership.role()));
+    members.keySet().removeIf(keyChanges::isSuperseded);
 
     long joined = state.membership(self).since();
     GroupInfo info = GroupInfo.of(state, ops);

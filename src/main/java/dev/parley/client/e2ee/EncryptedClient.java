@@ -168,7 +168,8 @@ public final class EncryptedClient {
     return procedures.call(
         () -> {
           VerifiedGroup group = groups.readComplete(chat);
-          List<MemberPage.Member> all = group.members(readPositions(chat, group.members().size()));
+          List<MemberPage.Member> all =
+              group.members(readPositions(chat, group.members().size()), roster.find());
           return new MemberPageImpl(chat, group.kind(), group.title(), group.heads(), all, null);
         });
   }

@@ -6,6 +6,7 @@ import dev.parley.client.MemberPage.Member;
 import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.groups.GroupClientImpl.History;
 import dev.parley.client.http.Results.MemberImpl;
+import dev.parley.client.network.KeyChanges;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -94,13 +95,16 @@ record VerifiedGroup(GroupState state, History history, ResolvedOps resolved) {
   }
 
   /**
-   * Returns the members, ordered by address.
+   * Returns the members, ordered by address. A superseded key gets no chat keys, so omitting it
+   * hides no reader.
    *
    * @param reads the members' read positions, which are not part of the ops
    */
-  List<Member> members(Map<Address, @Nullable ReadPosition> reads) {
+  List<Member> members(Map<Address, @Nullable ReadPosition> reads, KeyChanges keyChanges) {
+    SortedSet<Address> members = members();
+    members.removeIf(keyChanges::isSuperseded);
     List<Address> admins =
-        members().stream()
+        members.stream()
             .filter(user -> state.membership(user).isAdmin())
             .sorted(
                 Comparator.comparing(
@@ -110,7 +114,7 @@ record VerifiedGroup(GroupState state, History history, ResolvedOps resolved) {
     admins.forEach(admin -> ranks.put(admin, ranks.size() + 1));
     Map<Address, Address> makers = new HashMap<>();
     state.limited().values().forEach(link -> makers.putIfAbsent(link.key(), link.maker()));
-    return members().stream()
+    return members.stream()
         .map(user -> member(user, makers, ranks.getOrDefault(user, 0), reads.get(user)))
         .toList();
   }

@@ -127,6 +127,19 @@ class StolenDeviceAttackTest {
   }
 
   @Test
+  void a_group_does_not_list_the_key_of_a_lock_out_whose_owner_has_returned_with_another() {
+    Hash rowing = group(ben, "Rowing");
+    await(ben.groups().add(rowing, dora.address(), Role.ADMIN));
+    club.lockOut(dora, SigningKey.random());
+
+    await(next.joinAsSuccessor(await(ada.network().replace(dora.address())).link()));
+    club.clock.advance(Duration.ofMinutes(2));
+
+    assertThat(await(ben.group(rowing)).members()).containsOnlyKeys(ben.address());
+    assertThat(await(ben.encrypted().members(rowing)).members()).hasSize(1);
+  }
+
+  @Test
   void a_key_that_is_out_gets_no_new_key_though_its_group_lists_it() {
     Recipient rowing = new Recipient.Group(group(ben, "Rowing", dora, ada));
     await(ben.send(rowing, "before"));

@@ -119,6 +119,15 @@ public final class Club implements AutoCloseable {
    * member's link.
    */
   public void succeed(ChatClientImpl old, SigningKey next) {
+    boolean isAdmin = await(old.network().get()).isAdmin();
+    lockOut(old, next);
+    if (!isAdmin) {
+      replace(connections, old.address(), next);
+    }
+  }
+
+  /** Retires a key as the web client does. Only an admin's next key is in the network then. */
+  public void lockOut(ChatClientImpl old, SigningKey next) {
     for (Conversation group : await(new OwnGroups(old.encrypted().plain()).all())) {
       GroupState state = GroupState.of(await(old.groups().ops(group.chat())));
       if (!state.group().isListed()) {
@@ -129,16 +138,12 @@ public final class Club implements AutoCloseable {
       }
     }
     OpSender roster = old.groups().sender();
-    boolean isAdmin = await(old.network().get()).isAdmin();
-    if (isAdmin) {
+    if (await(old.network().get()).isAdmin()) {
       replace(old.encrypted().plain(), old.address(), next);
       await(roster.send(network.id(), Change.add(next.address(), Role.ADMIN)));
     }
     Terms consent = Consent.leaveTerms(network.id(), old.address(), next);
     await(roster.send(network.id(), Change.remove(old.address(), Role.MEMBER).withTerms(consent)));
-    if (!isAdmin) {
-      replace(connections, old.address(), next);
-    }
   }
 
   private void replace(ParleyClientImpl admin, Address old, SigningKey next) {
