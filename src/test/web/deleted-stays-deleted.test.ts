@@ -312,3 +312,51 @@ story('an admin’s new device cannot restore what the other devices have erased
 
   assert.equal(await restoreText(await newDevice(ada), text), false);
 });
+
+story('an admin who was offline for a week cannot restore what the other devices have erased', 1, async cast => {
+  const { world, ada, ben, cem, club } = cast;
+  await setRole(cast, ben, 'admin');
+  const text = await say(cem, club);
+  ada.kill();
+  await erase(ben, text);
+  await userActions.leave(ben, club);
+  await world.clock.skip(8 * DAY);
+  await ada.start();
+  await world.settle();
+
+  assert.deepEqual(await linesOn(ada, club), ['deleted']);
+  assert.equal(await restoreText(ada, text), false);
+});
+
+story('a restore outlasts its admin’s account', 1, async cast => {
+  const { world, ada, ben, cem, club } = cast;
+  const text = await say(ada, club);
+  for (const one of [ben, cem]) await setRole(cast, one, 'admin');
+  await erase(ben, text);
+  await setRole(cast, ben, 'member');
+  assert.ok(await restoreText(cem, text));
+  await world.settle();
+
+  await accountActions.leaveClub(cem);
+  await world.settle(2 * MINUTE);
+
+  for (const kind of ['page', 'Java'] as const)
+    assert.deepEqual(await linesOn(await newDevice(ada, kind), club), [text.name], kind);
+});
+
+story('an admin re-uploads the lost restore of one who has left', 1, async cast => {
+  const { world, a, ada, ben, cem, club } = cast;
+  const text = await deletedByBen(cast);
+  await setRole(cast, ben, 'member');
+  await setRole(cast, cem, 'admin');
+  await world.servers.backUp(a);
+  assert.ok(await restoreText(ada, text));
+  await world.settle();
+  await userActions.leave(ada, club);
+  await world.settle();
+
+  await world.servers.restore(a);
+  await world.settle(3 * MINUTE);
+
+  assert.deepEqual(await linesOn(await newDevice(cem), club), [text.name]);
+});

@@ -1,7 +1,7 @@
 /** These tests put the clocks of a node and of all devices forward. The node keeps messages for a year. */
 import assert from 'node:assert/strict';
 import { after, afterEach, before, describe, test } from 'node:test';
-import { addCovered } from 'engine/store/coverage';
+import { withCovered } from 'engine/store/coverage';
 import { Tabs } from 'engine/store/tabs';
 import { Database } from 'engine/store/database';
 import { Store, type WriteNotice } from 'engine/store/store';
@@ -162,7 +162,9 @@ describe('over the years', () => {
     ada.backfill.dismissMissing();
     await until(() => !ada.backfill.missing.value, 'that the notice is gone');
     assert.ok(texts(ada.opened.value!).includes('expired'));
-    await withStore(ada, store => addCovered(store, [{ from: 0, to: left + 40 * DAY }]));
+    await withStore(ada, ({ tables, env }) =>
+      tables.coverage.change('current', old => withCovered(old, [{ from: 0, to: left + 40 * DAY }], env.now())),
+    );
     await until(() => !texts(ada.opened.value!).includes('expired'), 'that the line is gone');
   });
 });

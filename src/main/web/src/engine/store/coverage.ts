@@ -1,11 +1,14 @@
 /** The periods of which this device has all messages. What lies between them had expired before it could be fetched. */
 import type { Period, Time } from '../../model';
 import { required } from '../base/errors';
+import { HOUR, MINUTE } from '../base/time';
 import type { Coverage } from './documents';
 import type { Store } from './store';
 
 const CURRENT = 'current';
 export const MAX_PERIODS = 64;
+const MIN_ABSENCE_MS = HOUR;
+const CATCH_UP_MS = 10 * MINUTE;
 
 /** The periods with a complete history, oldest first. Archives and history transfers include them. Reactive. */
 export const coveredPeriods = ({ tables }: Store): readonly Period[] => tables.coverage.get(CURRENT)?.periods ?? [];
@@ -28,8 +31,22 @@ export function withCovered(old: Coverage | undefined, periods: readonly Period[
   return { ...old, periods: joined.slice(-MAX_PERIODS) };
 }
 
-export async function addCovered({ env, tables }: Store, periods: readonly Period[]): Promise<void> {
-  await tables.coverage.change(CURRENT, old => withCovered(old, periods, env.now()));
+/** Records that this device is in sync now, and has all messages from a time on. */
+export async function noteInSync({ env, tables }: Store, from: Time): Promise<void> {
+  const to = env.now();
+  await tables.coverage.change(CURRENT, old => {
+    const last = old?.periods.at(-1)?.to ?? 0;
+    return {
+      ...withCovered(old, [{ from, to }], to),
+      ...(to - last > MIN_ABSENCE_MS && { absence: { from: last, to } }),
+    };
+  });
+}
+
+/** When this device last had all messages. Right after an absence, it may still be storing those that it has missed. */
+export function syncedAt({ env, tables }: Store): Time {
+  const { periods, absence } = tables.coverage.at(CURRENT).peek() ?? {};
+  return absence && env.now() - absence.to < CATCH_UP_MS ? absence.from : (periods?.at(-1)?.to ?? 0);
 }
 
 /** The newest missing period, until the user has dismissed it. It is reactive. */

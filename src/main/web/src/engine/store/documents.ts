@@ -289,6 +289,8 @@ export interface KeyRequests {
 export interface Coverage {
   /** The periods of which this device has all messages, oldest first. */
   readonly periods: readonly Period[];
+  /** The latest period in which this device was offline. */
+  readonly absence?: Period | undefined;
   /** The user knows about the missing periods up to this time. */
   readonly told?: Time | undefined;
 }

@@ -12,7 +12,7 @@ import { retryWhileDue } from '../base/retry';
 import { hlcOf } from '../protocol/cursors';
 import { timeOf } from '../protocol/records';
 import { require } from '../protocol/wire';
-import { addCovered } from '../store/coverage';
+import { noteInSync } from '../store/coverage';
 import type { Status } from '../store/status';
 import { type History, MAX_COMPARED, type Wanted } from './history';
 import { floorOf, isComplete, syncedFrom } from './history-state';
@@ -147,8 +147,7 @@ export class Backfill {
     const { api, env, store, background } = this.session;
     const note = (): void => {
       const [now, days] = [env.now(), store.messageDays.peek()];
-      if (!api.isClockWrong)
-        background(addCovered(store, [{ from: days ? Math.max(0, now - days * DAY) : 0, to: now }]));
+      if (!api.isClockWrong) background(noteInSync(store, days ? Math.max(0, now - days * DAY) : 0));
     };
     return effect(() => {
       if (!hasEverything.value) return undefined;

@@ -29,9 +29,9 @@ import { MAX_ATTEMPTS } from '../protocol/conversation/repeats';
 import { MAX_CONTENT, seal } from '../protocol/e2ee/sealed';
 import { isByAdmin, NOW } from '../protocol/conversation/chat-facts';
 import { isAmendment, mayAmend } from '../protocol/conversation/responses';
+import { encodeErasure, isErasure } from '../protocol/erasure';
 import { encryptedFiles } from '../protocol/files/item';
-import { encodeItem, Item, NOTHING, type Previous } from '../protocol/items';
-import { MAX_NAMED } from '../protocol/records';
+import type { Previous } from '../protocol/items';
 import type { WireMessage } from '../protocol/wire';
 import { isHeld } from '../store/chat-state';
 import type { Edit } from '../store/database';
@@ -48,6 +48,7 @@ import {
   timerOf,
 } from '../store/messages/outgoing';
 import { viewOf } from '../store/messages/stored';
+import type { Store } from '../store/store';
 import { ChatJobs } from './chat-jobs';
 import type { Chats } from './chats';
 import { isPreconditionFailure, MAX_REFUSALS, type Snapshot } from './e2ee/audiences';
@@ -250,7 +251,7 @@ export class Outbox {
       return void (await this.table.change(outgoing.id, old => old && { ...old, uploaded: undefined }));
     // Readers cannot deduplicate across keys, and the node confirms a record only to its author.
     if (outgoing.formerAttempts && !outgoing.signed && chat.role) await this.history.resync(chat.id);
-    const delivered = await this.deliveredAttemptOf(outgoing);
+    const delivered = await deliveredAttemptOf(this.session.store, outgoing);
     if (delivered) return this.finish(outgoing, delivered);
     const { signed } = outgoing;
     const mayResend = signed && (await this.mayResend(chat, outgoing, signed));
@@ -283,7 +284,7 @@ export class Outbox {
   /** Nodes cannot check an admin's change, and readers would silently ignore one whose author has lost the role. */
   private async requireRole(outgoing: Outgoing, hlc: string): Promise<void> {
     const { type } = outgoing.content;
-    if (type !== DELETE && type !== RESTORE && !isAmendment(contentToSend(outgoing))) return;
+    if (!isErasure(outgoing.content) && !isAmendment(contentToSend(outgoing))) return;
     const facts = await this.messages.loadFacts(outgoing.chat);
     const change = { author: facts.self, hlc };
     const isAllowed = (target: Message): boolean =>
@@ -291,18 +292,6 @@ export class Outbox {
         ? isByAdmin(facts, change, target)
         : (type === DELETE && target.author === facts.self) || mayAmend(facts, change, target);
     if (!(await this.targetsOf(outgoing)).every(isAllowed)) throw new Refusal({ code: 'not_admin' });
-  }
-
-  /** Returns the id of a text's first send attempt, or of one by a former key, if this device has received it. */
-  private async deliveredAttemptOf({
-    chat,
-    attempts = [],
-    formerAttempts = [],
-  }: Outgoing): Promise<MessageId | undefined> {
-    const { db, tables } = this.session.store;
-    for (const id of [...formerAttempts, ...attempts.slice(0, 1)])
-      if (await db.message(tables.chat.requiredNumber(chat), id)) return id;
-    return undefined;
   }
 
   /**
@@ -341,8 +330,7 @@ export class Outbox {
     const outgoing = this.withSentIds(unsent);
     const { type } = outgoing.content;
     const targets = await this.targetsOf(outgoing);
-    if (outgoing.content.type === DELETE || outgoing.content.type === RESTORE)
-      return this.signUnencrypted(chat, outgoing.content, targets);
+    if (isErasure(outgoing.content)) return this.signErasure(chat, outgoing.content, targets);
 
     // Nodes accept any message from a channel's non-admins, but clients would show only responses.
     if (chat.kind === 'channel' && chat.role === 'member' && !messageKind(type).isResponse)
@@ -362,13 +350,12 @@ export class Outbox {
     return { ...signed, keyId: key.id, timer, conditions };
   }
 
-  /** Signs a delete or a restore. These need no chat key, so that they reach everybody who has their targets. */
-  private async signUnencrypted(chat: Chat, content: Delete | Restore, targets: readonly Message[]): Promise<Signed> {
+  private async signErasure(chat: Chat, content: Delete | Restore, targets: readonly Message[]): Promise<Signed> {
     const needsRole = content.type === RESTORE || targets.some(({ author }) => author !== this.session.self);
     // The preconditions reveal a change of roles that this device has missed.
     const conditions = needsRole ? (await this.sealer.audienceOf(chat)).conditions : undefined;
-    const fields = content.type === DELETE ? erasureOf(content, targets) : { control: encodeContent(content).control };
-    return { ...(await signMessage(this.session, chat, { msg_type: content.type, text: '', ...fields })), conditions };
+    const attempts = targets.flatMap(target => target.attempts ?? []);
+    return { ...(await signMessage(this.session, chat, encodeErasure(content, attempts))), conditions };
   }
 
   /** Returns the stored targets of a change. */
@@ -457,15 +444,6 @@ function withAttempt(outgoing: Outgoing, chat: Chat, signed: Signed): Outgoing {
   return { ...outgoing, signed, first, attempts: [...attempts.slice(0, MAX_ATTEMPTS - 1), signed.id] };
 }
 
-/** Encodes a delete with the directive `erases`, which also names the other attempts of its stored targets. */
-function erasureOf({ targets, isCopy }: Delete, stored: readonly Message[]) {
-  const all = new Set([...targets, ...stored.flatMap(({ attempts = [] }) => attempts)]);
-  return {
-    control: isCopy ? encodeItem(Item.forwarded, NOTHING) : NOTHING,
-    erases: [...all].slice(0, MAX_NAMED).sort(),
-  };
-}
-
 /** Encodes an entry's content. A text of maximum length has room for only one of the items `previous` and `repeats`. */
 function encode({ content, first: repeats }: Outgoing, timer: number, previous: Previous | undefined): Fields {
   if (content.type === MOVED) return { ...content, control: unbase64(content.control) };
@@ -473,6 +451,14 @@ function encode({ content, first: repeats }: Outgoing, timer: number, previous: 
   const fields = encodeContent({ ...content, timer, previous, repeats });
   const fits = utf8(fields.text).length + fields.control.length + FRAME_BYTES <= MAX_CONTENT;
   return fits || !repeats ? fields : encodeContent({ ...content, timer, repeats });
+}
+
+/** Returns the id of an attempt to send a text, also by a former key, if this device has received one. */
+export async function deliveredAttemptOf({ db, tables }: Store, outgoing: Outgoing): Promise<MessageId | undefined> {
+  const { chat, attempts = [], formerAttempts = [] } = outgoing;
+  for (const id of [...formerAttempts, ...attempts])
+    if (await db.message(tables.chat.requiredNumber(chat), id)) return id;
+  return undefined;
 }
 
 /** The ids of the changes in the outbox that target a message. */

@@ -5,10 +5,9 @@
 import { base64 } from '../base/bytes';
 import { tolerate } from '../base/errors';
 import { keepValid, pacer } from '../base/pace';
-import { DELETE, encodeContent } from '../protocol/content';
 import { bySignedTime } from '../protocol/conversation/posted';
 import { isSealed } from '../protocol/e2ee/sealed';
-import { findItem, Item } from '../protocol/items';
+import { decodeErasure } from '../protocol/erasure';
 import { checkMessage, controlOf, type WireMessage } from '../protocol/wire';
 import type { ChatAddress, Message } from '../store/documents';
 import type { GrantReader } from './e2ee/grant-reader';
@@ -20,9 +19,8 @@ export function messageOf(wire: WireMessage): Message {
   const { msg_id: id, author, ts, hlc, msg_type: type, text, control = '', erases, until } = wire;
   const message = { id, author, ts, hlc, type, text, control, encrypted: false, ...(until && { until }) };
   if (erases) {
-    const isCopy = findItem(controlOf(wire), Item.forwarded, 0) !== undefined;
-    const items = base64(encodeContent({ type: DELETE, targets: erases, isCopy }).control);
-    return { ...message, type: DELETE, text: '', control: items, isErasure: true };
+    const fields = decodeErasure(wire, erases);
+    return { ...message, ...fields, control: base64(fields.control), isErasure: true };
   }
   return isSealed(text, controlOf(wire)) ? { ...message, encrypted: true, closed: 'waiting' } : message;
 }

@@ -1,10 +1,15 @@
 package dev.parley.client.content;
 
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.Directive;
 import dev.parley.protocol.records.Message;
+import java.util.List;
 
 /** Handles the {@link Directive} of a {@link Draft}, which is not part of the stable API. */
 public final class Drafts {
+
+  /** The {@code erases} of a restore, which gives it the life cycle of a delete on the nodes. */
+  private static final List<Hash> NO_MESSAGE = List.of(Hash.of(new byte[Hash.LENGTH]));
 
   private Drafts() {}
 
@@ -26,8 +31,15 @@ public final class Drafts {
         "", Content.Type.DELETE.number(), items.encode(), Directive.erases(delete.targets()));
   }
 
-  /** Decodes a message with the directive {@code erases}, which is a delete whatever its type. */
+  /**
+   * Decodes a message with the directive {@code erases}. One that names a message is a delete,
+   * whatever its type, since nodes obey it.
+   */
   public static Draft ofErasure(Message erasure) {
+    if (erasure.type() == Content.Type.RESTORE.number()
+        && erasure.directive().erases().equals(NO_MESSAGE)) {
+      return new Draft("", erasure.type(), erasure.control(), Directive.NONE);
+    }
     boolean isCopy = new ContentItems(erasure.control()).isForwarded();
     return new Content.Delete(erasure.directive().erases(), isCopy).toDraft();
   }

@@ -115,7 +115,7 @@ public record Posted(
 
   /** Whether this is a delete by which nodes erase those of its targets that have its author. */
   public boolean erases() {
-    return !directive.erases().isEmpty();
+    return !directive.erases().isEmpty() && content.type() == Content.Type.DELETE;
   }
 
   /**

@@ -177,10 +177,6 @@ final class MessageReader {
     }
   }
 
-  /**
-   * Wraps an unencrypted message. One with an erase directive is treated as a delete, whatever its
-   * content.
-   */
   private static ReadMessage plain(Message message) {
     List<Hash> erased = message.directive().erases();
     return new ReadMessage(

@@ -71,10 +71,6 @@ public final class Results {
       }
     }
 
-    /**
-     * Creates a preview. A message with an erase directive is treated as a delete, whatever its
-     * content.
-     */
     public static Preview of(Message message) {
       List<Hash> erased = message.directive().erases();
       Draft says = erased.isEmpty() ? Draft.of(message) : Drafts.ofErasure(message);

@@ -13,6 +13,7 @@ import type { Account, Chat, Documents, DocumentType, LockOutPlan, Outgoing } fr
 import { changedBy, refusedAs } from '../../store/messages/outgoing';
 import { eraseSigned, signedSince } from '../../store/signed';
 import type { Store } from '../../store/store';
+import { deliveredAttemptOf } from '../../sync/outbox';
 import { identityOf, newPerson } from '../../sync/people';
 import { secretOf, signingKey } from '../keys/words';
 import { continueDialogs } from './dialogs';
@@ -94,12 +95,10 @@ async function moveOutbox(store: Store, from: Address, self: Address): Promise<v
     return peer ? dialogId(self, peer === from ? self : peer) : id;
   };
   const isDialog = (id: ChatId): boolean => continued(id) !== id;
-  const all = (await db.all('outgoing')).map(({ value }) => value);
+  const unsent: Outgoing[] = [];
   // The new key cannot ask for the old dialog, so only its stored messages tell what has arrived there.
-  const delivered = new Set<string>();
-  for (const { id, chat, attempts = [] } of all.filter(one => isDialog(one.chat)))
-    for (const attempt of attempts) if (await db.message(tables.chat.requiredNumber(chat), attempt)) delivered.add(id);
-  const unsent = all.filter(({ id }) => !delivered.has(id));
+  for (const { value } of await db.all('outgoing'))
+    if (!isDialog(value.chat) || !(await deliveredAttemptOf(store, value))) unsent.push(value);
   // Only the author's key can edit a text, and a dialog knows no successors.
   const needsOldKey = (one: Outgoing): boolean =>
     (one.content.type === EDIT || isDialog(one.chat)) &&
@@ -109,12 +108,12 @@ async function moveOutbox(store: Store, from: Address, self: Address): Promise<v
     const refused = { change, problem: { code: 'refused', detail: 'the key was replaced' } } as const;
     await tables.chat.change(one.chat, old => old && { ...old, refused });
   }
-  const dropped = new Set(
-    unsent.filter(one => needsOldKey(one) || one.content.type === MOVED || one.heartbeatUntil).map(({ id }) => id),
+  const kept = new Set(
+    unsent.filter(one => !needsOldKey(one) && one.content.type !== MOVED && !one.heartbeatUntil).map(({ id }) => id),
   );
   // Earlier uploads are invalid, since files are encrypted for their author and chat.
   await editAll(store, 'outgoing', one =>
-    dropped.has(one.id) || delivered.has(one.id)
+    !kept.has(one.id)
       ? undefined
       : {
           ...one,

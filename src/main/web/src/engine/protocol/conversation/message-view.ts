@@ -75,8 +75,10 @@ export function messageView(message: Posted, received: readonly Posted[], facts:
     all.reduce((first, { receivedAt = Infinity }) => Math.min(first, receivedAt), Infinity) + ADMIN_DELAY_MS;
   if (finalAt <= now) return { ...deleted, admin, isRevocable: true };
   const eraseAt = Math.min(finalAt, disappearsAt ?? Infinity);
-  // A new device receives old deletes, whose texts the other devices have erased.
-  const isErasedElsewhere = deletes.some(one => one.cameWithText && timeOf(one.hlc) + ADMIN_DELAY_MS <= now);
+  // A device that is new or was offline receives old deletes, whose texts the other devices have erased.
+  const isErasedElsewhere = deletes.some(
+    ({ hlc, postedAfter = 0 }) => Math.max(timeOf(hlc), postedAfter) + ADMIN_DELAY_MS <= now,
+  );
   const isRestorable =
     purges.length === 0 &&
     !isErasedElsewhere &&

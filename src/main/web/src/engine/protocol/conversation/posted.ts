@@ -21,7 +21,7 @@ export interface Posted {
   /** The decrypted message type, or the outer type while the message is undecryptable. */
   readonly type: number;
   readonly encrypted: boolean;
-  /** Whether this is a delete by the signed directive `erases`, which needs no chat key. */
+  /** Whether this is a delete or a restore with the signed directive `erases`, which needs no chat key. */
   readonly isErasure?: boolean | undefined;
   /** The signed expiry time, at which nodes and devices erase the message. */
   readonly until?: Time | undefined;
@@ -29,8 +29,8 @@ export interface Posted {
   readonly content?: Content | undefined;
   /** When this device received the message. Without this time, an admin's delete only hides and never erases. */
   readonly receivedAt?: Time | undefined;
-  /** Whether this delete has arrived no later than its text, as on a new device. */
-  readonly cameWithText?: true | undefined;
+  /** When this device was last in sync without this delete. Unlike the HLC timestamp, that cannot be backdated. */
+  readonly postedAfter?: Time | undefined;
   readonly erased?: Erased | undefined;
 }
 

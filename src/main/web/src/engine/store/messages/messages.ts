@@ -11,6 +11,7 @@ import { DELETE } from '../../protocol/content';
 import type { ChatFacts, RosterFacts } from '../../protocol/conversation/chat-facts';
 import { resolved } from '../../protocol/rules/resolve';
 import { isDeleted, isLate } from '../chat-state';
+import { syncedAt } from '../coverage';
 import { changeDocument, type Found } from '../database';
 import type { Chat, Message, SignedCopy } from '../documents';
 import { type Listing, updateInventory } from '../inventory';
@@ -151,7 +152,8 @@ export class Messages {
     const facts = await this.loadFacts(id);
     const { written, chat } = await store.db.withRows(number, async rows => {
       const old = await rows.chat();
-      const update = new Update(rows, old, facts, this.session.api.confirmedNow(), (retentionDays(store) + 1) * DAY);
+      const retentionMs = (retentionDays(store) + 1) * DAY;
+      const update = new Update(rows, old, facts, this.session.api.confirmedNow(), retentionMs, syncedAt(store));
       await work(update);
       const written = await update.finish();
       if (update.chat !== old) await rows.putChat(update.chat);

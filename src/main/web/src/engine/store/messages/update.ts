@@ -59,8 +59,6 @@ const retargeted = (change: Change, target: MessageId): Change => ({
   content: withTarget(change.content, target),
 });
 
-const withItsText = (change: Change): Change => (isDelete(change) ? { ...change, cameWithText: true } : change);
-
 /** Returns the ids of all records that contain a message's text or that of its changes. */
 const recordsOf = (...versions: Message[]): MessageId[] => [
   ...new Set(
@@ -77,13 +75,17 @@ export class Update {
   private readonly unreadAfter: string;
   private isStale = false;
 
-  /** @param retentionMs for how long a node may still deliver a message */
+  /**
+   * @param retentionMs for how long a node may still deliver a message
+   * @param syncedAt when this device last had all messages of the node; 0 if that is unknown
+   */
   constructor(
     readonly rows: Rows,
     public chat: Chat,
     private readonly facts: ChatFacts,
     private readonly now: Time,
     private readonly retentionMs: number,
+    private readonly syncedAt: Time = 0,
   ) {
     this.unreadAfter = unreadAfter(chat);
   }
@@ -133,7 +135,7 @@ export class Update {
       }
       others.delete(id);
       if (hasUndecrypted) await this.remove(id);
-      if (message.isErasure && message.author === this.facts.self)
+      if (message.isErasure && type === DELETE && message.author === this.facts.self)
         await eraseSigned(this.rows.write, targetsOf(content));
       if (!content) continue;
       for (const target of targetsOf(content)) append(changes, target, changeOf(message, content, target, this.now));
@@ -240,7 +242,7 @@ export class Update {
       if (!changes.every(isDelete)) this.rows.shred(target);
     }
     const ids = [...new Set([...(text.attempts ?? []), ...attempts])].slice(0, MAX_ATTEMPTS);
-    const own = all.map(change => retargeted(known ? change : withItsText(change), text.id));
+    const own = all.map(change => retargeted(change, text.id));
     const named = { ...text, ...(ids.length > 0 && { attempts: ids }) };
     const changes = mergeChanges(text.changes ?? [], own, this.facts);
     const saved = await this.save(
@@ -289,7 +291,8 @@ export class Update {
     if (message && message.type !== TEXT) return;
     const waiting = message ? undefined : await this.rows.waiting(target);
     const known = message?.changes ?? waiting?.changes ?? [];
-    const changes = mergeChanges(known, incoming, this.facts);
+    const dated = incoming.map(one => (message && isDelete(one) ? { ...one, postedAfter: this.syncedAt } : one));
+    const changes = mergeChanges(known, dated, this.facts);
     if (!message) return changes === known ? undefined : this.wait({ ...required(waiting, 'row'), changes });
     const next = this.withChanges(message, changes, [...known, ...incoming]);
     if (changes !== known || next.replacedEdits?.length !== message.replacedEdits?.length)
