@@ -22,7 +22,15 @@ import { eventually, idle, until } from './wait.mjs';
 after(closeAll);
 
 const TRAINING = withText(
-  { title: 'Training', start: Date.UTC(2031, 2, 15, 9), minutes: 90, place: 'Pier', count: 2, zone: 'UTC' },
+  {
+    title: 'Training',
+    start: Date.UTC(2031, 2, 15, 9),
+    minutes: 90,
+    place: 'Pier',
+    count: 2,
+    zone: 'UTC',
+    isPublishable: true,
+  },
   'Saturdays',
 );
 

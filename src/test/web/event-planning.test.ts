@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
+import { DAY } from 'engine/base/time';
 import type { EventView } from 'engine/features/events/api';
-import { decodeLink, eventFormat, withText } from 'engine/features/events/format';
+import { decodeLink, encodeRsvp, eventFormat, withText } from 'engine/features/events/format';
 import { voteFor } from 'engine/features/polls/format';
 import { Database } from 'engine/store/database';
 import type { Parley, Person } from 'model';
@@ -29,7 +30,15 @@ import { idle, until } from './wait.mjs';
 after(closeAll);
 
 const TRAINING = withText(
-  { title: 'Training', start: Date.UTC(2031, 2, 15, 9), minutes: 90, place: 'Pier', count: 4, zone: 'Europe/Berlin' },
+  {
+    title: 'Training',
+    start: Date.UTC(2031, 2, 15, 9),
+    minutes: 90,
+    place: 'Pier',
+    count: 4,
+    zone: 'Europe/Berlin',
+    isPublishable: true,
+  },
   'Saturdays',
 );
 const CANCEL = { type: 'cancel', index: 1, andFollowing: false, isCancelled: true } as const;
@@ -73,7 +82,11 @@ test('readers answer without opening the chat, and only those without an answer 
   assert.equal((await events.watch(id, local)).value?.id, view.id);
   await idle(ada);
   const { yes, no, unanswered } = events.attendance(view, first);
-  assert.deepEqual([yes, no, unanswered].map(namesOf), ['Ben', 'Cem', 'Ada,Dan']);
+  assert.deepEqual([...[yes, no].map(all => all.map(one => one.person)), unanswered].map(namesOf), [
+    'Ben',
+    'Cem',
+    'Ada,Dan',
+  ]);
 
   await events.remind(view, first, 'Coming?');
 
@@ -136,7 +149,14 @@ test('a cancellation survives a crash, passes a mute, and outlasts its notice', 
 test('a poll with a date is an event whose answers are votes, and a forwarded one begins without them', async () => {
   const [ada, ben] = await Promise.all([person('Ada'), person('Ben')]);
   const [atAda, atBen] = [await dialog(ada, ben), await dialog(ben, ada)];
-  await atAda.send(eventFormat.encode({ ...TRAINING, isPoll: true, text: 'Regatta\n1. Ja\n2. Vielleicht\n3. Nein' }));
+  await atAda.send(
+    eventFormat.encode({
+      ...TRAINING,
+      isPublishable: undefined,
+      isPoll: true,
+      text: 'Regatta\n1. Ja\n2. Vielleicht\n3. Nein',
+    }),
+  );
   const { events, view, first, all } = await eventAt(ben);
 
   await events.answer(view, first, 'maybe');
@@ -202,4 +222,94 @@ test('after an upgrade, a device finds the events and answers that the earlier v
   assert.equal(rowOf(upgraded, id)!.unread, 2);
   await closeTabs(upgraded);
   await eventAt(await browser(localNode, databaseOf(ben)), isAnswered);
+});
+
+/** A group of Ada, in which Ben, who is no admin, has planned an event. */
+async function plannedByBen(event = TRAINING) {
+  const [ada, ben] = await Promise.all([person('Ada'), person('Ben')]);
+  const id = await ada.groups.create('group', 'Crew', [addressOf(ben)]);
+  const chat = await openGroup(ben, id);
+  await chat.send(eventFormat.encode(event));
+  return { ada, ben, id, chat, ...(await eventAt(ben)) };
+}
+
+test('the notice of an organizer who is no admin passes the mute of a member who has not answered', async () => {
+  const { ada, id, events, view } = await plannedByBen();
+  await eventAt(ada);
+  await idle(ada);
+  ada.chats.mute(id, Infinity);
+  const arrivals = arrivalsAt(ada);
+
+  await events.change(view, [CANCEL], 'Cancelled: Training');
+
+  await until(() => arrivals.value.length === 1, 'the notification');
+  assert.equal(previewIn(ada, id), 'Cancelled: Training');
+});
+
+test('a new title shows in previews, the search and the calendar, and keeps the answers', async () => {
+  const { ada, id, events, view, first } = await plannedByBen();
+  await events.answer(view, first, 'yes');
+
+  await events.edit(view, [
+    { type: 'title', text: 'Regatta' },
+    { type: 'description', text: 'Bring\n\na towel' },
+  ]);
+
+  const atAda = await eventAt(ada, ({ event }) => event.description);
+  await (await openGroup(ada, id)).respond(view.id, encodeRsvp(atAda.view.event, first, 'yes'));
+  await eventAt(ada, one => !one.hasUnsent && one.occurrences[0]!.answers.yes.length === 2);
+  assert.equal(previewIn(ada, id), '📅 Regatta');
+  assert.match(
+    await atAda.events.calendarFile(atAda.view).text(),
+    /SEQUENCE:[1-9].*SUMMARY:Regatta\s+DESCRIPTION:Bring\\n\\na towel/s,
+  );
+  ada.search('towel');
+  await until(() => ada.found.value?.messages.length === 1, 'the hit');
+  await assert.rejects(events.edit(view, [{ type: 'title', text: '' }]), /refused/);
+});
+
+test('the app asks about each open date of the coming week, for the people of the last answer', async () => {
+  const { ben, events, view, first } = await plannedByBen(withText({ ...TRAINING, start: env.now() + DAY }, 'soon'));
+  const next = await events.nextUnanswered();
+  const asked = () => next.value?.occurrence.index;
+  assert.equal(asked(), 0);
+
+  await events.answer(view, first, 'yes', { others: ['Mia', 'Tom'], includesAuthor: false });
+  assert.equal(asked(), undefined);
+  const move = { type: 'move', andFollowing: false, start: env.now() + 2 * DAY, minutes: 0 } as const;
+  await events.change(view, [{ ...move, index: 1 }, { ...move, index: 2 }, CANCEL], 'Moved');
+  assert.equal(asked(), 2);
+  await events.answer(view, next.value!.occurrence, 'no');
+
+  const { occurrences } = (await eventAt(ben, one => !one.hasUnsent)).view;
+  assert.deepEqual(
+    events.attendance(view, occurrences[2]!).no.map(({ name }) => name),
+    ['Mia', 'Tom'],
+  );
+});
+
+test('a forwarded event has the current schedule, and nothing of the old one', async () => {
+  const { ben, chat, events, view, all } = await plannedByBen(withText({ ...TRAINING, count: 8 }, 'Saturdays'));
+  const later = (index: number) =>
+    ({ type: 'move', index, start: view.occurrences[index]!.start + DAY, minutes: 30 }) as const;
+  await events.change(
+    view,
+    [
+      { type: 'relocate', index: 0, andFollowing: true, place: 'Hall' },
+      { type: 'relocate', index: 3, andFollowing: false, place: 'Gym' },
+      { ...CANCEL, reason: 'Storm' },
+      { ...later(2), andFollowing: false },
+      { ...later(5), andFollowing: true },
+    ],
+    'Changed',
+  );
+
+  await chat.forward(view.id, [await ben.groups.create('group', 'Juniors', [])]);
+
+  await idle(ben);
+  const [source, copy] = all.value.map(({ occurrences }) =>
+    occurrences.map(({ start, minutes, place, isCancelled, reason }) => [start, minutes, place, isCancelled, reason]),
+  );
+  assert.deepEqual(copy, source);
+  assert.doesNotMatch(all.value[1]!.event.text, /Pier|Saturdays/);
 });

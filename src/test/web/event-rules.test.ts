@@ -125,7 +125,10 @@ test('moves, cancellations and answers give the same view in every order of arri
 
   assert.equal(timesIn('Europe/Berlin', expected), '10:00 11:00 11:00 11:00 11:00');
   assert.deepEqual(cancelledIn(expected), [2, 4]);
-  assert.deepEqual([expected[3]!.answers, expected[3]!.ownChoice], [{ yes: [CEM], maybe: [], no: [] }, 'yes']);
+  assert.deepEqual(
+    [expected[3]!.answers, expected[3]!.ownChoice],
+    [{ yes: [{ author: CEM, others: [], includesAuthor: true }], maybe: [], no: [] }, 'yes'],
+  );
   for (const order of permutations(all)) assert.deepEqual(viewAfter(order), expected);
 });
 

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { DAY } from 'engine/base/time';
+import { eventFormat, withText } from 'engine/features/events/format';
 import { checkMessage, type WireMessage } from 'engine/protocol/wire';
 import { PushReader, type WireNotification } from 'engine/views/push/push-reader';
 import type { Arrival, Chat, Parley } from 'model';
@@ -92,6 +93,27 @@ test('a refused hint neither fails its text nor holds up the next one', async ()
 
   assert.deepEqual(texts(chat).slice(-3), ['First', '@Ada', 'Last']);
   assert.deepEqual(await hintsForAda(chat.id), []);
+});
+
+test('a member’s cancellation is followed by a hint for all members, whatever they have answered', async () => {
+  const coach = await newcomer('Coach', await ada.links.forNetwork());
+  const player = await newcomer('Player', await ada.links.forNetwork());
+  const id = await ada.groups.create('group', 'Team', [coach, player].map(addressOf));
+  const event = withText(
+    { title: 'Match', start: env.now() + DAY, minutes: 0, place: '', count: 1, zone: 'UTC' },
+    'soon',
+  );
+  const events = await coach.features.events();
+  const view = await events.watch(id, await (await openGroup(coach, id)).send(eventFormat.encode(event)));
+
+  await events.change(view.value!, [{ type: 'cancel', index: 0, andFollowing: false, isCancelled: true }], 'Off');
+
+  await eventually(async () =>
+    assert.deepEqual(
+      (await hintsForAda(id)).map(({ to }) => to),
+      [[ada, player].map(addressOf).sort()],
+    ),
+  );
 });
 
 test('a reply is followed by a hint for the author of the quoted message, and passes her mute', async () => {

@@ -51,7 +51,7 @@ test('a club plans its weekly training in two time zones', async () => {
   await press(ada, 'Cancel it and tell everybody');
   await sheet(ada).getByText('Can’t reach the server').waitFor();
   await ada.context().setOffline(false);
-  await dates.nth(1).getByText('Cancelled').waitFor();
+  await dates.nth(1).getByText('Storm').waitFor();
   await ken.keyboard.press('Escape');
   await chatRow(ken, 'Cancelled: Training').click();
   await button(ken, 'View this date').nth(1).click();
@@ -62,11 +62,12 @@ test('a club plans its weekly training in two time zones', async () => {
 
   await press(ada, 'Next date');
   await button(ada, 'Remind those').click();
+  await press(ada, 'Send reminders (1)');
   await chatRow(ken, 'Are you coming? Training').click();
   await ken.locator('.chat-header').getByText('Ada').waitFor();
   await sheet(ada).getByText('Last reminder').waitFor();
+  await button(ken, 'No 0').click();
   await press(ken, 'View this date');
-  await button(sheet(ken), 'No 0').click();
   await sheet(ada).locator('section', { hasText: 'Not coming · 1' }).getByText('Ken').waitFor();
 
   const [download] = await Promise.all([ken.waitForEvent('download'), button(ken, 'Add to calendar').click()]);
@@ -77,4 +78,28 @@ test('a club plans its weekly training in two time zones', async () => {
   await ken.reload();
   await press(ken, 'Upcoming');
   await dates.first().getByRole('button', { name: 'Yes 1', pressed: true }).waitFor();
+  await ken.keyboard.press('Escape');
+
+  await press(ada, 'Edit title or description');
+  await ada.getByLabel('Title', { exact: true }).fill('Regatta');
+  await ada.getByLabel('Description (optional)').fill('Bring a towel');
+  await press(ada, 'Save');
+  await press(ada, 'Change time or place');
+  await ada.getByLabel('Starts').fill(new Date(Date.now() + 3 * 86_400_000).toISOString().slice(0, 16));
+  await press(ada, 'Change and tell everybody');
+  const question = ken.getByRole('group', { name: /Are you coming.*Regatta/ });
+  await button(question, 'Yes').click();
+  await question.waitFor({ state: 'hidden' });
+  await press(ada, 'Answer for children or guests');
+  await ada.getByLabel('Names').fill('Mia, Tom');
+  await ada.getByRole('switch', { name: 'Count me too' }).uncheck();
+  await press(ada, 'Send answer');
+  await sheet(ada).locator('section', { hasText: 'Coming · 3' }).getByText('Mia').waitFor();
+  await press(ada, 'Cancel this date');
+  await press(ada, 'Cancel it and tell everybody');
+  await chatRow(ken, 'Cancelled: Regatta').click();
+  await ken
+    .getByRole('group', { name: 'Regatta' })
+    .getByText(/^Next: .*22 Mar/)
+    .waitFor();
 });

@@ -9,17 +9,25 @@ import {
   type NewEvent,
   withText,
 } from 'engine/features/events/format';
-import { occurrencesOf } from 'engine/features/events/occurrences';
+import { type GivenAnswer, occurrencesOf } from 'engine/features/events/occurrences';
 import type { Message } from 'model';
 import { ada, ken, mara, type Scene } from './people';
 
-/** Mara and Ada come to the first date, and Ken does not. The second date is cancelled. */
+const WITH_CHILD = { others: ['Mia'], includesAuthor: true };
+
+/** Mara, her child and Ada come to the first date, and Ken does not. The second date is cancelled. */
 export function sampleEvent(fields: NewEvent): Pick<Message, 'content' | 'responses'> {
   const event: CalendarEvent = withText(fields, 'Soon');
   const first = { index: 0, start: event.start };
   const responses = [
-    ...[mara, ada, ken].map(by => ({ by, answer: encodeRsvp(event, first, by === ken ? 'no' : 'yes') })),
-    { by: ada, answer: encodeChange({ type: 'cancel', index: 1, andFollowing: false, isCancelled: true }) },
+    ...[mara, ada, ken].map(by => ({
+      by,
+      answer: encodeRsvp(event, first, by === ken ? 'no' : 'yes', by === mara ? WITH_CHILD : undefined),
+    })),
+    {
+      by: ada,
+      answer: encodeChange({ type: 'cancel', index: 1, andFollowing: false, isCancelled: true, reason: 'Storm' }),
+    },
   ];
   return {
     content: { type: 'text', ...eventFormat.encode(event) },
@@ -35,6 +43,8 @@ const viewsIn = ({ conversation: chat, messages }: Scene): EventView[] =>
           chat,
           id,
           event,
+          hash: '',
+          isOwn: true,
           occurrences: occurrencesOf(event, responses),
           isSent: true,
           hasUnsent: false,
@@ -47,13 +57,21 @@ const viewsIn = ({ conversation: chat, messages }: Scene): EventView[] =>
 export const sampleEvents = (scenes: ReadonlyMap<string, Scene>): Events => ({
   upcoming: async () => signal([...scenes.values()].flatMap(viewsIn)),
   watch: async (chat, id) => signal(viewsIn(scenes.get(chat)!).find(view => view.id === id)),
+  nextUnanswered: async () => {
+    const [view] = [...scenes.values()].flatMap(viewsIn);
+    const occurrence = view?.occurrences[2];
+    return signal(occurrence && { view, occurrence });
+  },
+  isNewcomer: () => false,
   attendance({ chat }, { answers, changes }) {
     const members = scenes.get(chat.id)!.members.map(({ person }) => person);
-    const among = (addresses: readonly string[]) => members.filter(({ address }) => addresses.includes(address));
-    const [yes, no] = [among(answers.yes), among(answers.no)];
-    const unanswered = members.filter(one => !yes.includes(one) && !no.includes(one));
-    return { yes, maybe: [], no, unanswered, remindable: unanswered, changedBy: changes[0] && ada };
+    const attendeesOf = ({ author, others }: GivenAnswer) =>
+      [undefined, ...others].map(name => ({ person: members.find(({ address }) => address === author)!, name }));
+    const [yes, no] = [answers.yes.flatMap(attendeesOf), answers.no.flatMap(attendeesOf)];
+    const unanswered = members.filter(one => ![...yes, ...no].some(({ person }) => person === one));
+    return { yes, maybe: [], no, unanswered, excluded: [], remindable: unanswered, changedBy: changes[0] && ada };
   },
+  edit: async () => undefined,
   answer: async () => undefined,
   change: async () => undefined,
   remind: async () => undefined,

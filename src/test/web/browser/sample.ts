@@ -660,7 +660,11 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     people,
     groups,
     ...sampleNetwork({ called, begin }),
-    features: { calls: sampleCalls(scenes, called, append), events: async () => sampleEvents(scenes) },
+    features: {
+      calls: sampleCalls(scenes, called, append),
+      events: async () => sampleEvents(scenes),
+      hasEvents: signal(false),
+    },
     operate: async () => node,
     node,
     get offer() {

@@ -57,6 +57,15 @@ const isJuniorAdmin = (device: Device, room: Room): boolean =>
 const write = (action: 'text' | 'file' | 'poll'): Chooser =>
   inChat((device, room, _, newText) => ({ action, device: device.name, chat: room.name, name: newText() }));
 
+const onEvent = (action: 'event title' | 'event answer'): Chooser =>
+  inChat(
+    (device, room, rng) => {
+      const event = rng.pick(textsIn(device.world, room).filter(({ isEvent }) => isEvent));
+      return event && { action, device: device.name, text: event.name };
+    },
+    (device, room) => isPage(device) && room.admin,
+  );
+
 /** Chooses for one of the newest texts of a chat. */
 const onText = (
   choose: (names: { device: string; text: string }, rng: SeededRandom, newText: () => string) => Choice,
@@ -146,6 +155,8 @@ export const ACTIONS: Table<Chooser> = {
       return event && { action: 'cancellation', device: device.name, text: event.name, name: newText() };
     }, isSeniorPage),
   ],
+  'event title': [5, onEvent('event title')],
+  'event answer': [8, onEvent('event answer')],
   read: [10, inChat((device, room) => ({ action: 'read', device: device.name, chat: room.name }), isPage)],
   mute: [
     2,

@@ -7,11 +7,9 @@ import type { Device } from './device';
 const never = () => new Promise<never>(() => undefined);
 
 /** A message as both programs show it. */
-export interface Shown extends Omit<Message, 'author' | 'encrypted' | 'responses'> {
+export interface Shown extends Omit<Message, 'author' | 'encrypted'> {
   readonly author: { readonly address: Address };
   readonly votes?: { readonly own: readonly number[] };
-  /** Whether it is a cancelled event. Only a `WholeChat` of the page says so. */
-  readonly isCancelled?: boolean | undefined;
   /** For each option of a poll. Only a `WholeChat` has them. */
   readonly voters?: readonly (readonly Address[])[] | undefined;
 }

@@ -132,8 +132,10 @@ export const COVERAGE = {
     undoPurge: 'undo purge',
   } satisfies Decisions<Awaited<ReturnType<Parley['admin']>>>,
   events: {
-    ...all(LOCAL, 'upcoming', 'watch', 'attendance', 'calendarFile'),
-    ...all(SAME_PATH, 'answer', 'remind'),
+    ...all(LOCAL, 'upcoming', 'nextUnanswered', 'isNewcomer', 'watch', 'attendance', 'calendarFile'),
+    remind: SAME_PATH,
+    answer: 'event answer',
+    edit: 'event title',
     change: 'cancellation',
   } satisfies Decisions<Events>,
   calls: {

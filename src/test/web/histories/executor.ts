@@ -11,6 +11,7 @@ import * as userActions from './user-actions';
 import type { Device } from './device';
 import { endRound } from './oracle';
 import { passMonths } from './months';
+import * as eventActions from './event-actions';
 import * as pageActions from './page-actions';
 import { type Change, isColleague, type Person, type Room, type Text } from './record';
 import type { Action, Step } from './steps';
@@ -129,12 +130,20 @@ const USER_EXECUTORS = {
   },
   async event(world, step) {
     skipUnless(!world.record.texts.has(step.name));
-    skipUnless(await pageActions.planEvent(writer(world, step), named(world.groups, step.chat), step.name));
+    skipUnless(await eventActions.planEvent(writer(world, step), named(world.groups, step.chat), step.name));
   },
   async cancellation(world, step) {
     const [device, event] = [writer(world, step), textOf(world, step)];
     skipUnless(event.isEvent && device.person === event.room.admin && !world.record.texts.has(step.name));
-    skipUnless(await pageActions.cancelEvent(device, event, step.name));
+    skipUnless(await eventActions.cancelEvent(device, event, step.name));
+  },
+  async 'event title'(world, step) {
+    const [device, event] = [writer(world, step), textOf(world, step)];
+    skipUnless(event.isEvent && [event.room.admin, event.device.person].includes(device.person));
+    skipUnless(await eventActions.editTitle(device, event));
+  },
+  async 'event answer'(world, step) {
+    skipUnless(await eventActions.answerEvent(writer(world, step), textOf(world, step)));
   },
   async reply(world, step) {
     skipUnless(!world.record.texts.has(step.name));

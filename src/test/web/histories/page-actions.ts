@@ -1,6 +1,5 @@
 /** The actions that only the page offers. Each returns false if the device does not offer it now. */
 import { DAY } from 'engine/base/time';
-import { eventFormat, withText } from 'engine/features/events/format';
 import { isSent, nameIn } from './app';
 import type { Device } from './device';
 import type { Person, Room, Text } from './record';
@@ -8,7 +7,7 @@ import { Tab } from './tab';
 import { actionIn, actionOf, attempt, enter, messageIn, recordText } from './user-actions';
 
 /** Opens a chat in the page. `view` is the engine's own interface to it. */
-async function enterInPage(device: Device, room: Room) {
+export async function enterInPage(device: Device, room: Room) {
   const { app } = device;
   const chat = app instanceof Tab && (await enter(device, room));
   const view = chat && app.parley.opened.value;
@@ -23,35 +22,6 @@ export async function mention(device: Device, room: Room, name: string, person: 
   const mentions = [{ start: name.length + 1, end: words.length, address: person.address }];
   await attempt(text, `writes ${words} in ${room.name}`, { room, text }, () =>
     opened.view.send({ text: words, mentions }),
-  );
-  return true;
-}
-
-export async function planEvent(device: Device, room: Room, name: string): Promise<boolean> {
-  const opened = await enterInPage(device, room);
-  if (!opened) return false;
-  const start = Math.floor(device.world.clock.now() / DAY + 3) * DAY;
-  const event = withText({ title: name, start, minutes: 90, place: '', count: 1, zone: 'UTC' }, 'in three days');
-  const text = recordText(device, room, opened.chat, { name, words: event.text, isEvent: true });
-  await attempt(text, `plans the event ${name} in ${room.name}`, { room, text }, () =>
-    opened.view.send(eventFormat.encode(event)),
-  );
-  return true;
-}
-
-/** Cancels an event as an admin. The notice is a text of its own. */
-export async function cancelEvent(device: Device, event: Text, name: string): Promise<boolean> {
-  const { app } = device;
-  const { room } = event;
-  const opened = await enterInPage(device, room);
-  const message = messageIn(opened?.chat, event);
-  const events = opened && message && (await app.finish(opened.parley.features.events()));
-  const view = events && (await app.finish(events.watch(room.id, message.id)))?.value;
-  if (!view?.isOrganizer) return false;
-  const notice = recordText(device, room, opened!.chat, { name, words: `${name}\n@all`, replyTo: event });
-  event.cancellations.push(notice);
-  await attempt(notice, `cancels ${event.name} with the notice ${name}`, { room }, () =>
-    events!.change(view, [{ type: 'cancel', isCancelled: true, index: 0, andFollowing: false }], name),
   );
   return true;
 }

@@ -121,6 +121,8 @@ export interface Text extends UserAction {
   readonly restores: UserAction[];
   /** Of an event. */
   readonly cancellations: UserAction[];
+  readonly titles: Update[];
+  readonly answers: Update[];
   readonly pins: (UserAction & { readonly isPinned: boolean })[];
   /** The times that devices show for it. A text that was sent twice has two. */
   readonly timestamps: Set<Time>;

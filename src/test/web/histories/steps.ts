@@ -32,6 +32,8 @@ export const ARGUMENTS = {
   event: { device: name, chat: name, name: word },
   /** Cancels the event `text`. `name` is that of the notice. */
   cancellation: { device: name, text: word, name: word },
+  'event title': { device: name, text: word },
+  'event answer': { device: name, text: word },
   reply: { device: name, text: word, name: word },
   edit: { device: name, text: word },
   reaction: { device: name, text: word, undo: flag },

@@ -8,12 +8,9 @@ import { votesIn } from '../votes';
 import { until } from '../wait.mjs';
 import { App, type OpenChat, type Shown, type WholeChat } from './app';
 import { engineWith } from './engine';
-import { encodeChange } from 'engine/features/events/format';
 import { type Device } from './device';
 
 const MAX_PAGES = 200;
-
-const CANCELLATION = encodeChange({ type: 'cancel', isCancelled: true, index: 0, andFollowing: false });
 
 export class Tab extends App {
   parley!: Parley;
@@ -163,10 +160,8 @@ export class Tab extends App {
       const shown: Shown[] = [];
       for (const message of chat.messages.value) {
         const voters = votesIn(message) && (await this.finish(chat.features.polls.voters(message.id)));
-        const isCancelled = message.responses?.some(({ kind }) => kind === CANCELLATION.kind) ?? false;
         shown.push({
           ...message,
-          isCancelled,
           voters: voters?.value.map(people => people.map(({ address }) => address)),
         });
       }

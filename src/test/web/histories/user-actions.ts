@@ -72,7 +72,17 @@ export function recordText(
 ) {
   const text: Text = {
     ...actionIn(device, room, chat),
-    ...{ edits: [], reactions: [], votes: [], deletes: [], restores: [], cancellations: [], pins: [] },
+    ...{
+      edits: [],
+      reactions: [],
+      votes: [],
+      deletes: [],
+      restores: [],
+      cancellations: [],
+      titles: [],
+      answers: [],
+      pins: [],
+    },
     ...{ room, timestamps: new Set(), hadTimer: chat.hasTimer },
     ...{ isPoll: false, isEvent: false, replyTo: undefined, file: undefined },
     ...about,

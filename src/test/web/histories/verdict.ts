@@ -6,6 +6,7 @@ import { firstWordOf, isSent, nameIn, type Shown } from './app';
 import { MINUTE } from './clock';
 import { reactionIn, voteIn } from './user-actions';
 import type { Device } from './device';
+import { EventOracle } from './event-oracle';
 import type { KeyVerdict } from './key-oracle';
 import { type Exemption, possibleValues, Guarantees } from './guarantees';
 import {
@@ -134,11 +135,13 @@ class RoomVerdict {
       }
       for (const view of this.views) this.checkCopies(text, view);
       const holders = ofMembers.filter(({ device }) => text.keptBy?.has(device) ?? true);
+      const direct = holders.filter(({ standIns }) => !standIns.has(text.name));
       if (ofMembers.some(view => !holders.includes(view) && !view.texts.has(text.name)))
         this.exempt('it had expired before the device could fetch it', text);
-      for (const view of holders) this.checkText(text, view);
-      this.checkAgreement(text, holders);
+      for (const view of direct) this.checkText(text, view);
+      this.checkAgreement(text, direct);
       this.checkPin(text, ofMembers);
+      this.checkPublications(text, ofMembers);
       const isGone = ofMembers.every(view => !view.texts.has(text.name));
       if (isGone && ofMembers.some(view => view.messages.some(one => this.isPlaceholderOf(text, one))))
         text.wasDeleted = true;
@@ -148,6 +151,16 @@ class RoomVerdict {
       this.checkRow(view);
       this.checkReadings(view);
     }
+  }
+
+  private checkPublications(text: Text, ofMembers: readonly View[]): void {
+    const oracle = new EventOracle(text, this.guarantees, (kind, view, what) => this.find(kind, view, what, text));
+    for (const view of this.views) oracle.checkStandIn(view);
+    if (text.isEvent)
+      oracle.checkMembers(
+        ofMembers.filter(({ device }) => device.kind === 'page'),
+        this.world.clock.now(),
+      );
   }
 
   private isPlaceholderOf(text: Text, { content, time }: Shown): boolean {
@@ -209,7 +222,9 @@ class RoomVerdict {
     const mustCount = (change: UserAction) => !guarantees.exemptionOfChange(change, text, person);
     const { text: words, replyTo: quote } = message.content;
     if (text.deletes.some(mustCount)) differs('was deleted, but is shown');
-    if (!possibleValues(text.words, text.edits, mustCount).includes(words)) differs(`reads "${words}"`);
+    // Only the page applies the new title of an event, which `EventOracle` checks.
+    const isAmended = text.isEvent && view.device.kind === 'page';
+    if (!isAmended && !possibleValues(text.words, text.edits, mustCount).includes(words)) differs(`reads "${words}"`);
     for (const other of world.record.people) {
       const emoji = reactionIn(world, message, other);
       const isErased = other.accountDeletion && other.isOut;
@@ -223,7 +238,6 @@ class RoomVerdict {
       const votes = text.votes.filter(({ device }) => isMember && !isErased && device.person === other);
       if (!possibleValues('', votes, mustCount).includes(vote)) differs(`has the vote "${vote}" of ${other.name}`);
     }
-    if (message.isCancelled === false && text.cancellations.some(mustCount)) differs('is not cancelled');
     if (text.isPoll !== Boolean(message.voters?.length)) differs(text.isPoll ? 'is no poll' : 'is a poll');
     const isQuoted = text.replyTo && view.texts.get(text.replyTo.name)?.some(isSent);
     const quotedName = quote && firstWordOf(quote.text);
@@ -271,7 +285,7 @@ class RoomVerdict {
     if (!hasOnePlace) this.exempt('the nodes have lost its first attempt', text);
     const faceOf = ({ content, time, reactions = [], voters = [] }: Shown) =>
       [
-        content.type === 'text' && content.text,
+        text.isEvent ? text.name : content.type === 'text' && content.text,
         hasOnePlace ? `at ${time}` : '',
         ...reactions.map(({ emoji, count }) => emoji + count).sort(),
         ...voters.map(people => `[${[...people].sort()}]`),
@@ -314,7 +328,9 @@ class RoomVerdict {
     for (const author of this.world.record.people) {
       const texts = this.texts.filter(({ device }) => device.person === author);
       const lines = (...types: string[]) =>
-        view.messages.filter(one => isKeyOf(author, one.author.address) && types.includes(one.content.type)).length;
+        view.messages.filter(
+          one => isKeyOf(author, one.originalAuthor ?? one.author.address) && types.includes(one.content.type),
+        ).length;
       const gone = texts.filter(({ name }) => !view.texts.has(name));
       if (lines('deleted') > gone.filter(({ deletes }) => deletes.length > 0).length)
         this.find('doubled', view, `it shows ${lines('deleted')} deleted texts of ${author.name}`);

@@ -22,6 +22,7 @@ const GATE = [
   'languages',
   'markdown',
   'protocol',
+  'publications',
   'replacement-links',
   'roster',
   'schema',

@@ -12,6 +12,8 @@ export interface Answer {
   readonly subKey: string;
   /** The feature-specific payload, in hex. */
   readonly payload: string;
+  /** Words that do not fit into the payload. */
+  readonly text?: string | undefined;
 }
 
 export interface CountedResponse extends Answer {
@@ -19,6 +21,8 @@ export interface CountedResponse extends Answer {
   readonly own: boolean;
   /** The signed time. For a response in the outbox, it is later than every signed time. */
   readonly time: Time;
+  /** Whether this device has the response only from a publication. `author` is then the publisher. */
+  readonly isCopy?: true;
 }
 
 /** The API of each feature in the open chat. A feature declares its member by module augmentation. */

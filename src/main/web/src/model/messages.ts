@@ -2,11 +2,13 @@ import type { CountedResponse, Extensions } from './features';
 import type { Attachment } from './files';
 import type { Person } from './people';
 import type { Problem } from './problems';
-import type { ChatId, MessageId, Period, Time } from './values';
+import type { Address, ChatId, MessageId, Period, Time } from './values';
 
 export interface Message {
   readonly id: MessageId;
   readonly author: Person;
+  /** Set if this device has the message only from a publication. `author` is then the publisher. */
+  readonly originalAuthor?: Address;
   readonly own: boolean;
   readonly time: Time;
   readonly content: Content;

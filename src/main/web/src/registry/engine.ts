@@ -1,7 +1,7 @@
 /** Registers the features' engine components, which are loaded once there is an account. */
 import { UserCalls } from '../engine/features/calls/user-calls';
-import { lazyEvents, watchPurgedChanges } from '../engine/features/events';
-import type { BackgroundJob, ChatContext, UserContext } from '../engine/features/feature';
+import { forwardEvent, hasEvents, lazyEvents, watchEvents } from '../engine/features/events';
+import type { BackgroundJob, ChatContext, Forwarder, UserContext } from '../engine/features/feature';
 import { chatPins } from '../engine/features/pins/chat-pins';
 import { watchPins } from '../engine/features/pins/watcher';
 import { chatPolls } from '../engine/features/polls/chat-polls';
@@ -15,6 +15,9 @@ export const chatFeatures = (context: ChatContext): ChatFeatures => ({
 export const userFeatures = (context: UserContext, end: AbortSignal): UserFeatures => ({
   calls: new UserCalls(context, end),
   events: lazyEvents(context),
+  hasEvents: hasEvents(context.session.store),
 });
 
-export const BACKGROUND_JOBS: readonly BackgroundJob[] = [watchPins, watchPurgedChanges];
+export const BACKGROUND_JOBS: readonly BackgroundJob[] = [watchPins, watchEvents];
+
+export const FORWARDERS: readonly Forwarder[] = [forwardEvent];

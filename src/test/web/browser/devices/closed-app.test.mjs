@@ -124,7 +124,7 @@ test('a cancellation reaches the newcomer, who has not opened the page since', a
   await press(ada.page, 'Cancel it and tell everybody');
 
   const [shown] = await mara.rings();
-  assert.match(shown, /^General \| Ada: ❌ Cancelled: Training Sat.* @all$/);
+  assert.match(shown, /^General \| Ada: ❌ Cancelled: Training Sat[^@]*\d$/);
 });
 
 test('the newcomer finds the event while nobody else is online', async () => {

@@ -6,6 +6,7 @@ const TRAINING = {
   start: Date.UTC(2031, 3, 12, 7, 30),
   minutes: 90,
   place: 'At the boathouse',
+  description: 'Bring a towel and water.\nWe meet at the gate ten minutes before.',
   count: 8,
   zone: 'Europe/Berlin',
 };
@@ -19,6 +20,7 @@ const arriving =
         const { content, responses } = window.sampleEvent(event);
         const club = parley.conversations.value.find(({ title }) => title === 'Rowing club');
         parley.arrive(people[author], club.id, content, { responses });
+        parley.features.hasEvents.value = true;
       },
       { event, author },
     );
@@ -43,6 +45,9 @@ export default [
   ],
   ['details', '', details],
   ['cancelled date', '', steps(details, press('Next date'), see('Undo the cancellation'))],
+  ['next date', '', steps(see('Rowing club'), arriving(TRAINING), see('Are you coming?'))],
+  ['answer for others', '', steps(details, press('Answer for children or guests'), see('Count me too'))],
+  ['edit', '', steps(details, press('Edit title or description'), see('Save'))],
   ['move', '', steps(details, press('Change time or place'), fill('Starts', '2031-04-13T09:30'))],
   [
     'upcoming',

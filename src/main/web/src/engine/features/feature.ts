@@ -1,6 +1,7 @@
 /** The engine's API for the feature modules in the registry. */
 import type { ReadonlySignal } from '@preact/signals';
 import type { ChatId, Conversation, Message as ShownMessage, MessageId, Quote, Time } from '../../model';
+import type { Response, Text } from '../protocol/content';
 import type { MessageView } from '../protocol/conversation/message-view';
 import type { Message, Outgoing } from '../store/documents';
 import type { Messages } from '../store/messages/messages';
@@ -10,6 +11,7 @@ import type { GrantWriter } from '../sync/e2ee/grant-writer';
 import type { KeyStore } from '../sync/e2ee/key-store';
 import type { Chats } from '../sync/chats';
 import type { Groups } from '../sync/groups';
+import type { History } from '../sync/history';
 import type { Ingest } from '../sync/ingest';
 import type { People } from '../sync/people';
 import type { Session } from '../sync/session';
@@ -66,6 +68,7 @@ export interface JobContext {
   readonly groups: Groups;
   readonly messages: Messages;
   readonly ingest: Ingest;
+  readonly history: History;
   readonly audiences: Audiences;
   readonly chatKeys: KeyStore;
   readonly grantWriter: GrantWriter;
@@ -74,3 +77,11 @@ export interface JobContext {
 
 /** A feature's background job, which runs in the leader tab and returns a function that stops it. */
 export type BackgroundJob = (context: JobContext, end: AbortSignal) => () => void;
+
+/** A text to forward, and the responses that give the copy the state of its source. */
+export interface Forwarded extends Pick<Text, 'text' | 'extensions'> {
+  readonly responses: readonly Omit<Response, 'type' | 'target'>[];
+}
+
+/** Returns the current state of a feature's text for forwarding; undefined if the text can be copied as it is. */
+export type Forwarder = (view: MessageView, now: Time) => Promise<Forwarded | undefined>;

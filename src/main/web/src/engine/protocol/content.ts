@@ -1,6 +1,6 @@
 /** The message types: their numbers, their codecs, and a table of how each is stored and displayed. */
 import type { Extensions, MessageId, Time } from '../../model';
-import { concat, hex, uint, unbase64, unhex } from '../base/bytes';
+import { concat, hex, uint, unbase64, unhex, utf8 } from '../base/bytes';
 import { required } from '../base/errors';
 import { isOneEmoji } from './conversation/emoji';
 import { formatPreview, hasFormat } from './extensions';
@@ -23,12 +23,15 @@ import {
   NOTHING,
   type Previous,
 } from './items';
+import { decodePublication, encodePublication, type PublicationContent } from './publication';
 import { decodeResponseItem, encodeResponseItem, type ResponseItem } from './response-item';
 
 /** The longest text, in bytes, that can be encrypted with one file and all other items. */
 export const MAX_TEXT = 42 * 1024;
 /** The maximum number of targets of one delete or restore. */
 export const MAX_TARGETS = 16;
+/** The longest text of a response, in bytes. */
+export const MAX_RESPONSE_TEXT = 3_000;
 
 export const TEXT = 0;
 /** The outer type of encrypted content that does not count as unread. */
@@ -49,6 +52,7 @@ export const RESPONSE = 19;
 /** Carries the signed record of a pinned text or of its edit, so that it outlives the retention. */
 export const RENEWAL = 20;
 export const RESTORE = 22;
+export const PUBLICATION = 23;
 
 /** The inputs of a message id, apart from the author. */
 export interface Attempt {
@@ -63,6 +67,8 @@ export interface Text extends Markup {
   /** The attachments. The list is omitted if it would be empty. */
   readonly files?: readonly FileItem[] | undefined;
   readonly forwarded?: boolean | undefined;
+  /** Whether the text passes every member's mute, as if it mentioned each of them. */
+  readonly notifiesAll?: boolean | undefined;
   /** The seconds after the signed time at which the text disappears; absent or 0 for never. */
   readonly timer?: number | undefined;
   readonly previous?: Previous | undefined;
@@ -82,6 +88,10 @@ export interface Reaction {
 export interface Response extends ResponseItem {
   readonly type: typeof RESPONSE;
   readonly target: MessageId;
+}
+
+export interface Publication extends PublicationContent {
+  readonly type: typeof PUBLICATION;
 }
 
 export interface Edit extends Markup {
@@ -112,7 +122,7 @@ export interface Timer {
 }
 
 /** The decoded content of a message. When a type is added, the compiler flags each table that lacks an entry for it. */
-export type Content = Text | Reaction | Response | Edit | Delete | Restore | Timer;
+export type Content = Text | Reaction | Response | Publication | Edit | Delete | Restore | Timer;
 
 /** The types without a {@link Content}. The modules that use them read their bytes. */
 type RawType =
@@ -145,6 +155,7 @@ function decodeText(text: string, control: Uint8Array): Text | undefined {
     ...(files.length > 0 && { files }),
     ...(!hasFormat({ text, files, ...extended }) && decodeMarkup(text, control)),
     ...(findItem(control, Item.forwarded, 0) && { forwarded: true }),
+    ...(findItem(control, Item.notifiesAll, 0) && { notifiesAll: true }),
     ...(timer && { timer }),
     ...(previous && { previous }),
     ...(first && { repeats: { digest: first.id, ts: first.ts } }),
@@ -167,6 +178,7 @@ function encodeText(content: Text): Encoded {
     repeats ? encodeItem(Item.repeats, concat(unhex(repeats.digest), uint(repeats.ts, 8))) : NOTHING,
     previous ? encodeItem(Item.previous, concat(unhex(previous.id), uint(previous.ts, 8))) : NOTHING,
     unbase64(extensions),
+    content.notifiesAll ? encodeItem(Item.notifiesAll, NOTHING) : NOTHING,
   ];
 }
 
@@ -237,11 +249,22 @@ const KINDS = {
     stored: 'target',
     shown: 'no',
     isResponse: true,
-    decode(_, control) {
+    decode(text, control) {
       const [target, item] = [decodeReplyTo(control), decodeResponseItem(control)];
-      return target && item ? { type: RESPONSE, target, ...item } : undefined;
+      const hasText = text !== '' && utf8(text).length <= MAX_RESPONSE_TEXT;
+      return target && item ? { type: RESPONSE, target, ...item, ...(hasText && { text }) } : undefined;
     },
-    encode: response => ['', encodeReplyTo(response.target), encodeResponseItem(response)],
+    encode: response => [response.text ?? '', encodeReplyTo(response.target), encodeResponseItem(response)],
+  },
+  [PUBLICATION]: {
+    stored: 'target',
+    shown: 'no',
+    isResponse: true,
+    decode(_, control) {
+      const fields = decodePublication(control);
+      return fields && { type: PUBLICATION, ...fields };
+    },
+    encode: publication => ['', encodePublication(publication)],
   },
   [EDIT]: {
     stored: 'target',

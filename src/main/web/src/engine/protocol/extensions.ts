@@ -17,6 +17,19 @@ export const hasFormat = (text: ExtendedText): boolean => decode(text) !== undef
 
 export const isEditable = (text: ExtendedText): boolean => decode(text)?.format.isEditable ?? true;
 
+export const isAmendable = (text: ExtendedText): boolean => decode(text)?.format.responses?.amend !== undefined;
+
+export function isPublishable(text: ExtendedText): boolean {
+  const decoded = decode(text);
+  return decoded?.format.isPublishable?.(decoded.value) ?? false;
+}
+
+/** Returns the words of a text after its valid responses, such as a new title. */
+export function amendedText(text: ExtendedText, responses: readonly Answer[]): string {
+  const { format, value } = decode(text) ?? {};
+  return format?.responses?.amend ? format.encode(format.responses.amend(value, responses)).text : text.text;
+}
+
 /** Returns the one-line preview of a text in a registered format; undefined for an ordinary text. */
 export function formatPreview(text: ExtendedText): string | undefined {
   const decoded = decode(text);

@@ -21,6 +21,8 @@ export interface TextFormat<Value> {
   /** Names a text in the reader's language, which follows the preview in the list of chats and in notifications. */
   label?(value: Value): keyof FormatLabels;
   readonly isEditable: boolean;
+  /** Whether the text belongs to its group, so that a publication may show it to later members. */
+  isPublishable?(value: Value): boolean;
   readonly responses?: ResponseRules<Value>;
 }
 
@@ -37,4 +39,6 @@ export interface ResponseRules<Value> {
   hash(value: Value): string;
   /** Validates the kind, the sub-key and the payload, before sending and before counting. */
   allows(value: Value, answer: Answer): boolean;
+  /** Applies those of the valid responses that change the words. They are given oldest first. */
+  amend?(value: Value, responses: readonly Answer[]): Value;
 }

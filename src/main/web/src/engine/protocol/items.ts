@@ -21,6 +21,7 @@ export const Item = {
   previous: 10,
   shortResponse: 13,
   response: 14,
+  notifiesAll: 19,
 } as const;
 
 const CORE_ITEMS: ReadonlySet<number> = new Set(Object.values(Item));

@@ -12,6 +12,7 @@ import {
   REACTION,
   type Response,
   RESPONSE,
+  type PUBLICATION,
   type RESTORE,
   type Text,
   TEXT,
@@ -32,7 +33,7 @@ interface OldPoll {
 
 interface OldOutgoing
   extends Omit<Outgoing, 'content'>, Pick<Text, 'text' | 'replyTo' | 'forwarded' | 'timer' | 'files'>, OldVote {
-  readonly type: Exclude<Outgoing['content']['type'], typeof RESTORE>;
+  readonly type: Exclude<Outgoing['content']['type'], typeof RESTORE | typeof PUBLICATION>;
   readonly control: string;
   readonly targets?: readonly MessageId[];
   readonly markup?: Markup;

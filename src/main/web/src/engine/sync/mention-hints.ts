@@ -7,6 +7,7 @@ import { computedFor, computedList } from '../base/signals';
 import { DAY } from '../base/time';
 import { TEXT } from '../protocol/content';
 import { personOf } from '../protocol/conversation/chat-facts';
+import { membersOf } from '../protocol/group';
 import { ALL } from '../protocol/items';
 import { MAX_NAMED } from '../protocol/records';
 import type { Messages } from '../store/messages/messages';
@@ -67,6 +68,9 @@ async function sendMentionHints(session: Session, messages: Messages, chatId: Ch
   const users = new Set(content.mentions?.map(({ user }) => personOf(facts, user)));
   const answered = content.replyTo && (await find(content.replyTo));
   if (answered) users.add(personOf(facts, answered.author));
+  // Nodes deliver a hint to the address of `@all` only from an admin.
+  if (content.notifiesAll && facts.group)
+    for (const user of chat.role === 'admin' ? [ALL] : membersOf(facts.group).keys()) users.add(user);
   users.delete(self);
   try {
     for (const to of chunks(users.has(ALL) ? [ALL] : [...users].sort(), MAX_NAMED)) {

@@ -50,6 +50,8 @@ export interface UiFeature {
   listPreview?(parley: Parley, chat: Conversation): JSX.Element | undefined;
   /** A button in the header of the chat list. */
   readonly ListButton?: ComponentType;
+  /** A row above the chats. */
+  readonly ListRow?: ComponentType;
   /** Mounted on every route while the user is signed in. */
   readonly Overlay?: ComponentType;
   /** A row in the settings, below the read receipts. */

@@ -2,38 +2,49 @@
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { type CalendarEvent, encodeRsvp, type EventLink } from '../../engine/features/events/format';
-import { nextOf, occurrencesOf } from '../../engine/features/events/occurrences';
+import { byStart, isOpen, nextOf, occurrencesOf } from '../../engine/features/events/occurrences';
+import { clean } from '../../engine/protocol/names';
 import type { BodyProps } from '../chat/feature';
 import { canReact } from '../chat/read-only';
 import { Button } from '../components/button';
 import { Icon } from '../components/icon';
 import { t } from '../shared/texts';
-import { weeklyUntil } from './describe';
+import { isInOtherZone, localTime, weeklyUntil } from './describe';
 import { showDetails } from './details';
 import { RsvpButtons, WhenAndWhere } from './occurrence';
+import { useEvents } from './use-events';
 
 interface Props extends Omit<BodyProps, 'searched'> {
   event: CalendarEvent;
 }
 
-/** The next occurrence of an event. */
+/** The next occurrence of an event. If that is cancelled, the next one that takes place follows. */
 export function EventCard({ context, message, event, isTabbable }: Props): JSX.Element {
   const { chat } = context;
-  const occurrences = useMemo(() => occurrencesOf(event, message.responses), [message]);
-  const next = nextOf(occurrences, Date.now());
+  const isStandIn = message.originalAuthor !== undefined;
+  const occurrences = useMemo(() => occurrencesOf(event, message.responses, isStandIn).sort(byStart), [message]);
+  const first = nextOf(occurrences, Date.now());
+  const next = occurrences.find(one => isOpen(one, Date.now())) ?? first;
   const last = occurrences.findLast(({ isCancelled }) => !isCancelled);
   const tabIndex = isTabbable ? 0 : -1;
   return (
     <div class="event-card" role="group" aria-label={event.title}>
       <small>
         <Icon name="calendar" inline /> {event.count > 1 && last ? weeklyUntil(last.start) : t('event')}
+        {isStandIn && ` · ${t('event.sharedAgain')}`}
       </small>
-      <WhenAndWhere occurrence={next} />
+      {event.description && (
+        <p class="event-description" dir="auto">
+          {event.description}
+        </p>
+      )}
+      {first !== next && <WhenAndWhere occurrence={first} />}
+      <WhenAndWhere occurrence={next} isNext={first !== next} />
       <RsvpButtons
         occurrence={next}
         mayAnswer={canReact(context, message)}
         tabIndex={tabIndex}
-        onAnswer={choice => chat.respond(message.id, encodeRsvp(event, next, choice))}
+        onAnswer={choice => chat.respond(message.id, encodeRsvp(event, next, choice, next.ownParty))}
       />
       <Button
         look="soft"
@@ -47,16 +58,46 @@ export function EventCard({ context, message, event, isTabbable }: Props): JSX.E
   );
 }
 
-export function LinkButton({ link, isTabbable }: { link: EventLink; isTabbable: boolean }): JSX.Element {
-  const { chat, event, index } = link;
+interface LinkProps {
+  link: EventLink;
+  /** The text of a reminder; undefined for a notice. */
+  reminder: string | undefined;
+  isTabbable: boolean;
+}
+
+/** The occurrence that a notice or a reminder is about. A reminder can be answered right there. */
+export function LinkCard({ link: { chat, event, index }, reminder, isTabbable }: LinkProps): JSX.Element {
+  const { events, result: view } = useEvents(all => all.watch(chat, event));
+  const occurrence = view?.occurrences[index];
+  const tabIndex = isTabbable ? 0 : -1;
+  const [question = '', ...lines] = reminder?.split('\n') ?? [];
   return (
     <div class="event-card">
-      <Button
-        look="soft"
-        tabIndex={isTabbable ? 0 : -1}
-        aria-haspopup="dialog"
-        onClick={() => showDetails(chat, event, index)}
-      >
+      {reminder && !occurrence && (
+        <p class="event-description" dir="auto">
+          {lines.join('\n')}
+        </p>
+      )}
+      {reminder && events && occurrence && (
+        <>
+          {!question.includes(clean(view.event.title)) && (
+            <b class="event-when" dir="auto">
+              {clean(view.event.title)}
+            </b>
+          )}
+          <WhenAndWhere occurrence={occurrence} />
+          <RsvpButtons
+            occurrence={occurrence}
+            mayAnswer={view.mayAnswer}
+            tabIndex={tabIndex}
+            onAnswer={choice => events.answer(view, occurrence, choice)}
+          />
+        </>
+      )}
+      {!reminder && occurrence && isInOtherZone(view.event, occurrence) && (
+        <small>{t('event.yourTime', { time: localTime(occurrence) })}</small>
+      )}
+      <Button look="soft" tabIndex={tabIndex} aria-haspopup="dialog" onClick={() => showDetails(chat, event, index)}>
         {t('event.viewDate')}
       </Button>
     </div>

@@ -1,9 +1,10 @@
-/** Events in words. Texts that are sent name their time zone, since the reader's may differ. */
-import { MINUTE } from '../../engine/base/time';
-import type { NewEvent, Schedule } from '../../engine/features/events/format';
+/** Events in words. */
+import { DAY, MINUTE } from '../../engine/base/time';
+import type { CalendarEvent, NewEvent, Party, Schedule } from '../../engine/features/events/format';
 import { addWeeks } from '../../engine/features/events/occurrences';
-import { locale, t } from '../shared/texts';
-import { date } from '../shared/time';
+import { clean } from '../../engine/protocol/names';
+import { language, locale, t } from '../shared/texts';
+import { clock, date, isSameDay, midnight } from '../shared/time';
 
 function format({ start, minutes }: Schedule, timeZoneName?: 'short'): string {
   const isThisYear = new Date(start).getFullYear() === new Date().getFullYear();
@@ -14,7 +15,35 @@ function format({ start, minutes }: Schedule, timeZoneName?: 'short'): string {
 
 export const localTime = (schedule: Schedule): string => format(schedule);
 
-export const timeWithZone = (schedule: Schedule): string => format(schedule, 'short');
+const timeWithZone = (schedule: Schedule): string => format(schedule, 'short');
+
+/** Whether the user's clock differs from that of an event's time zone. A poll with a date has none. */
+export function isInOtherZone({ zone, isPoll }: CalendarEvent, { start }: Schedule): boolean {
+  try {
+    return !isPoll && new Date(start).toLocaleString('en', { timeZone: zone }) !== new Date(start).toLocaleString('en');
+  } catch (e) {
+    if (e instanceof RangeError) return true;
+    throw e;
+  }
+}
+
+/** A time for a notice or a reminder. It names the user's time zone only if that is not the event's. */
+export const timeToSend = (event: CalendarEvent, schedule: Schedule): string =>
+  isInOtherZone(event, schedule) ? timeWithZone(schedule) : localTime(schedule);
+
+/** A time in the coming week, such as "Tomorrow, 18:00". */
+export function nearTime(start: number): string {
+  if (isSameDay(start, Date.now())) return t('event.today', { time: clock(start) });
+  const isTomorrow = Math.round((midnight(start) - midnight(Date.now())) / DAY) === 1;
+  return isTomorrow ? t('event.tomorrow', { time: clock(start) }) : localTime({ start, minutes: 0, place: '' });
+}
+
+/** Says for whom the user answers; undefined if for nobody else. */
+export function describeParty({ others, includesAuthor }: Party): string | undefined {
+  if (others.length === 0) return undefined;
+  const names = [...(includesAuthor ? [t('event.party.you')] : []), ...others.map(clean)];
+  return t('event.party.for', { names: new Intl.ListFormat(language.value).format(names) });
+}
 
 export const weeklyUntil = (last: number): string => t('event.weeklyUntil', { date: date(last) });
 

@@ -1,9 +1,9 @@
 /** One occurrence of an event: who comes, and what its organizers can do. */
-import type { ComponentChildren, JSX } from 'preact';
+import type { ComponentType, JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Events, EventView } from '../../engine/features/events/api';
+import type { Attendee, Events, EventView } from '../../engine/features/events/api';
 import { CHOICES } from '../../engine/features/events/format';
-import { byStart, isOver, nextOf } from '../../engine/features/events/occurrences';
+import { byStart, isOpen, nextOf } from '../../engine/features/events/occurrences';
 import { clean } from '../../engine/protocol/names';
 import type { ChatId, MessageId, Person } from '../../model';
 import { IconButton } from '../components/button';
@@ -11,18 +11,18 @@ import { PersonFlag } from '../components/flag';
 import { present } from '../components/modal';
 import { Card, Row } from '../components/row';
 import { Sheet } from '../components/sheet';
-import { showToast } from '../components/toast';
-import { ErrorMessage, useAction } from '../shared/action';
+import { ErrorMessage } from '../shared/action';
 import { useParley } from '../shared/context';
 import { download } from '../shared/download';
 import { Name, nameOf, titleOf } from '../shared/person';
 import { locale, t } from '../shared/texts';
 import { brief } from '../shared/time';
-import { useLoad } from '../shared/use-load';
 import { usePaging } from '../shared/use-paging';
-import { joinLines, timeWithZone } from './describe';
-import { CancelForm, MoveForm, type Selection } from './forms';
+import { messageText } from '../text/message-text';
+import { CancelForm, type ChangeProps, EditForm, MoveForm, RemindForm, type Selection } from './forms';
 import { RsvpButtons, UnsentStrip, WhenAndWhere } from './occurrence';
+import { PartyForm } from './party-form';
+import { useEvents } from './use-events';
 
 /** How many characters of an event's title go into its file name. The browser replaces illegal ones. */
 const NAME_LENGTH = 60;
@@ -41,23 +41,18 @@ function DetailsSheet({
   index: number;
   onClose: () => void;
 }): JSX.Element | null {
-  const parley = useParley();
-  const { value: loaded, problem } = useLoad(async () => {
-    const events = await parley.features.events();
-    return { events, view: await events.watch(chat, id) };
-  }, []);
-  if (!loaded && !problem) return null;
-  const view = loaded?.view.value;
-  if (!view)
+  const { events, result: view, problem } = useEvents(all => all.watch(chat, id));
+  if (!events && !problem) return null;
+  if (!events || !view)
     return (
-      <Sheet title={t('event')} text={loaded && t('event.missing')} onClose={onClose}>
+      <Sheet title={t('event')} text={events && t('event.missing')} onClose={onClose}>
         <ErrorMessage of={problem} />
       </Sheet>
     );
   return (
     <Sheet title={clean(view.event.title)} text={<bdi>{titleOf(view.chat)}</bdi>} onClose={onClose}>
       {view.hasUnsent && <UnsentStrip />}
-      <Details events={loaded.events} view={view} initialIndex={index} />
+      <Details events={events} view={view} initialIndex={index} />
     </Sheet>
   );
 }
@@ -77,7 +72,7 @@ function Details({
   const [previous, next] = [-1, 1].map(step => sorted[sorted.indexOf(occurrence) + step]);
   const attendance = events.attendance(view, occurrence);
   const selection = { events, view, occurrence };
-  const isOpen = !occurrence.isCancelled && !isOver(occurrence, Date.now());
+  const takesPlace = isOpen(occurrence, Date.now());
   return (
     <>
       <div class="event-dates" aria-live="polite">
@@ -103,94 +98,78 @@ function Details({
         mayAnswer={view.mayAnswer}
         onAnswer={choice => events.answer(view, occurrence, choice)}
       />
-      <Actions {...selection}>
-        {isOpen && view.isOrganizer && view.isSent && attendance.remindable.length > 0 && (
-          <RemindRow {...selection} count={attendance.remindable.length} />
-        )}
-      </Actions>
-      {view.isOrganizer && occurrence.remindedAt && (
-        <small class="centered">
-          {t('event.remindedAt', { time: brief(Math.min(occurrence.remindedAt, Date.now())) })}
-        </small>
+      {view.event.description && (
+        <p class="event-description" dir="auto">
+          {messageText({ text: view.event.description }, undefined)}
+        </p>
       )}
-      {[...CHOICES, 'unanswered' as const].map(answer => (
-        <People label={t(`event.people.${answer}`)} people={attendance[answer]} />
-      ))}
+      <Card>
+        {takesPlace && view.mayAnswer && (
+          <Row icon="group" label={t('event.party')} onClick={() => showForm(PartyForm, selection)} />
+        )}
+        <Row
+          icon="download"
+          label={t('event.addToCalendar')}
+          detail={occurrence.changes.length > 0 && t('event.addAgain')}
+          disabled={!view.isSent}
+          onClick={() => void download(events.calendarFile(view), `${view.event.title.slice(0, NAME_LENGTH)}.ics`)}
+        />
+      </Card>
+      {view.isOrganizer && (
+        <OrganizerActions {...selection} remindable={takesPlace && view.isSent ? attendance.remindable.length : 0} />
+      )}
+      {!occurrence.isCancelled && (
+        <>
+          {CHOICES.map(choice => (
+            <People label={t(`event.people.${choice}`)} attendees={attendance[choice]} />
+          ))}
+          <People label={t('event.people.unanswered')} attendees={attendance.unanswered.map(person => ({ person }))} />
+          <People label={t('event.people.excluded')} attendees={attendance.excluded.map(person => ({ person }))} />
+        </>
+      )}
     </>
   );
 }
 
-function Actions({ children, ...selection }: Selection & { children: ComponentChildren }): JSX.Element {
-  const { events, view, occurrence } = selection;
-  const { isCancelled } = occurrence;
-  const save = (): void => void download(events.calendarFile(view), `${view.event.title.slice(0, NAME_LENGTH)}.ics`);
+const showForm = (Form: ComponentType<ChangeProps>, selection: Selection): void =>
+  present(close => <Form {...selection} onClose={close} />);
+
+function OrganizerActions({ remindable, ...selection }: Selection & { remindable: number }): JSX.Element {
+  const { isCancelled, remindedAt } = selection.occurrence;
   return (
-    <Card>
-      {children}
+    <Card hint={remindedAt && t('event.remindedAt', { time: brief(Math.min(remindedAt, Date.now())) })}>
+      {remindable > 0 && (
+        <Row icon="bell" label={t('event.remind')} onClick={() => showForm(RemindForm, selection)}>
+          {remindable.toLocaleString(locale.value)}
+        </Row>
+      )}
+      <Row icon="edit" label={t('event.edit')} onClick={() => showForm(EditForm, selection)} />
+      {!isCancelled && <Row icon="clock" label={t('event.move')} onClick={() => showForm(MoveForm, selection)} />}
       <Row
-        icon="download"
-        label={t('event.addToCalendar')}
-        detail={occurrence.changes.length > 0 && t('event.addAgain')}
-        disabled={!view.isSent}
-        onClick={save}
+        icon={isCancelled ? 'refresh' : 'ban'}
+        label={t(isCancelled ? 'event.restore' : 'event.cancel')}
+        danger={!isCancelled}
+        onClick={() => showForm(CancelForm, selection)}
       />
-      {view.isOrganizer && !isCancelled && (
-        <Row
-          icon="clock"
-          label={t('event.move')}
-          onClick={() => present(close => <MoveForm {...selection} onClose={close} />)}
-        />
-      )}
-      {view.isOrganizer && (
-        <Row
-          icon={isCancelled ? 'refresh' : 'ban'}
-          label={t(isCancelled ? 'event.restore' : 'event.cancel')}
-          danger={!isCancelled}
-          onClick={() => present(close => <CancelForm {...selection} onClose={close} />)}
-        />
-      )}
     </Card>
   );
 }
 
-function RemindRow({ events, view, occurrence, count }: Selection & { count: number }): JSX.Element {
-  const { busy, problem, run } = useAction();
-  const remind = async (): Promise<void> => {
-    const question = t('event.reminder', { title: clean(view.event.title) });
-    await events.remind(
-      view,
-      occurrence,
-      joinLines(`⏰ ${question}`, timeWithZone(occurrence), clean(occurrence.place)),
-    );
-    showToast(t('event.reminded'));
-  };
-  return (
-    <>
-      <Row
-        icon="bell"
-        label={t('event.remind')}
-        detail={t('event.remind.text')}
-        disabled={busy}
-        onClick={() => void run(remind)}
-      >
-        {count.toLocaleString(locale.value)}
-      </Row>
-      {problem && <ErrorMessage of={problem} />}
-    </>
-  );
-}
-
-function People({ label, people }: { label: string; people: readonly Person[] }): JSX.Element | null {
+function People({ label, attendees }: { label: string; attendees: readonly Attendee[] }): JSX.Element | null {
   const me = useParley().me.value?.address;
-  const [shown, end] = usePaging([...people].sort((a, b) => a.name.localeCompare(b.name)));
-  if (people.length === 0) return null;
+  const [shown, end] = usePaging([...attendees].sort((a, b) => a.person.name.localeCompare(b.person.name)));
+  if (attendees.length === 0) return null;
+  const memberName = (person: Person) =>
+    person.address === me ? <span class="name">{t('message.you')}</span> : <Name person={person} marks />;
+  const namedBy = (person: Person) =>
+    person.address === me ? t('event.party.byYou') : t('event.party.by', { name: nameOf(person) });
   return (
-    <Card label={`${label} · ${people.length.toLocaleString(locale.value)}`}>
-      {shown.map(person => (
+    <Card label={`${label} · ${attendees.length.toLocaleString(locale.value)}`}>
+      {shown.map(({ person, name }) => (
         <Row
-          key={person.address}
           picture={<PersonFlag person={person} size={36} />}
-          label={person.address === me ? <span class="name">{t('message.you')}</span> : <Name person={person} marks />}
+          label={name ? <bdi class="name truncated">{clean(name)}</bdi> : memberName(person)}
+          detail={name && namedBy(person)}
         />
       ))}
       {end}

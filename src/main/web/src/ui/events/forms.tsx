@@ -1,50 +1,58 @@
-/** The forms that create, move and cancel an event. */
+/** The forms that create and change an event, and that remind people of it. */
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { DAY } from '../../engine/base/time';
-import type { Events, EventView } from '../../engine/features/events/api';
+import type { EventDate, Events, EventView } from '../../engine/features/events/api';
 import {
   type EventChange,
+  type EventEdit,
   eventFormat,
+  MAX_DESCRIPTION_BYTES,
+  MAX_LINE_BYTES,
   MAX_OCCURRENCES,
-  type Scope,
+  REMINDER_SYMBOL,
   withText,
 } from '../../engine/features/events/format';
 import { addWeeks, ANSWER_TOLERANCE_MS, type Occurrence } from '../../engine/features/events/occurrences';
 import { clean } from '../../engine/protocol/names';
 import type { FormProps } from '../chat/feature';
+import { Confirm } from '../components/confirm';
 import { Field } from '../components/field';
 import { Form } from '../components/form';
 import { Card } from '../components/row';
 import { Sheet } from '../components/sheet';
 import { SwitchRow } from '../components/switch';
+import { showToast } from '../components/toast';
 import { useParley } from '../shared/context';
 import { t } from '../shared/texts';
 import { dateValue } from '../shared/time';
-import { describeNew, joinLines, localTime, timeWithZone } from './describe';
+import { describeNew, joinLines, localTime, timeToSend } from './describe';
 import { useScheduleFields } from './schedule-fields';
 
-/** Keeps a title within the byte limit in any script. */
-const MAX_TITLE_LENGTH = 200;
-const MAX_NOTE_LENGTH = 1_000;
+/** A UTF-16 code unit takes at most three bytes. */
+const MAX_LINE_LENGTH = MAX_LINE_BYTES / 3;
+const MAX_DESCRIPTION_LENGTH = MAX_DESCRIPTION_BYTES / 3;
 const DEFAULT_WEEKS = 26;
 
 /** The occurrence that the user is looking at. */
-export interface Selection {
-  events: Events;
-  view: EventView;
-  occurrence: Occurrence;
+export interface Selection extends EventDate {
+  readonly events: Events;
 }
 
-type ChangeProps = Selection & { onClose: () => void };
+export type ChangeProps = Selection & { onClose: () => void };
 
 /** The number of weekly occurrences from a start up to a calendar day. */
 const countUntil = (start: number, lastDay: string): number =>
   Math.floor((Date.parse(lastDay) - Date.parse(dateValue(start))) / (7 * DAY)) + 1;
 
+const DescriptionField = (props: { value: string; onInput: (value: string) => void }): JSX.Element => (
+  <Field label={t('event.description')} rows={3} maxLength={MAX_DESCRIPTION_LENGTH} {...props} />
+);
+
 export function NewEventForm({ onSend, onClose }: FormProps): JSX.Element {
-  const timer = useParley().opened.value?.conversation.value.timer;
+  const { timer, peer } = useParley().opened.value?.conversation.value ?? {};
   const [title, setTitle] = useState('');
+  const [description, setDescription] = useState('');
   const [fields, schedule] = useScheduleFields();
   const [isWeekly, setWeekly] = useState(false);
   const [typedLastDay, setLastDay] = useState<string>();
@@ -53,14 +61,26 @@ export function NewEventForm({ onSend, onClose }: FormProps): JSX.Element {
   const count = isWeekly && schedule ? countUntil(schedule.start, lastDay) : 1;
   const hasWrongCount = !(count >= 1 && count <= MAX_OCCURRENCES);
   const send = (): Promise<void> => {
-    const event = { ...schedule!, title: clean(title), count, zone };
+    const event = {
+      ...schedule!,
+      title: clean(title),
+      description: description.trim(),
+      count,
+      zone,
+      isPublishable: !timer || undefined,
+    };
     return onSend(eventFormat.encode(withText(event, joinLines(describeNew(event))))).then(onClose);
   };
   return (
-    <Sheet title={t('event.new')} text={t(timer ? 'event.new.disappears' : 'event.new.text')} onClose={onClose}>
+    <Sheet
+      title={t('event.new')}
+      text={t(timer ? 'event.new.disappears' : peer ? 'event.new.inDialog' : 'event.new.text')}
+      onClose={onClose}
+    >
       <Form action={t('event.send')} disabled={!clean(title) || !schedule || hasWrongCount} onSubmit={send}>
-        <Field label={t('event.title')} value={title} onInput={setTitle} maxLength={MAX_TITLE_LENGTH} autofocus />
+        <Field label={t('event.title')} value={title} onInput={setTitle} maxLength={MAX_LINE_LENGTH} autofocus />
         {fields}
+        <DescriptionField value={description} onInput={setDescription} />
         <Card>
           <SwitchRow label={t('event.weekly')} checked={isWeekly} onChange={setWeekly} />
         </Card>
@@ -73,8 +93,55 @@ export function NewEventForm({ onSend, onClose }: FormProps): JSX.Element {
   );
 }
 
-/** Returns the fields that every change has, its scope, and the last lines of its notice. */
-function useChangeFields({ event }: EventView, { index }: Occurrence): [JSX.Element, Scope, string] {
+export function EditForm({ events, view, onClose }: ChangeProps): JSX.Element {
+  const { event } = view;
+  const [title, setTitle] = useState(event.title);
+  const [description, setDescription] = useState(event.description ?? '');
+  const typed: EventEdit[] = [
+    { type: 'title', text: clean(title) },
+    { type: 'description', text: description.trim() },
+  ];
+  const edits = typed.filter(({ type, text }) => text !== (event[type] ?? ''));
+  return (
+    <Sheet title={t('event.edit')} text={t('event.edit.text')} onClose={onClose}>
+      <Form
+        action={t('save')}
+        disabled={!clean(title) || edits.length === 0}
+        onSubmit={() => events.edit(view, edits).then(onClose)}
+      >
+        <Field label={t('event.title')} value={title} onInput={setTitle} maxLength={MAX_LINE_LENGTH} />
+        {!event.isPoll && <DescriptionField value={description} onInput={setDescription} />}
+      </Form>
+    </Sheet>
+  );
+}
+
+export function RemindForm({ events, view, occurrence, onClose }: ChangeProps): JSX.Element {
+  const { remindable } = events.attendance(view, occurrence);
+  const remind = async (): Promise<void> => {
+    const question = `${REMINDER_SYMBOL} ${t('event.reminder', { title: clean(view.event.title) })}`;
+    await events.remind(
+      view,
+      occurrence,
+      joinLines(question, timeToSend(view.event, occurrence), clean(occurrence.place)),
+    );
+    showToast(t('event.reminded'));
+  };
+  return (
+    <Confirm
+      title={t('event.remind')}
+      text={t('event.remind.text')}
+      action={t('event.remind.action', { number: remindable.length })}
+      onConfirm={remind}
+      onClose={onClose}
+    >
+      {occurrence.missingAnswers > 0 && <small class="centered">{t('event.incomplete')}</small>}
+    </Confirm>
+  );
+}
+
+/** Returns the fields that every change has, its scope and reason, and the last lines of its notice. */
+function useChangeFields({ event }: EventView, { index }: Occurrence) {
   const [andFollowing, setFollowing] = useState(false);
   const [note, setNote] = useState('');
   const fields = (
@@ -84,15 +151,16 @@ function useChangeFields({ event }: EventView, { index }: Occurrence): [JSX.Elem
           <SwitchRow label={t('event.following')} checked={andFollowing} onChange={setFollowing} />
         </Card>
       )}
-      <Field label={t('event.note')} value={note} onInput={setNote} maxLength={MAX_NOTE_LENGTH} />
+      <Field label={t('event.note')} value={note} onInput={setNote} maxLength={MAX_LINE_LENGTH} />
     </>
   );
-  return [fields, { index, andFollowing }, joinLines(andFollowing && t('event.following'), note.trim())];
+  const [scope, reason] = [{ index, andFollowing }, note.trim()];
+  return { fields, scope, reason, ending: joinLines(andFollowing && t('event.following'), reason) };
 }
 
 export function MoveForm({ events, view, occurrence, onClose }: ChangeProps): JSX.Element {
   const [scheduleFields, schedule] = useScheduleFields(occurrence);
-  const [changeFields, scope, ending] = useChangeFields(view, occurrence);
+  const { fields: changeFields, scope, ending } = useChangeFields(view, occurrence);
   const { start, minutes, place } = schedule ?? occurrence;
   // Only what the user has edited is sent, since later dates may have a time or a place of their own.
   const changes: EventChange[] = [];
@@ -104,9 +172,9 @@ export function MoveForm({ events, view, occurrence, onClose }: ChangeProps): JS
   const move = (): Promise<void> => {
     const notice = joinLines(
       `🔁 ${t('event.notice.moved', { title: clean(view.event.title) })}`,
-      timeWithZone(schedule!),
+      timeToSend(view.event, schedule!),
       place !== occurrence.place && place && `📍 ${place}`,
-      start !== occurrence.start && t('event.notice.was', { time: timeWithZone(occurrence) }),
+      start !== occurrence.start && t('event.notice.was', { time: timeToSend(view.event, occurrence) }),
       resetsAnswers && t('event.notice.answerAgain'),
       ending,
       keepsCancelled && t('event.move.keepsCancelled'),
@@ -127,7 +195,7 @@ export function MoveForm({ events, view, occurrence, onClose }: ChangeProps): JS
 
 /** Cancels an occurrence, or restores a cancelled one. */
 export function CancelForm({ events, view, occurrence, onClose }: ChangeProps): JSX.Element {
-  const [fields, scope, ending] = useChangeFields(view, occurrence);
+  const { fields, scope, reason, ending } = useChangeFields(view, occurrence);
   const isCancelled = !occurrence.isCancelled;
   const title = clean(view.event.title);
   const action = isCancelled ? 'cancel' : 'restore';
@@ -135,8 +203,8 @@ export function CancelForm({ events, view, occurrence, onClose }: ChangeProps): 
     const headline = isCancelled
       ? `❌ ${t('event.notice.cancelled', { title })}`
       : `✅ ${t('event.notice.restored', { title })}`;
-    const notice = joinLines(headline, timeWithZone(occurrence), ending);
-    return events.change(view, [{ type: 'cancel', ...scope, isCancelled }], notice).then(onClose);
+    const notice = joinLines(headline, timeToSend(view.event, occurrence), ending);
+    return events.change(view, [{ type: 'cancel', ...scope, isCancelled, reason }], notice).then(onClose);
   };
   return (
     <Sheet

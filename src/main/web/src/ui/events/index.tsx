@@ -1,13 +1,15 @@
-import { decodeLink, eventFormat } from '../../engine/features/events/format';
+import { decodeLink, eventFormat, REMINDER_SYMBOL } from '../../engine/features/events/format';
 import type { UiFeature } from '../chat/feature';
 import { IconButton } from '../components/button';
 import { present } from '../components/modal';
+import { useParley } from '../shared/context';
 import { lazy } from '../shared/lazy';
 import { t } from '../shared/texts';
 import { messageText } from '../text/message-text';
 
 const EventCard = lazy(async () => (await import('./card')).EventCard);
-const LinkButton = lazy(async () => (await import('./card')).LinkButton);
+const LinkCard = lazy(async () => (await import('./card')).LinkCard);
+const NextDateRow = lazy(async () => (await import('./next-date')).NextDateRow);
 const Upcoming = lazy(async () => (await import('./upcoming')).Upcoming);
 
 export const events: UiFeature = {
@@ -18,17 +20,23 @@ export const events: UiFeature = {
     const link = event ? undefined : decodeLink(content);
     if (!event && !link) return undefined;
     const Words = event ? 'b' : 'span';
+    // The card of a reminder replaces its other lines with the current time and place.
+    const isReminder = link !== undefined && content.text.startsWith(REMINDER_SYMBOL);
+    const heading = event?.title ?? (isReminder && content.text.split('\n')[0]);
     return (
       <>
         <p class="words clipped" dir="auto">
-          <Words class="text">{messageText(event ? { text: event.title } : content, searched)}</Words>
+          <Words class="text">{messageText(heading ? { text: heading } : content, searched)}</Words>
         </p>
         {event && <EventCard {...props} event={event} />}
-        {link && <LinkButton link={link} isTabbable={props.isTabbable} />}
+        {link && (
+          <LinkCard link={link} reminder={isReminder ? content.text : undefined} isTabbable={props.isTabbable} />
+        )}
       </>
     );
   },
   attachEntries: [{ icon: 'calendar', label: 'event', Form: lazy(async () => (await import('./forms')).NewEventForm) }],
+  ListRow: () => (useParley().features.hasEvents.value ? <NextDateRow /> : null),
   ListButton: () => (
     <IconButton
       icon="calendar"

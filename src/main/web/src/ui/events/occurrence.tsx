@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { type Choice, CHOICES } from '../../engine/features/events/format';
-import { isOver, type Occurrence } from '../../engine/features/events/occurrences';
+import { headcountOf, isOver, type Occurrence } from '../../engine/features/events/occurrences';
 import { clean } from '../../engine/protocol/names';
 import { showToast } from '../components/toast';
 import { describeProblem } from '../shared/descriptions';
@@ -10,15 +10,15 @@ import { problemOf } from '../shared/errors';
 import { SendingStrip } from '../shared/sending-strip';
 import { locale, t } from '../shared/texts';
 import { useConnectionTrouble } from '../shared/use-connection';
-import { localTime } from './describe';
+import { describeParty, localTime } from './describe';
 
-export function WhenAndWhere({ occurrence }: { occurrence: Occurrence }): JSX.Element {
-  const { isCancelled, isMoved, place } = occurrence;
+export function WhenAndWhere({ occurrence, isNext }: { occurrence: Occurrence; isNext?: boolean }): JSX.Element {
+  const { isCancelled, reason, isMoved, place } = occurrence;
   const Time = isCancelled ? 's' : 'span';
   return (
     <span class="event-when">
-      <Time>{localTime(occurrence)}</Time>
-      {place && (
+      <Time>{isNext ? t('event.nextIs', { time: localTime(occurrence) }) : localTime(occurrence)}</Time>
+      {place && !isCancelled && (
         <small>
           <bdi>{clean(place)}</bdi>
         </small>
@@ -32,12 +32,20 @@ export function WhenAndWhere({ occurrence }: { occurrence: Occurrence }): JSX.El
           </small>
         )
       )}
+      {reason && (
+        <small>
+          <bdi>{clean(reason)}</bdi>
+        </small>
+      )}
     </span>
   );
 }
 
 /** Says that something is not sent yet, since a sheet covers the page's own banner. */
 export const UnsentStrip = (): JSX.Element => <SendingStrip isOffline={useConnectionTrouble() === 'offline'} />;
+
+export const reportUnsentAnswer = (error: unknown): void =>
+  showToast(`${t('notSent.rsvp')} ${describeProblem(problemOf(error))}`);
 
 interface RsvpProps {
   occurrence: Occurrence;
@@ -55,10 +63,11 @@ export function RsvpButtons({ occurrence, mayAnswer, tabIndex, onAnswer }: RsvpP
     const next = { ownChoice: choice === ownChoice ? undefined : choice };
     setPending(next);
     void onAnswer(next.ownChoice)
-      .catch(error => showToast(`${t('notSent.rsvp')} ${describeProblem(problemOf(error))}`))
+      .catch(reportUnsentAnswer)
       .finally(() => setPending(latest => (latest === next ? undefined : latest)));
   };
   if (occurrence.isCancelled) return null;
+  const party = describeParty(occurrence.ownParty);
   return (
     <div class="event-rsvp">
       {CHOICES.map(choice => (
@@ -69,9 +78,11 @@ export function RsvpButtons({ occurrence, mayAnswer, tabIndex, onAnswer }: RsvpP
           aria-pressed={choice === ownChoice}
           onClick={() => toggle(choice)}
         >
-          {t(`event.${choice}`)} <b>{occurrence.answers[choice].length.toLocaleString(locale.value)}</b>
+          {t(`event.${choice}`)} <b>{headcountOf(occurrence.answers[choice]).toLocaleString(locale.value)}</b>
         </button>
       ))}
+      {party && <small>{party}</small>}
+      {occurrence.missingAnswers > 0 && <small>{t('event.incomplete')}</small>}
     </div>
   );
 }

@@ -5,25 +5,20 @@ import { clean } from '../../engine/protocol/names';
 import { Card, Row } from '../components/row';
 import { Sheet } from '../components/sheet';
 import { ErrorMessage } from '../shared/action';
-import { useParley } from '../shared/context';
 import { titleOf } from '../shared/person';
 import { t } from '../shared/texts';
-import { useLoad } from '../shared/use-load';
 import { usePaging } from '../shared/use-paging';
 import { showDetails } from './details';
 import { RsvpButtons, UnsentStrip, WhenAndWhere } from './occurrence';
+import { useEvents } from './use-events';
 
 /** The coming occurrences of the events in all chats, soonest first. */
 export function Upcoming({ onClose }: { onClose: () => void }): JSX.Element {
-  const parley = useParley();
-  const { value: loaded, problem } = useLoad(async () => {
-    const events = await parley.features.events();
-    return { events, views: await events.upcoming() };
-  }, []);
+  const { events, result: views = [], problem } = useEvents(all => all.upcoming());
   return (
     <Sheet title={t('event.upcoming')} onClose={onClose}>
-      {loaded?.views.value.some(({ hasUnsent }) => hasUnsent) && <UnsentStrip />}
-      {loaded && <Entries events={loaded.events} views={loaded.views.value} />}
+      {views.some(({ hasUnsent }) => hasUnsent) && <UnsentStrip />}
+      {events && <Entries events={events} views={views} />}
       <ErrorMessage of={problem} />
     </Sheet>
   );
@@ -40,7 +35,8 @@ function Entries({ events, views }: { events: Events; views: readonly EventView[
   const [shown, end] = usePaging(
     entries.sort((a, b) => a.occurrence.start - b.occurrence.start || a.view.id.localeCompare(b.view.id)),
   );
-  if (entries.length === 0) return <p class="quiet centered">{t('event.upcoming.none')}</p>;
+  if (entries.length === 0)
+    return <p class="quiet centered">{t(events.isNewcomer() ? 'event.upcoming.mayFollow' : 'event.upcoming.none')}</p>;
   return (
     <>
       {shown.map(({ view, occurrence }) => (

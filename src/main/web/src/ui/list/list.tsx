@@ -130,6 +130,7 @@ function Chats(): JSX.Element {
   const chats = useParley().conversations.value;
   return (
     <>
+      {UI_FEATURES.map(({ ListRow }) => ListRow && <ListRow />)}
       <SetupRow />
       <NetworkRows />
       <FolderRow folder="requests" />

@@ -143,6 +143,7 @@ final class MessageReader {
     return isByWriter(message, group)
         || !message.directive().erases().isEmpty()
         || message.type() == KeyRequest.TYPE
+        || message.type() == ReadMessage.PUBLICATION
         || read.content().type().isResponse()
         || read.isKeyMissing() && mayApply(message, group);
   }

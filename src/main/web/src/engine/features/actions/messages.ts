@@ -1,5 +1,5 @@
 /** The user's changes of messages, and forwarding. All of it goes through the outbox. This module is loaded lazily. */
-import { knownExtensions, questionOf } from '../../protocol/extensions';
+import { knownExtensions } from '../../protocol/extensions';
 import type { Messages } from '../../store/messages/messages';
 import type { Roster } from '../../sync/roster';
 import { deleteForMe } from '../devices/deleted-messages';
@@ -14,6 +14,7 @@ import {
   Refusal,
   type Restorable,
 } from '../../../model';
+import { FORWARDERS } from '../../../registry/engine';
 import { utf8 } from '../../base/bytes';
 import { tolerate } from '../../base/errors';
 import { chunks, forEachConcurrently } from '../../base/lists';
@@ -101,12 +102,11 @@ export class MessageActions {
   }
 
   async respond(target: Target, answer: Answer): Promise<void> {
-    const { content } = this.viewOf(target);
+    const { content, question } = this.viewOf(target);
     if (content?.type !== TEXT) return;
-    const question = questionOf(content);
     if (!question?.allows(answer)) throw new Refusal({ code: 'refused', detail: 'invalid response' });
-    const { kind, subKey, payload } = answer;
-    await this.enqueue({ type: RESPONSE, target: target.id, kind, subKey, payload, hash: question.hash });
+    const { kind, subKey, payload, text } = answer;
+    await this.enqueue({ type: RESPONSE, target: target.id, kind, subKey, payload, text, hash: question.hash });
   }
 
   async edit(target: Target, draft: Pick<Draft, 'text' | 'markdown' | 'mentions'>): Promise<void> {
@@ -190,35 +190,38 @@ export class MessageActions {
   }
 
   /**
-   * Forwards a message without its quote, mentions, responses and unknown items. Each copy gets its chat's timer, and
+   * Forwards a message without its quote, mentions, answers and unknown items. Each copy gets its chat's timer, and
    * new file keys.
    */
   async forward(target: Target, to: readonly ChatId[]): Promise<void> {
     const { files, conversationOf } = this.parts;
-    const { content } = this.viewOf(target);
+    const { env } = this.parts.session;
+    const view = this.viewOf(target);
+    const { content } = view;
     if (content?.type !== TEXT) return;
     const { markdown } = content;
-    const extensions = knownExtensions(content);
-    // Replace mentions with names, since the user has never seen the raw text behind a mention.
-    const text = this.parts.contents.withNames({ ...content, markdown: false }, true);
+    const current = (await Promise.all(FORWARDERS.map(forwarder => forwarder(view, env.now())))).find(Boolean);
+    const { text, extensions, responses } = current ?? {
+      // Replace mentions with names, since the user has never seen the raw text behind a mention.
+      text: this.parts.contents.withNames({ ...content, markdown: false }, true),
+      extensions: knownExtensions(content),
+      responses: [],
+    };
     const [id, stored] = isStored(target) ? [idOf(target), target] : [target.id, undefined];
     const copies: NewFile[] = [];
     await forEachConcurrently([...(content.files ?? []).entries()], MAX_BULK_REQUESTS, async ([index, file]) => {
       const read = (part?: 'thumbnail'): Promise<Blob> => files.file(this.chat, id, index, stored, part).blob();
-      const [blob, thumbnail] = await Promise.all([
-        read(),
-        file.thumbnail && read('thumbnail').catch(tolerate(this.parts.session.env)),
-      ]);
+      const [blob, thumbnail] = await Promise.all([read(), file.thumbnail && read('thumbnail').catch(tolerate(env))]);
       copies[index] = { ...attachmentOf(file), blob, thumbnail };
     });
     for (const chat of to) {
       const { timer } = conversationOf(chat);
-      await files.send(
-        newOutgoing(this.parts.session.env, chat, { type: TEXT, text, markdown, extensions, forwarded: true, timer }),
-        copies,
-      );
+      const copy = newOutgoing(env, chat, { type: TEXT, text, markdown, extensions, forwarded: true, timer });
+      const amendments = responses.map(one => newOutgoing(env, chat, { ...one, type: RESPONSE, target: copy.id }));
+      if (copies.length > 0) await files.send(copy, copies);
+      else await this.tables.outgoing.changeAll(new Map([copy, ...amendments].map(one => [one.id, () => one])));
       await this.parts.chats.accept(chat);
-      await this.tables.chat.change(chat, old => old && backInList(old, this.parts.session.env.now()));
+      await this.tables.chat.change(chat, old => old && backInList(old, env.now()));
     }
   }
 

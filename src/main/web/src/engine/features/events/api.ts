@@ -1,12 +1,14 @@
 /** What the UI can do with events. The implementation is loaded on first use. */
 import type { ReadonlySignal } from '@preact/signals';
 import type { ChatId, Conversation, MessageId, Person } from '../../../model';
-import type { CalendarEvent, Choice, EventChange } from './format';
+import type { CalendarEvent, Choice, EventChange, EventEdit, Party } from './format';
 import type { Occurrence } from './occurrences';
 
 declare module '../../../model/features' {
   interface UserFeatures {
     events(): Promise<Events>;
+    /** Whether any chat has had an event. Until then, nothing needs to be loaded. */
+    readonly hasEvents: ReadonlySignal<boolean>;
   }
 }
 
@@ -14,18 +16,38 @@ declare module '../../../model/features' {
 export interface EventView {
   readonly chat: Conversation;
   readonly id: MessageId;
+  /** The event with its current title and description. */
   readonly event: CalendarEvent;
+  /** The hash that a response must name. */
+  readonly hash: string;
   readonly occurrences: readonly Occurrence[];
   /** False while the event is in the outbox. It then has no id for reminders and calendars. */
   readonly isSent: boolean;
-  /** Whether the event, or a response or reply of the user to it, waits in the outbox. */
+  /** Whether the event, or a response of the user to it, waits in the outbox. */
   readonly hasUnsent: boolean;
   readonly mayAnswer: boolean;
   /** Whether the user may move and cancel the event, and remind people of it. */
   readonly isOrganizer: boolean;
+  /** Whether the user has created the event, with any of their keys. */
+  readonly isOwn: boolean;
 }
 
-export interface Attendance extends Readonly<Record<Choice | 'unanswered', readonly Person[]>> {
+/** One occurrence of an event. */
+export interface EventDate {
+  readonly view: EventView;
+  readonly occurrence: Occurrence;
+}
+
+/** A member who has answered or, with `name`, somebody whom that member's answer names. */
+export interface Attendee {
+  readonly person: Person;
+  readonly name?: string;
+}
+
+export interface Attendance extends Readonly<Record<Choice, readonly Attendee[]>> {
+  readonly unanswered: readonly Person[];
+  /** The members who have joined too late for an event that is not published. */
+  readonly excluded: readonly Person[];
   readonly changedBy: Person | undefined;
   /** The other people without an answer; nobody within an hour of the last reminder. */
   readonly remindable: readonly Person[];
@@ -34,12 +56,19 @@ export interface Attendance extends Readonly<Record<Choice | 'unanswered', reado
 export interface Events {
   /** The events of all chats that the user is in, except those that are certainly over. */
   upcoming(): Promise<ReadonlySignal<readonly EventView[]>>;
+  /** The first date of the coming week that the user has not answered. */
+  nextUnanswered(): Promise<ReadonlySignal<EventDate | undefined>>;
+  /** Whether the user has joined a group within the last week, so that its events may not have arrived yet. Reactive. */
+  isNewcomer(): boolean;
   /** The signal is undefined while the event is not on this device, or is deleted. */
   watch(chat: ChatId, id: MessageId): Promise<ReadonlySignal<EventView | undefined>>;
   /** Reactive. */
   attendance(view: EventView, occurrence: Occurrence): Attendance;
-  answer(view: EventView, occurrence: Occurrence, choice: Choice | undefined): Promise<void>;
-  /** Moves or cancels occurrences, and tells the chat with `notice`. */
+  /** @param party by default, the people for whom the user has last answered */
+  answer(view: EventView, occurrence: Occurrence, choice: Choice | undefined, party?: Party): Promise<void>;
+  /** Changes the title or the description, and notifies nobody. */
+  edit(view: EventView, edits: readonly EventEdit[]): Promise<void>;
+  /** Moves or cancels occurrences, and tells the chat with `notice`, which passes every mute. */
   change(view: EventView, changes: readonly EventChange[], notice: string): Promise<void>;
   /** Sends `text` privately to each remindable person. */
   remind(view: EventView, occurrence: Occurrence, text: string): Promise<void>;

@@ -2,7 +2,7 @@
  * An event as an iCalendar file (RFC 5545). Each occurrence is an entry of its own in UTC, so a calendar needs neither
  * time zone rules nor support for exceptions from a series.
  */
-import type { MessageId, Time } from '../../../model';
+import type { CountedResponse, MessageId, Time } from '../../../model';
 import { utf8 } from '../../base/bytes';
 import { MINUTE } from '../../base/time';
 import { clean } from '../../protocol/names';
@@ -32,11 +32,18 @@ interface Source {
   readonly uid: MessageId;
   readonly created: Time;
   readonly title: string;
+  readonly description?: string | undefined;
+  /** The responses that have changed the title or the description. */
+  readonly edits?: readonly CountedResponse[];
 }
 
-function entryOf({ uid, created, title }: Source, occurrence: Occurrence, now: Time): string[] {
+function entryOf(
+  { uid, created, title, description, edits = [] }: Source,
+  occurrence: Occurrence,
+  now: Time,
+): string[] {
   const { index, start, minutes, place, isCancelled, changes } = occurrence;
-  const lastChange = changes.at(-1);
+  const lastChange = [...changes, ...edits].sort((a, b) => a.time - b.time).at(-1);
   const modified = lastChange ? Math.max(created + 1, Math.min(lastChange.time, now)) : created;
   const alarm = ['BEGIN:VALARM', 'ACTION:DISPLAY', `DESCRIPTION:${escape(title)}`, 'TRIGGER:-PT1H', 'END:VALARM'];
   return [
@@ -49,6 +56,7 @@ function entryOf({ uid, created, title }: Source, occurrence: Occurrence, now: T
     `DTSTART:${utc(start)}`,
     ...(minutes > 0 ? [`DTEND:${utc(start + minutes * MINUTE)}`] : []),
     `SUMMARY:${escape(title)}`,
+    ...(description ? [`DESCRIPTION:${description.split('\n').map(escape).join('\\n')}`] : []),
     ...(place ? [`LOCATION:${escape(place)}`] : []),
     ...(isCancelled ? ['STATUS:CANCELLED'] : ['STATUS:CONFIRMED', ...alarm]),
     'END:VEVENT',

@@ -24,22 +24,34 @@ export interface Schedule extends Period {
 
 export interface NewEvent extends Schedule {
   readonly title: string;
+  readonly description?: string;
   /** The number of weekly occurrences; 1 if the event does not repeat. */
   readonly count: number;
   /** The IANA time zone in which all occurrences have the same wall-clock time. */
   readonly zone: string;
 }
 
-/** An event as it was first posted. Responses move and cancel its occurrences. */
+/** An event with its first schedule. Responses move and cancel its occurrences. */
 export interface CalendarEvent extends NewEvent {
   /** The text of the message, which clients without this feature show. */
   readonly text: string;
   /** Whether the event is encoded as a poll with a date, as 1.0.0-rc.1 and the Java client write it. */
   readonly isPoll?: true;
+  /** Whether the author was told that later members will see the event. */
+  readonly isPublishable?: true | undefined;
 }
 
 export const CHOICES = ['yes', 'maybe', 'no'] as const;
 export type Choice = (typeof CHOICES)[number];
+
+/** The people for whom an answer is given. */
+export interface Party {
+  /** The names of people who need no account, such as the author's children. */
+  readonly others: readonly string[];
+  readonly includesAuthor: boolean;
+}
+
+export const AUTHOR_ALONE: Party = { others: [], includesAuthor: true };
 
 export interface Rsvp {
   readonly type: 'rsvp';
@@ -48,6 +60,7 @@ export interface Rsvp {
   readonly choice: Choice | undefined;
   /** The start that the user has seen when answering. */
   readonly start: Time;
+  readonly party: Party;
 }
 
 /** The occurrences that a change applies to. */
@@ -59,10 +72,24 @@ export interface Scope {
 export type EventChange = Scope &
   (
     | ({ readonly type: 'move' } & Period)
-    | { readonly type: 'cancel'; readonly isCancelled: boolean }
+    | { readonly type: 'cancel'; readonly isCancelled: boolean; readonly reason?: string }
     | { readonly type: 'relocate'; readonly place: string }
     | { readonly type: 'remind' }
   );
+
+/** New words for the whole event. */
+export interface EventEdit {
+  readonly type: 'title' | 'description';
+  readonly text: string;
+}
+
+/** How many people had answered for each occurrence. A publication has it, so that its reader can miss their answers. */
+export interface AnswerCounts {
+  readonly type: 'answerCounts';
+  readonly counts: readonly number[];
+}
+
+export type EventResponse = Rsvp | EventChange | EventEdit | AnswerCounts;
 
 /** The occurrence that a notice or a reminder is about. */
 export interface EventLink {
@@ -71,26 +98,43 @@ export interface EventLink {
   readonly index: number;
 }
 
-const Item = { poll: 11, pollDate: 12, event: 15, link: 16 } as const;
-const Kind = { vote: 0, rsvp: 1, move: 2, cancel: 3, relocate: 4, remind: 5 } as const;
+const Item = { poll: 11, pollDate: 12, event: 15, link: 16, publishable: 18 } as const;
+const Kind = {
+  vote: 0,
+  rsvp: 1,
+  move: 2,
+  cancel: 3,
+  relocate: 4,
+  remind: 5,
+  title: 8,
+  description: 9,
+  answerCounts: 10,
+} as const;
 
-/** A series spans at most a year, which is how long nodes keep its message by default. */
+/** A series spans at most a year. */
 export const MAX_OCCURRENCES = 53;
 export const MAX_MINUTES = 525_600;
 /** A place must fit into the payload of a response. */
 export const MAX_PLACE_BYTES = 204;
-const MAX_LINE_BYTES = 600;
+export const MAX_LINE_BYTES = 600;
+export const MAX_DESCRIPTION_BYTES = 3_000;
+export const MAX_OTHERS = 8;
+/** The bit in an answer's mask that leaves its author out. */
+const WITHOUT_AUTHOR = 8;
 const LINK_BYTES = 65;
+
+/** Begins a reminder, and tells it from a notice. */
+export const REMINDER_SYMBOL = '⏰';
 
 const EVENT_TEXT = /^📅 ([^\n]+)\n([^\n]+)(?:\n([^\n]+))?$/;
 const POLL_TEXT = /^([^\n]+)\n1\. ([^\n]+)\n2\. ([^\n]+)\n3\. ([^\n]+)$/;
 const ZONE = /^[A-Za-z][\w+/-]{0,63}$/;
 
 /** @param when the schedule in words, for clients that show only the text */
-export const withText = (event: NewEvent, when: string): CalendarEvent => ({
-  ...event,
-  text: [`📅 ${event.title}`, when, event.place].filter(Boolean).join('\n'),
-});
+export function withText(event: Omit<CalendarEvent, 'text'>, when: string): CalendarEvent {
+  const { title, place, description } = event;
+  return { ...event, text: [`📅 ${title}`, when, place, description && `\n${description}`].filter(Boolean).join('\n') };
+}
 
 /** Returns undefined if `read` finds the bytes malformed, or leaves some over. */
 function parse<T>(bytes: Uint8Array, read: (reader: Reader) => T): T | undefined {
@@ -115,22 +159,34 @@ const readTime = (reader: Reader): Time => readNumber(reader, 2, 0) + readNumber
 const readPeriod = (reader: Reader) => ({ start: readTime(reader), minutes: readNumber(reader, 4, MAX_MINUTES) });
 const encodePeriod = ({ start, minutes }: Period): Uint8Array => concat(uint(start, 8), uint(minutes, 4));
 
+const fits = (text: string, bytes: number): boolean => utf8(text).length <= bytes;
+
 /** Returns the lines that a pattern captures; none if it does not match, or a line is too long. */
 function linesOf(text: string, pattern: RegExp): string[] {
   const lines = pattern.exec(text)?.slice(1).filter(Boolean) ?? [];
-  return lines.every(line => utf8(line).length <= MAX_LINE_BYTES) ? lines : [];
+  return lines.every(line => fits(line, MAX_LINE_BYTES)) ? lines : [];
 }
 
 function decodeEvent(text: string, control: Uint8Array): CalendarEvent | undefined {
   const [value] = findItems(control, Item.event, 1);
-  const [title, , place = ''] = linesOf(text, EVENT_TEXT);
-  if (!value || !title || utf8(place).length > MAX_PLACE_BYTES) return undefined;
+  const [head = '', description = ''] = text.split(/\n\n(.+)/s);
+  const [title, , place = ''] = linesOf(head, EVENT_TEXT);
+  if (!value || !title || !fits(place, MAX_PLACE_BYTES) || !fits(description, MAX_DESCRIPTION_BYTES)) return undefined;
   const fields = parse(value, reader => ({
     ...readPeriod(reader),
     count: readNumber(reader, 1, MAX_OCCURRENCES),
     zone: fromUtf8(reader.rest()),
   }));
-  return fields && fields.count > 0 && ZONE.test(fields.zone) ? { ...fields, title, place, text } : undefined;
+  if (!fields?.count || !ZONE.test(fields.zone)) return undefined;
+  const isPublishable = findItem(control, Item.publishable, 0) !== undefined;
+  return {
+    ...fields,
+    title,
+    place,
+    text,
+    ...(description && { description }),
+    ...(isPublishable && { isPublishable }),
+  };
 }
 
 function decodeDatedPoll(text: string, control: Uint8Array): CalendarEvent | undefined {
@@ -146,7 +202,7 @@ const encodeItems = (event: CalendarEvent): Uint8Array =>
     ? concat(encodeItem(Item.poll, uint(0, 1)), encodeItem(Item.pollDate, encodePeriod(event)))
     : encodeItem(Item.event, concat(encodePeriod(event), uint(event.count, 1), utf8(event.zone)));
 
-const hashOfEvent = (event: CalendarEvent): string =>
+export const hashOfEvent = (event: CalendarEvent): string =>
   hex(
     event.isPoll
       ? hash('parley/poll/1', uint(2, 1), encodePeriod(event), utf8(event.text))
@@ -156,22 +212,28 @@ const hashOfEvent = (event: CalendarEvent): string =>
 /** One bit for each choice, as in a vote. */
 const maskOf = (choice: Choice | undefined): number => (choice ? 1 << CHOICES.indexOf(choice) : 0);
 
-function readChoice(reader: Reader): Choice | undefined {
+function readAnswer(reader: Reader, names: string): Pick<Rsvp, 'choice' | 'party'> {
   const mask = reader.uint(2);
-  const choice = CHOICES.find(one => maskOf(one) === mask);
-  if (mask !== maskOf(choice)) throw new Malformed('not a choice');
-  return choice;
+  const party = { others: names.split('\n').filter(Boolean), includesAuthor: (mask & WITHOUT_AUTHOR) === 0 };
+  const choice = CHOICES.find(one => mask & maskOf(one));
+  if ((mask & ~WITHOUT_AUTHOR) !== maskOf(choice)) throw new Malformed('not a choice');
+  if (party.others.length > MAX_OTHERS || sizeOf(party) === 0) throw new Malformed('not a party');
+  return { choice, party };
 }
+
+export const sizeOf = ({ others, includesAuthor }: Party): number => others.length + Number(includesAuthor);
 
 export function encodeRsvp(
   event: CalendarEvent,
   { index, start }: Pick<Rsvp, 'index' | 'start'>,
   choice: Choice | undefined,
+  { others, includesAuthor } = AUTHOR_ALONE,
 ): Answer {
-  const mask = uint(maskOf(choice), 2);
+  const [mask, text] = [uint(maskOf(choice) | (includesAuthor ? 0 : WITHOUT_AUTHOR), 2), others.join('\n')];
   // The author of a dated poll may count only votes.
-  if (event.isPoll && start === event.start) return { kind: Kind.vote, subKey: '', payload: hex(mask) };
-  return { kind: Kind.rsvp, subKey: hex(uint(index, 1)), payload: hex(concat(mask, uint(start, 8))) };
+  if (event.isPoll && start === event.start && !text) return { kind: Kind.vote, subKey: '', payload: hex(mask) };
+  const payload = hex(concat(mask, uint(start, 8)));
+  return { kind: Kind.rsvp, subKey: hex(uint(index, 1)), payload, ...(text && { text }) };
 }
 
 function payloadOf(change: EventChange): Uint8Array {
@@ -191,36 +253,70 @@ export const encodeChange = (change: EventChange): Answer => ({
   kind: Kind[change.type],
   subKey: hex(Uint8Array.of(change.index, Number(change.andFollowing))),
   payload: hex(payloadOf(change)),
+  ...(change.type === 'cancel' && change.reason && { text: change.reason }),
+});
+
+export const encodeEdit = ({ type, text }: EventEdit): Answer => ({ kind: Kind[type], subKey: '', payload: '', text });
+
+export const encodeAnswerCounts = (counts: readonly number[]): Answer => ({
+  kind: Kind.answerCounts,
+  subKey: '',
+  payload: hex(concat(...counts.map(count => uint(Math.min(count, 0xffff), 2)))),
 });
 
 const readPlace = (reader: Reader): string => fromUtf8(reader.take(Math.min(reader.left, MAX_PLACE_BYTES)));
 
+/** The limits for the text of a response, by its kind. The other kinds have no text. */
+const MAX_TEXT_BYTES: Readonly<Record<number, number>> = {
+  [Kind.rsvp]: MAX_LINE_BYTES,
+  [Kind.cancel]: MAX_LINE_BYTES,
+  [Kind.title]: MAX_LINE_BYTES,
+  [Kind.description]: MAX_DESCRIPTION_BYTES,
+};
+
 /** Returns undefined if the response is malformed, or names an occurrence that the event does not have. */
 export function decodeResponse(
   event: CalendarEvent,
-  { kind, subKey, payload }: Answer,
-): Rsvp | EventChange | undefined {
+  { kind, subKey, payload, text = '' }: Answer,
+): EventResponse | undefined {
+  if (!fits(text, MAX_TEXT_BYTES[kind] ?? 0)) return undefined;
   const readIndex = (key: Reader): number => readNumber(key, 1, event.count - 1);
   const readScope = (key: Reader): Scope => ({ index: readIndex(key), andFollowing: readFlag(key) });
-  const read = (key: Reader, value: Reader): Rsvp | EventChange | undefined => {
+  const read = (key: Reader, value: Reader): EventResponse | undefined => {
     switch (kind) {
       case Kind.vote:
-        return event.isPoll && { type: 'rsvp', index: 0, choice: readChoice(value), start: event.start };
+        return event.isPoll && { type: 'rsvp', index: 0, ...readAnswer(value, text), start: event.start };
       case Kind.rsvp:
-        return { type: 'rsvp', index: readIndex(key), choice: readChoice(value), start: readTime(value) };
+        return { type: 'rsvp', index: readIndex(key), ...readAnswer(value, text), start: readTime(value) };
       case Kind.move:
         return { type: 'move', ...readScope(key), ...readPeriod(value) };
       case Kind.cancel:
-        return { type: 'cancel', ...readScope(key), isCancelled: readFlag(value) };
+        return { type: 'cancel', ...readScope(key), isCancelled: readFlag(value), ...(text && { reason: text }) };
       case Kind.relocate:
         return { type: 'relocate', ...readScope(key), place: readPlace(value) };
       case Kind.remind:
         return { type: 'remind', ...readScope(key) };
+      case Kind.title:
+        return text && !text.includes('\n') ? { type: 'title', text } : undefined;
+      case Kind.description:
+        return event.isPoll ? undefined : { type: 'description', text };
+      case Kind.answerCounts:
+        return { type: 'answerCounts', counts: Array.from({ length: event.count }, () => value.uint(2)) };
       default:
         return undefined;
     }
   };
   return parse(unhex(subKey), key => parse(unhex(payload), value => read(key, value)));
+}
+
+/** Returns the responses that give an event its current title and description, if it was edited. */
+export const latestEdits = <T extends Answer>(responses: readonly T[]): T[] =>
+  [Kind.title, Kind.description].flatMap(kind => responses.findLast(one => one.kind === kind) ?? []);
+
+function withEdit(event: CalendarEvent, { kind, text = '' }: Answer): CalendarEvent {
+  if (event.isPoll) return { ...event, title: text, text: text + event.text.slice(event.title.length) };
+  const [, when = ''] = event.text.split('\n');
+  return withText({ ...event, ...(kind === Kind.title ? { title: text } : { description: text }) }, when);
 }
 
 const CHANGE = { name: 'eventChange', isAmendment: true } as const;
@@ -231,9 +327,15 @@ export const eventFormat: TextFormat<CalendarEvent> = {
     const control = unbase64(extensions);
     return decodeDatedPoll(text, control) ?? decodeEvent(text, control);
   },
-  encode: event => ({ text: event.text, extensions: base64(encodeItems(event)) }),
+  encode: event => ({
+    text: event.text,
+    extensions: base64(
+      concat(encodeItems(event), event.isPublishable ? encodeItem(Item.publishable, NOTHING) : NOTHING),
+    ),
+  }),
   preview: ({ title }) => `📅 ${title}`,
   isEditable: false,
+  isPublishable: event => event.isPublishable === true,
   responses: {
     kinds: {
       [Kind.rsvp]: { name: 'rsvp' },
@@ -241,9 +343,13 @@ export const eventFormat: TextFormat<CalendarEvent> = {
       [Kind.cancel]: CHANGE,
       [Kind.relocate]: CHANGE,
       [Kind.remind]: CHANGE,
+      [Kind.title]: CHANGE,
+      [Kind.description]: CHANGE,
+      [Kind.answerCounts]: CHANGE,
     },
     hash: hashOfEvent,
     allows: (event, answer) => decodeResponse(event, answer) !== undefined,
+    amend: (event, responses) => latestEdits(responses).reduce(withEdit, event),
   },
 };
 

@@ -6,24 +6,43 @@ import * as ZonedDateTime from 'temporal-polyfill/fns/ZonedDateTime';
 import type { Address, CountedResponse, Time } from '../../../model';
 import { required } from '../../base/errors';
 import { DAY, HOUR, MINUTE } from '../../base/time';
-import { type CalendarEvent, type Choice, decodeResponse, type EventChange, type Rsvp, type Schedule } from './format';
+import {
+  AUTHOR_ALONE,
+  type CalendarEvent,
+  type Choice,
+  decodeResponse,
+  type EventChange,
+  type Party,
+  type Rsvp,
+  type Schedule,
+  sizeOf,
+} from './format';
 
 /** An answer no longer counts if its occurrence is moved this far. */
 export const ANSWER_TOLERANCE_MS = 12 * HOUR;
 /** How long an occurrence without an end stays among the upcoming ones. */
 const OPEN_END_MS = 3 * HOUR;
 
+export interface GivenAnswer extends Party {
+  readonly author: Address;
+}
+
 export interface Occurrence extends Schedule {
   readonly index: number;
   readonly isCancelled: boolean;
+  /** Why the occurrence is cancelled; empty if no reason was given. */
+  readonly reason: string;
   /** Whether the time or the place was changed at this occurrence, rather than at an earlier one of its series. */
   readonly isMoved: boolean;
   /** The changes that determine the time, the place and the status, oldest first. */
   readonly changes: readonly CountedResponse[];
   readonly remindedAt: Time | undefined;
-  /** Who has given each answer. */
-  readonly answers: Readonly<Record<Choice, readonly Address[]>>;
+  readonly answers: Readonly<Record<Choice, readonly GivenAnswer[]>>;
+  /** How many answers the latest publisher has counted that this device may lack. */
+  readonly missingAnswers: number;
   readonly ownChoice: Choice | undefined;
+  /** For whom the user has answered, or else has last answered for any occurrence. */
+  readonly ownParty: Party;
 }
 
 /** Adds weeks at the same wall-clock time. A zone that the browser does not know counts as UTC. */
@@ -37,56 +56,75 @@ export function addWeeks(start: Time, weeks: number, zone: string): Time {
   }
 }
 
+type WithResponse<T> = T & { readonly response: CountedResponse };
+
 /** The winning responses for one occurrence. */
 interface Registers {
-  readonly latest: { [Change in EventChange as Change['type']]?: Change & { readonly response: CountedResponse } };
-  readonly rsvps: Map<Address, Rsvp>;
+  readonly latest: { [Change in EventChange as Change['type']]?: WithResponse<Change> };
+  readonly rsvps: Map<Address, WithResponse<Rsvp>>;
+  /** The number of answers that the latest publisher had. */
+  published?: { readonly count: number; readonly time: Time };
 }
 
-/** @param responses the responses that count, oldest first */
-export function occurrencesOf(event: CalendarEvent, responses: readonly CountedResponse[] = []): Occurrence[] {
+/**
+ * @param responses the responses that count, oldest first
+ * @param isStandIn whether this device has the event only from a publication, and so may lack earlier answers
+ */
+export function occurrencesOf(
+  event: CalendarEvent,
+  responses: readonly CountedResponse[] = [],
+  isStandIn = false,
+): Occurrence[] {
   const all = Array.from({ length: event.count }, (): Registers => ({ latest: {}, rsvps: new Map() }));
+  let lastParty = AUTHOR_ALONE;
   for (const response of responses) {
     const value = required(decodeResponse(event, response), 'response');
     if (value.type === 'rsvp') {
-      required(all[value.index], 'occurrence').rsvps.set(response.author, value);
-      continue;
+      required(all[value.index], 'occurrence').rsvps.set(response.author, { ...value, response });
+      if (response.own) lastParty = value.party;
+    } else if ('andFollowing' in value) {
+      for (const { latest } of all.slice(value.index, value.andFollowing ? undefined : value.index + 1))
+        Object.assign(latest, { [value.type]: { ...value, response } });
+    } else if (value.type === 'answerCounts' && isStandIn) {
+      for (const [index, count] of value.counts.entries())
+        required(all[index], 'occurrence').published = { count, time: response.time };
     }
-    for (const { latest } of all.slice(value.index, value.andFollowing ? undefined : value.index + 1))
-      Object.assign(latest, { [value.type]: { ...value, response } });
   }
-  const self = responses.find(({ own }) => own)?.author;
-  return all.map((registers, index) => occurrenceOf(event, index, registers, self));
+  return all.map((registers, index) => occurrenceOf(event, index, registers, lastParty));
 }
 
-function occurrenceOf(
-  event: CalendarEvent,
-  index: number,
-  registers: Registers,
-  self: Address | undefined,
-): Occurrence {
-  const { move, cancel, relocate, remind } = registers.latest;
+function occurrenceOf(event: CalendarEvent, index: number, registers: Registers, lastParty: Party): Occurrence {
+  const { latest, rsvps, published = { count: 0, time: 0 } } = registers;
+  const { move, cancel, relocate, remind } = latest;
   const start = addWeeks((move ?? event).start, index - (move?.index ?? 0), event.zone);
-  const answers: Record<Choice, Address[]> = { yes: [], maybe: [], no: [] };
-  let ownChoice: Choice | undefined;
-  for (const [author, rsvp] of registers.rsvps) {
-    if (!rsvp.choice || Math.abs(rsvp.start - start) >= ANSWER_TOLERANCE_MS) continue;
-    answers[rsvp.choice].push(author);
-    if (author === self) ownChoice = rsvp.choice;
-  }
+  const current = [...rsvps.values()].filter(one => Math.abs(one.start - start) < ANSWER_TOLERANCE_MS);
+  const answers: Record<Choice, GivenAnswer[]> = { yes: [], maybe: [], no: [] };
+  for (const { choice, party, response } of current)
+    if (choice) answers[choice].push({ ...party, author: response.author });
+  const own = current.find(({ response }) => response.own);
+  const earlier = [...rsvps.values()].filter(({ choice, response }) => choice && response.time <= published.time);
   return {
     index,
     start,
     minutes: (move ?? event).minutes,
     place: (relocate ?? event).place,
     isCancelled: cancel?.isCancelled ?? false,
+    reason: (cancel?.isCancelled && cancel.reason) || '',
     isMoved: move?.index === index || relocate?.index === index,
     changes: [move, cancel, relocate].flatMap(one => one?.response ?? []).sort((a, b) => a.time - b.time),
     remindedAt: remind?.response.time,
     answers,
-    ownChoice,
+    missingAnswers: Math.max(0, published.count - earlier.length),
+    ownChoice: own?.choice,
+    ownParty: own?.party ?? lastParty,
   };
 }
+
+export const headcountOf = (answers: readonly Party[]): number => answers.reduce((sum, one) => sum + sizeOf(one), 0);
+
+/** Whether an occurrence takes place, and is not over. */
+export const isOpen = (occurrence: Occurrence, now: Time): boolean =>
+  !occurrence.isCancelled && !isOver(occurrence, now);
 
 export const isOver = ({ start, minutes }: Schedule, now: Time): boolean =>
   start + (minutes * MINUTE || OPEN_END_MS) <= now;

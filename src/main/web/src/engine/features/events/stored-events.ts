@@ -16,7 +16,7 @@ function isEvent(message: Message): boolean {
 }
 
 /** Finds the events of a stored chat with the search index, in pages. */
-export async function* eventsIn({ db, tables }: Store, chat: ChatId): AsyncGenerator<Message[]> {
+async function* eventsIn({ db, tables }: Store, chat: ChatId): AsyncGenerator<Message[]> {
   const number = tables.chat.requiredNumber(chat);
   for await (const orders of candidatesIn(db, number, [[[EXTENSIONS_FRAGMENT]]]))
     for (const page of chunks(orders, PAGE)) yield (await messagesAt(db, number, page)).filter(isEvent);
@@ -26,9 +26,11 @@ export async function* eventsIn({ db, tables }: Store, chat: ChatId): AsyncGener
 export class StoredEvents {
   readonly byId = signal<ReadonlyMap<MessageId, { readonly chat: ChatId; readonly message: Message }>>(new Map());
   private readonly scans = new Map<ChatId, Promise<void>>();
+  /** Stops following the writes. */
+  readonly close: () => void;
 
   constructor(private readonly store: Store) {
-    store.onMessages(({ chat, added, changed }) => this.update(chat, [...added, ...changed]));
+    this.close = store.onMessages(({ chat, added, changed }) => this.update(chat, [...added, ...changed]));
   }
 
   /** Loads a chat's events once. Concurrent calls, as from the cards of one screen, share the work. */
@@ -47,9 +49,14 @@ export class StoredEvents {
     }
   }
 
+  /** Returns the loaded events of a chat. Reactive. */
+  inChat(chat: ChatId): Message[] {
+    return [...this.byId.value.values()].flatMap(one => (one.chat === chat ? one.message : []));
+  }
+
   /** Finds a loaded event by any of its ids. Reactive. */
   find(chat: ChatId, id: MessageId): Message | undefined {
-    const inChat = [...this.byId.value.values()].flatMap(one => (one.chat === chat ? one.message : []));
+    const inChat = this.inChat(chat);
     return inChat.find(one => one.id === id || one.local === id) ?? inChat.find(one => one.attempts?.includes(id));
   }
 

@@ -2,37 +2,42 @@ import { computed, type ReadonlySignal } from '@preact/signals';
 import { type Address, type Answer, type ChatId, type MessageId, type Person, Refusal } from '../../../model';
 import { required } from '../../base/errors';
 import { computedFor } from '../../base/signals';
-import { HOUR } from '../../base/time';
-import { contentIn, RESPONSE, type Text, TEXT } from '../../protocol/content';
-import { isMember, mayRespond, NOW, personOf } from '../../protocol/conversation/chat-facts';
-import { firstAttemptOf } from '../../protocol/conversation/repeats';
-import { mayAmend } from '../../protocol/conversation/responses';
+import { DAY, HOUR } from '../../base/time';
+import { contentIn, RESPONSE, TEXT } from '../../protocol/content';
+import { isMember, mayAmend, mayRespond, NOW, personOf } from '../../protocol/conversation/chat-facts';
+import { stableIdOf } from '../../protocol/conversation/repeats';
 import { membersOf } from '../../protocol/group';
-import { ALL } from '../../protocol/items';
+import { timeOf } from '../../protocol/records';
 import { isVisible } from '../../store/chat-state';
 import type { Message, Outgoing } from '../../store/documents';
-import { newOutgoing, referencesOf } from '../../store/messages/outgoing';
+import { newOutgoing } from '../../store/messages/outgoing';
 import { acceptDialog } from '../actions/accept';
 import type { UserContext } from '../feature';
-import type { Attendance, Events, EventView } from './api';
+import type { Attendance, Attendee, EventDate, Events, EventView } from './api';
 import { calendarOf } from './calendar';
-import { type Choice, encodeChange, encodeLink, encodeRsvp, type EventChange, eventFormat } from './format';
-import { endBoundOf, type Occurrence, occurrencesOf } from './occurrences';
+import {
+  type Choice,
+  decodeResponse,
+  encodeChange,
+  encodeEdit,
+  encodeLink,
+  encodeRsvp,
+  type EventChange,
+  type EventEdit,
+  eventFormat,
+  latestEdits,
+} from './format';
+import { byStart, endBoundOf, type GivenAnswer, type Occurrence, occurrencesOf } from './occurrences';
 import { StoredEvents } from './stored-events';
 
 const REMINDER_INTERVAL_MS = HOUR;
-
-/** Appends `@all`, with which a text also notifies those who have muted the chat. */
-function mentioningAll(words: string): Pick<Text, 'text' | 'mentions'> {
-  const text = `${words}\n@all`;
-  return { text, mentions: [{ start: words.length + 1, end: text.length, user: ALL }] };
-}
+const WEEK = 7 * DAY;
 
 /** The events in a user's chats. Every action goes through the outbox, so it works offline. */
 export class UserEvents implements Events {
   private readonly stored: StoredEvents;
-  private readonly isReferencedInOutbox = computedFor(id =>
-    this.tables.outgoing.all().some(one => referencesOf(one).includes(id)),
+  private readonly hasUnsentResponse = computedFor(id =>
+    this.tables.outgoing.all().some(({ content }) => content.type === RESPONSE && content.target === id),
   );
   private readonly rowOf = computedFor(id => this.stored.byId.value.get(id));
   private readonly storedView = computedFor(id => {
@@ -45,6 +50,16 @@ export class UserEvents implements Events {
     const event = content?.type === TEXT && eventFormat.decode(content);
     return event ? endBoundOf(event, responses) : 0;
   });
+  private readonly unfinished = computed(() => {
+    const { isAccepted, session } = this.context;
+    const sent = [...this.stored.byId.value.keys()]
+      .filter(id => this.endBound(id).value > session.env.now())
+      .map(id => this.storedView(id).value);
+    const unsent = this.tables.outgoing.ids.value.map(id => this.unsentView(id));
+    return [...sent, ...unsent]
+      .flatMap(view => view ?? [])
+      .filter(({ chat }) => isAccepted(chat.id) && (chat.peer ? !chat.peer.blocked : chat.role));
+  });
 
   constructor(private readonly context: UserContext) {
     this.stored = new StoredEvents(context.session.store);
@@ -55,17 +70,38 @@ export class UserEvents implements Events {
   }
 
   async upcoming(): Promise<ReadonlySignal<readonly EventView[]>> {
-    const { messages, isAccepted, session } = this.context;
-    for (const chat of this.tables.chat.ids.peek().filter(isAccepted)) await this.stored.load(chat);
-    for (const { chat } of this.stored.byId.peek().values()) await messages.loadFacts(chat);
+    await this.load(this.tables.chat.ids.peek().filter(this.context.isAccepted));
+    return this.unfinished;
+  }
+
+  async nextUnanswered(): Promise<ReadonlySignal<EventDate | undefined>> {
+    const { session, clock } = this.context;
+    await this.load(this.tables.chat.peekAll().flatMap(({ id, hasAmendable }) => (hasAmendable ? id : [])));
     return computed(() => {
-      const sent = [...this.stored.byId.value.keys()]
-        .filter(id => this.endBound(id).value > session.env.now())
-        .map(id => this.storedView(id).value);
-      const unsent = this.tables.outgoing.ids.value.map(id => this.unsentView(id));
-      return [...sent, ...unsent]
-        .flatMap(view => view ?? [])
-        .filter(({ chat }) => isAccepted(chat.id) && (chat.peer ? !chat.peer.blocked : chat.role));
+      const now = session.env.now();
+      const [next] = this.unfinished.value
+        .filter(({ mayAnswer }) => mayAnswer)
+        .flatMap(view => view.occurrences.map(occurrence => ({ view, occurrence })))
+        .filter(({ occurrence: { start, isCancelled, ownChoice } }) => start > now && !isCancelled && !ownChoice)
+        .sort((a, b) => byStart(a.occurrence, b.occurrence));
+      if (!next) return undefined;
+      const { start } = next.occurrence;
+      const isDue = start <= now + WEEK;
+      clock.watch(isDue ? start : start - WEEK);
+      return isDue ? next : undefined;
+    });
+  }
+
+  private async load(chats: readonly ChatId[]): Promise<void> {
+    for (const chat of chats) await this.stored.load(chat);
+    for (const { chat } of this.stored.byId.peek().values()) await this.context.messages.loadFacts(chat);
+  }
+
+  isNewcomer(): boolean {
+    const { env, self } = this.context.session;
+    return this.tables.chat.all().some(({ role, joined = '0', addedBy }) => {
+      const isFounder = role === 'admin' && addedBy === self;
+      return role && !isFounder && env.now() - timeOf(joined) < WEEK;
     });
   }
 
@@ -90,7 +126,7 @@ export class UserEvents implements Events {
     const facts = messages.facts(chatId);
     const isSent = 'author' in message;
     if (isSent && !isVisible(this.tables.chat.getRequired(chatId), facts, message)) return undefined;
-    const { content, responses } = isSent ? contents.view(chatId, message) : contents.viewOfOutgoing(message);
+    const { content, responses, question } = isSent ? contents.view(chatId, message) : contents.viewOfOutgoing(message);
     const event = content?.type === TEXT && eventFormat.decode(content);
     if (!event) return undefined;
     const chat = conversationOf(chatId);
@@ -99,11 +135,13 @@ export class UserEvents implements Events {
       chat,
       id: message.id,
       event,
-      occurrences: occurrencesOf(event, responses),
+      hash: required(question, 'question').hash,
+      occurrences: occurrencesOf(event, responses, isSent && !!message.publication),
       isSent,
-      hasUnsent: !isSent || this.isReferencedInOutbox(message.id).value,
+      hasUnsent: !isSent || this.hasUnsentResponse(message.id).value,
       mayAnswer: isActive && mayRespond(facts, facts.self, NOW),
       isOrganizer: isActive && (!isSent || mayAmend(facts, { author: facts.self, hlc: NOW }, message)),
+      isOwn: !isSent || personOf(facts, message.author) === facts.self,
     };
   }
 
@@ -112,59 +150,81 @@ export class UserEvents implements Events {
     return group ? [...membersOf(group).keys()] : [self, peer ?? self];
   }
 
-  /** The members who can read an event and answer it, by their current keys. */
-  private inviteesOf({ chat, id }: EventView): Person[] {
+  /** The members who may answer, by their current keys. */
+  private inviteesOf({ chat }: EventView): Person[] {
     const { messages, people } = this.context;
     const facts = messages.facts(chat.id);
-    const message = this.stored.find(chat.id, id);
-    const isForAll = !message?.encrypted || (message.shared && chat.history);
-    const mayRead = (key: Address): boolean =>
-      isForAll ||
-      [key, ...(facts.roster?.people.earlierKeys(key) ?? [])].some(one => isMember(facts, one, message.hlc));
     const listingNode = facts.group?.listed && facts.group.create.author;
-    const keys = this.membersOf(chat.id).filter(
-      key => key !== listingNode && mayRespond(facts, key, NOW) && mayRead(key),
-    );
+    const keys = this.membersOf(chat.id).filter(key => key !== listingNode && mayRespond(facts, key, NOW));
     return [...new Set(keys.map(key => personOf(facts, key)))]
       .map(key => people.at(key).value)
       .filter(({ bot, blocked, outside }) => !bot && !blocked && !outside);
+  }
+
+  /** Returns those of the invitees who have joined too late for an event that is not published. */
+  private excludedAmong(invitees: readonly Person[], { chat, id, event }: EventView): Person[] {
+    const facts = this.context.messages.facts(chat.id);
+    const message = this.stored.find(chat.id, id);
+    if (!message?.encrypted || (event.isPublishable && !message.until) || (message.shared && chat.history)) return [];
+    const keysOf = ({ address }: Person): Address[] => [address, ...(facts.roster?.people.earlierKeys(address) ?? [])];
+    return invitees.filter(person => !keysOf(person).some(key => isMember(facts, key, message.hlc)));
   }
 
   attendance(view: EventView, occurrence: Occurrence): Attendance {
     const { answers, changes, remindedAt = 0 } = occurrence;
     const lastChange = changes.at(-1);
     const { people, session } = this.context;
-    const person = (address: Address): Person => people.at(address).value;
-    const answered = new Set(Object.values(answers).flat());
-    const unanswered = this.inviteesOf(view).filter(({ address }) => !answered.has(address));
+    const attendeesOf = ({ author, others, includesAuthor }: GivenAnswer): Attendee[] => {
+      const person = people.at(author).value;
+      return [...(includesAuthor ? [{ person }] : []), ...others.map(name => ({ person, name }))];
+    };
+    const answered = new Set(
+      Object.values(answers)
+        .flat()
+        .map(({ author }) => author),
+    );
+    const silent = this.inviteesOf(view).filter(({ address }) => !answered.has(address));
+    const excluded = this.excludedAmong(silent, view);
+    const unanswered = silent.filter(person => !excluded.includes(person));
     const mayRemind = session.env.now() - remindedAt >= REMINDER_INTERVAL_MS;
     return {
-      yes: answers.yes.map(person),
-      maybe: answers.maybe.map(person),
-      no: answers.no.map(person),
+      yes: answers.yes.flatMap(attendeesOf),
+      maybe: answers.maybe.flatMap(attendeesOf),
+      no: answers.no.flatMap(attendeesOf),
       unanswered,
+      excluded,
       remindable: unanswered.filter(({ address }) => mayRemind && address !== session.self),
-      changedBy: lastChange && person(lastChange.author),
+      changedBy: lastChange && !lastChange.isCopy ? people.at(lastChange.author).value : undefined,
     };
   }
 
-  async answer(view: EventView, occurrence: Occurrence, choice: Choice | undefined): Promise<void> {
+  async answer(
+    view: EventView,
+    occurrence: Occurrence,
+    choice: Choice | undefined,
+    party = occurrence.ownParty,
+  ): Promise<void> {
     if (!view.mayAnswer) throw new Refusal({ code: 'not_member' });
-    await this.enqueue([this.responseTo(view, encodeRsvp(view.event, occurrence, choice))]);
+    await this.enqueue([this.responseTo(view, encodeRsvp(view.event, occurrence, choice, party))]);
+  }
+
+  async edit(view: EventView, edits: readonly EventEdit[]): Promise<void> {
+    if (!view.isOrganizer) throw new Refusal({ code: 'not_admin' });
+    await this.enqueue(edits.map(edit => this.responseTo(view, encodeEdit(edit))));
   }
 
   async change(view: EventView, changes: readonly EventChange[], notice: string): Promise<void> {
     if (!view.isOrganizer) throw new Refusal({ code: 'not_admin' });
-    const { id: chat, role } = view.chat;
-    const reply = newOutgoing(this.context.session.env, chat, {
+    const chat = view.chat.id;
+    const text = newOutgoing(this.context.session.env, chat, {
       type: TEXT,
-      ...(role === 'admin' ? mentioningAll(notice) : { text: notice }),
-      replyTo: view.id,
+      text: notice,
+      notifiesAll: true,
       timer: this.timerFor(view, chat),
       extensions: view.isSent ? this.linkTo(view, required(changes[0], 'change').index) : undefined,
     });
     const responses = changes.map(change => this.responseTo(view, encodeChange(change)));
-    await this.enqueue([...responses, reply].map(one => ({ ...one, batch: reply.id })));
+    await this.enqueue([...responses, text].map(one => ({ ...one, batch: text.id })));
   }
 
   async remind(view: EventView, occurrence: Occurrence, text: string): Promise<void> {
@@ -196,12 +256,14 @@ export class UserEvents implements Events {
   }
 
   private linkTo(view: EventView, index: number): string {
-    return encodeLink({ chat: view.chat.id, event: this.stableId(this.sentMessage(view)), index });
+    return encodeLink({ chat: view.chat.id, event: stableIdOf(this.sentMessage(view)), index });
   }
 
   calendarFile(view: EventView): Blob {
     const message = this.sentMessage(view);
-    const source = { uid: this.stableId(message), created: message.ts, title: view.event.title };
+    const { content, responses = [] } = this.context.contents.view(view.chat.id, message);
+    const { ts: created } = (content?.type === TEXT && content.repeats) || message;
+    const source = { ...view.event, uid: stableIdOf(message), created, edits: latestEdits(responses) };
     return new Blob([calendarOf(source, view.occurrences, this.context.session.env.now())], { type: 'text/calendar' });
   }
 
@@ -209,11 +271,6 @@ export class UserEvents implements Events {
     const message = this.stored.find(chat.id, id);
     if (!message) throw new Refusal({ code: 'refused', detail: 'the event is not sent' });
     return message;
-  }
-
-  /** The id on which all devices agree, even if the event was signed more than once. */
-  private stableId(message: Message): MessageId {
-    return firstAttemptOf(message) ?? message.id;
   }
 
   /** A text that quotes an event gets the shorter of the event's timer and its own chat's. */
@@ -224,15 +281,9 @@ export class UserEvents implements Events {
     return timers.flatMap(seconds => seconds || []).sort((a, b) => a - b)[0] ?? 0;
   }
 
-  private responseTo({ chat, id: target, event }: EventView, answer: Answer): Outgoing {
-    const rules = required(eventFormat.responses, 'responses');
-    if (!rules.allows(event, answer)) throw new Refusal({ code: 'refused', detail: 'invalid response' });
-    return newOutgoing(this.context.session.env, chat.id, {
-      type: RESPONSE,
-      target,
-      ...answer,
-      hash: rules.hash(event),
-    });
+  private responseTo({ chat, id: target, event, hash }: EventView, answer: Answer): Outgoing {
+    if (!decodeResponse(event, answer)) throw new Refusal({ code: 'refused', detail: 'invalid response' });
+    return newOutgoing(this.context.session.env, chat.id, { type: RESPONSE, target, ...answer, hash });
   }
 
   /** Writes to the outbox in one transaction, so that a crash cannot separate a change from its notice. */

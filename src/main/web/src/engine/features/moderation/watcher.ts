@@ -1,5 +1,4 @@
 /** The leader tab's jobs after purges. Each returns a stop function. */
-import type { ChatId } from '../../../model';
 import { Queue } from '../../base/queue';
 import { computedList } from '../../base/signals';
 import { DAY } from '../../base/time';
@@ -19,18 +18,14 @@ export function watchPurges(parts: SweepParts): () => void {
   });
 }
 
-/** Signs the deletes of a purged admin again. */
-export const watchPurgedDeletes = (context: JobContext, end: AbortSignal): (() => void) =>
-  afterAuthorPurges(context, end, async chat => (await import('./purged-deletes')).repeatPurgedDeletes(context, chat));
-
-/** After a purge of somebody's data, runs a job for each group that is in sync. */
-export function afterAuthorPurges(
-  { session, status }: JobContext,
-  end: AbortSignal,
-  job: (group: ChatId) => Promise<void>,
-): () => void {
+/** After a purge of an admin's data, signs his deletes again in each group that is in sync. */
+export function watchPurgedDeletes(context: JobContext, end: AbortSignal): () => void {
+  const { session, status } = context;
   const { chat: chats, purges } = session.store.tables;
-  const jobs = new ChatJobs(session, end, group => job(group).then(() => undefined));
+  const jobs = new ChatJobs(session, end, async group => {
+    await (await import('./purged-deletes')).repeatPurgedDeletes(context, group);
+    return undefined;
+  });
   const due = computedList(() => {
     const recent = purges
       .get('current')

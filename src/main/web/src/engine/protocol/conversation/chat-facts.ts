@@ -93,3 +93,14 @@ export const isForOthers = (facts: ChatFacts, message: { hlc: string; closed?: u
 
 /** Whether a user's messages are hidden by a block. That applies in groups; a dialog keeps its existing messages. */
 export const isHidden = (facts: ChatFacts, user: Address): boolean => facts.peer === undefined && facts.blocked(user);
+
+type Authored = Pick<Posted, 'author' | 'hlc'>;
+
+/**
+ * Whether an amendment is by the text's author, or by somebody who was an admin then. It stays in force after its author
+ * has left, or was blocked or purged, since the group has relied on it.
+ */
+export function mayAmend(facts: ChatFacts, change: Authored, text: Authored): boolean {
+  if (personOf(facts, change.author) !== personOf(facts, text.author)) return isByAdmin(facts, change, text);
+  return mayWrite(facts, change.author, laterHlc(change.hlc, text.hlc));
+}

@@ -2,14 +2,14 @@
 import type { Address, CountedResponse, Time } from '../../../model';
 import { DAY } from '../../base/time';
 import { type Content, type Edit, EDIT, type Text, TEXT } from '../content';
-import { isEditable, questionOf } from '../extensions';
+import { amendedText, isEditable, type Question, questionOf } from '../extensions';
 import { ALL, type Mention } from '../items';
 import { timeOf } from '../records';
 import { type ChatFacts, isAdminSince, isAfterRetirement, isMember, mayWrite, NOW, personOf } from './chat-facts';
 import { deletesOf, isUndoneBy } from './deletes';
 import { bySignedTime, type Erased, mayChange, type Posted } from './posted';
 import { NO_REACTIONS, type Reactions, reactionsTo } from './reactions';
-import { responsesTo } from './responses';
+import { countedResponseOf, validResponses } from './responses';
 
 /** How long a device keeps a text that an admin has deleted. */
 export const ADMIN_DELAY_MS = 7 * DAY;
@@ -20,7 +20,7 @@ export interface MessageView {
    * `disappeared`: nothing is shown.
    */
   readonly state: 'shown' | 'hidden' | 'deleted' | 'disappeared';
-  /** The content after edits, with only the valid mentions. Absent unless the message is shown and readable. */
+  /** The content after edits and amendments, with only the valid mentions. Absent unless the message is shown and readable. */
   readonly content?: Content | undefined;
   /** The admin who has hidden or deleted the message. */
   readonly admin?: Address | undefined;
@@ -33,6 +33,8 @@ export interface MessageView {
   readonly reactions: Reactions;
   /** The valid responses, such as votes. Set only for a shown text that accepts responses. */
   readonly responses?: readonly CountedResponse[] | undefined;
+  /** The conditions for a new response. They follow from the text before its amendments. */
+  readonly question?: Question | undefined;
   /** Whether the message is by somebody else and mentions the user. */
   readonly mentionsUser: boolean;
   /** When the message's timer expires. */
@@ -116,12 +118,16 @@ function shown(
   if (content.mentions)
     content = { ...content, mentions: content.mentions.filter(one => isAllowedMention(one, edit ?? message, facts)) };
   const question = questionOf(content);
+  const responses =
+    question && validResponses(message, question, changes, facts).map(one => countedResponseOf(one, facts));
+  if (responses) content = { ...content, text: amendedText(content, responses) };
   return {
     state: 'shown',
     content,
     editedAt: edit?.ts,
     reactions: reactionsTo(message, changes, facts),
-    responses: question && responsesTo(message, question, changes, facts),
+    responses,
+    question,
     mentionsUser:
       personOf(facts, message.author) !== facts.self &&
       !!content.mentions?.some(({ user }) => personOf(facts, user) === facts.self || user === ALL),

@@ -23,6 +23,12 @@ export function firstAttemptOf(message: Stored): MessageId | undefined {
   return first && messageIdOf(message.author, first.ts, unhex(first.digest));
 }
 
+/** Returns the id on which all devices agree, even if a text was signed more than once. */
+export function stableIdOf(message: Stored & { readonly attempts?: readonly MessageId[] | undefined }): MessageId {
+  const first = firstAttemptOf(message);
+  return first && message.attempts?.includes(first) ? first : message.id;
+}
+
 /**
  * The comparable content of an attempt. It omits unknown items, and the timer and predecessor, which can differ between
  * attempts.

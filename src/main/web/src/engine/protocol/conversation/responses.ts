@@ -1,17 +1,16 @@
 /** The responses to one text: a last-write-wins register for each person, kind and sub-key. */
 import type { Address, CountedResponse, MessageId } from '../../../model';
 import { append } from '../../base/lists';
-import { type Content, type Response, RESPONSE } from '../content';
+import { type Content, type Publication, PUBLICATION, type Response, RESPONSE, targetsOf } from '../content';
 import { type Question, responseKind } from '../extensions';
-import { laterHlc } from '../records';
 import {
   type ChatFacts,
-  isByAdmin,
+  isAfterRetirement,
   isHidden,
   isMember,
   isPurged,
+  mayAmend,
   mayRespond,
-  mayWrite,
   NOW,
   personOf,
   supersedes,
@@ -45,31 +44,71 @@ export function withinResponseLimit<T extends Posted>(changes: readonly T[]): re
   return changes.filter(one => !dropped.has(one));
 }
 
+/** A response, or its copy in a publication. */
+export interface PostedResponse extends Posted {
+  readonly content: Response;
+  readonly publication?: Posted;
+}
+
+/** Returns the responses to a text, followed by the copies that their publishers were authorized to make. */
+export function responsesAndCopies(text: Posted, changes: readonly Posted[], facts: ChatFacts): PostedResponse[] {
+  const relevant = changes.filter(one => targetsOf(one.content).includes(text.id) && mayChange(one, text));
+  const publications = relevant.filter(({ type }) => type === PUBLICATION).sort(bySignedTime);
+  return [
+    ...relevant.filter((one): one is PostedResponse => one.content?.type === RESPONSE),
+    ...publications.flatMap(one => copiesIn(one, text, facts)),
+  ];
+}
+
+/** Whoever may amend a text may repeat its amendments. Only a person herself may repeat her other responses. */
+function copiesIn(publication: Posted, text: Posted, facts: ChatFacts): PostedResponse[] {
+  const { target, hash, responses } = publication.content as Publication;
+  const isOrganizer = mayAmend(facts, publication, text);
+  const isOwn = (key: Address): boolean => (facts.roster?.people.chain(key) ?? [key]).includes(publication.author);
+  return (
+    responses
+      .map(({ id, author, ts, hlc, ...answer }): PostedResponse => {
+        const content: Response = { type: RESPONSE, target, hash, ...answer };
+        return { id, author, ts, hlc, type: RESPONSE, encrypted: publication.encrypted, content, publication };
+      })
+      // No node has checked the time of a copy, and one from the future would win against every later response.
+      .filter(copy => copy.ts <= publication.ts && !isAfterRetirement(facts, copy))
+      .filter(copy => (isAmendment(copy.content) ? isOrganizer : isOwn(copy.author)))
+  );
+}
+
 /**
  * Returns the valid responses, oldest first. An invalid response still supersedes the earlier one, so that a device can
  * drop superseded responses before it has their target.
  */
-export function responsesTo(
+export function validResponses(
   text: Posted,
   question: Question,
   changes: readonly Posted[],
   facts: ChatFacts,
-): CountedResponse[] {
-  const latest = new Map<string, Posted>();
-  for (const change of changes) {
-    const { author, content } = change;
-    if (content?.type !== RESPONSE || content.target !== text.id || !mayChange(change, text)) continue;
-    const key = `${personOf(facts, author)} ${slotOf(change.id, content)}`;
-    if (supersedes(facts, change, latest.get(key))) latest.set(key, change);
+): PostedResponse[] {
+  const originals = new Set(changes.map(({ id }) => id));
+  const latest = new Map<string, PostedResponse>();
+  for (const response of responsesAndCopies(text, changes, facts)) {
+    if (response.publication && originals.has(response.id)) continue;
+    const key = `${personOf(facts, response.author)} ${slotOf(response.id, response.content)}`;
+    if (supersedes(facts, response, latest.get(key))) latest.set(key, response);
   }
-  return [...latest.values()].sort(bySignedTime).flatMap(change => {
-    const { kind, subKey, payload, hash } = change.content as Response;
-    const author = personOf(facts, change.author);
-    const response = { kind, subKey, payload, author, own: author === facts.self, time: change.ts };
-    const isAuthorized = isAmendment(change.content) ? mayAmend(facts, change, text) : isCounted(facts, change);
+  return [...latest.values()].sort(bySignedTime).filter(response => {
+    const { content } = response;
+    const isAuthorized = isAmendment(content) ? mayAmend(facts, response, text) : isCounted(facts, response);
     // Check the content hash too: with a false repeat, an author can make the target's id refer to another text.
-    return hash === question.hash && question.allows(response) && isAuthorized ? response : [];
+    return content.hash === question.hash && question.allows(content) && isAuthorized;
   });
+}
+
+/** Attributes a response to the person whose signature this device has verified. */
+export function countedResponseOf(response: PostedResponse, facts: ChatFacts): CountedResponse {
+  const { content, publication, ts: time } = response;
+  const { kind, subKey, payload, text } = content;
+  const author = personOf(facts, (publication ?? response).author);
+  const own = author === facts.self;
+  return { kind, subKey, payload, ...(text && { text }), author, own, time, ...(publication && { isCopy: true }) };
 }
 
 /** Whether a response is tallied. That of a former member is not, or one who returns with a new key would vote twice. */
@@ -79,15 +118,4 @@ function isCounted(facts: ChatFacts, response: Posted): boolean {
   if (isHidden(facts, person) || isPurged(facts, response)) return false;
   const mayVote = (key: Address): boolean => isMember(facts, key) && mayRespond(facts, key, NOW);
   return mayVote(author) || (mayVote(person) && isMember(facts, author, hlc));
-}
-
-type Authored = Pick<Posted, 'author' | 'hlc'>;
-
-/**
- * Whether an amendment is by the text's author, or by somebody who was an admin then. It stays in force after its author
- * has left, or was blocked or purged, since the group has relied on it.
- */
-export function mayAmend(facts: ChatFacts, change: Authored, text: Authored): boolean {
-  if (personOf(facts, change.author) !== personOf(facts, text.author)) return isByAdmin(facts, change, text);
-  return mayWrite(facts, change.author, laterHlc(change.hlc, text.hlc));
 }

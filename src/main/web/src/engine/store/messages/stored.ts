@@ -9,6 +9,7 @@ import {
   DELETE,
   EDIT,
   messageKind,
+  PUBLICATION,
   RESPONSE,
   RESTORE,
   TEXT,
@@ -19,13 +20,15 @@ import { type ChatFacts, isByAdmin, personOf } from '../../protocol/conversation
 import { plain } from '../../protocol/conversation/markdown';
 import { ADMIN_DELAY_MS, type MessageView, messageView } from '../../protocol/conversation/message-view';
 import { bySignedTime, compareIds, type Erased, type Posted } from '../../protocol/conversation/posted';
+import { withinPublicationLimit } from '../../protocol/conversation/publications';
 import { formatLabel, knownExtensions } from '../../protocol/extensions';
 import { slotOf, withinResponseLimit } from '../../protocol/conversation/responses';
 import { attachmentOf, type FileItem } from '../../protocol/files/item';
 import { clean } from '../../protocol/names';
-import { compareHlc } from '../../protocol/records';
+import { compareHlc, hlcAt } from '../../protocol/records';
 import type { Preview } from '../chat/summary';
 import type { Change, Message } from '../documents';
+import { signerOf } from './stand-in';
 
 const PREVIEW_CHARS = 140;
 /** The size limit for prefetching pictures and voice messages. Larger ones are fetched when opened. */
@@ -50,11 +53,15 @@ export const idOf = ({ id, local }: Message): string => local ?? id;
 /** The ids of all attempts to send a text. A change may name any of them. */
 export const attemptsOf = ({ id, attempts = [] }: Message): MessageId[] => [id, ...attempts];
 
-/** The ids of all records with the words of a text: its attempts, and its edits including the superseded ones. */
+/** Whether a change is a publication that contains the words of its target. */
+export const repeatsText = ({ content }: Pick<Change, 'content'>): boolean =>
+  content.type === PUBLICATION && !!content.original;
+
+/** The ids of the author's records with the words of a text: its attempts, its publications, and all its edits. */
 export function authorsRecordsOf(message: Message): MessageId[] {
   const { author, changes = [], replacedEdits = [] } = message;
-  const edits = changes.filter(one => one.type === EDIT && one.author === author).map(({ id }) => id);
-  return [...attemptsOf(message), ...edits, ...replacedEdits];
+  const own = changes.filter(one => (one.type === EDIT || repeatsText(one)) && one.author === author);
+  return [...attemptsOf(message), ...own.map(({ id }) => id), ...replacedEdits];
 }
 
 /** Whether an attachment is prefetched. If it has a thumbnail, only the thumbnail is. */
@@ -65,6 +72,8 @@ export const isPrefetched = (file: FileItem): boolean =>
 
 export const postedOf = (message: Message): Posted => ({
   ...message,
+  // The rules need a stand-in's original time, wherever it is sorted.
+  ...(message.publication && { hlc: hlcAt(message.ts) }),
   content: message.closed || message.erased ? undefined : contentIn(message),
 });
 
@@ -74,7 +83,7 @@ export const viewOf = (message: Message, facts: ChatFacts, now: Time, pending: r
 
 /** A change as it is stored with one of its targets. */
 export const changeOf = (
-  { id, author, ts, hlc, type, encrypted, isErasure }: Message,
+  { id, author, ts, hlc, type, encrypted, isErasure, keyId }: Message,
   content: Content,
   target: MessageId,
   receivedAt: Time,
@@ -86,6 +95,7 @@ export const changeOf = (
   type,
   encrypted,
   ...(isErasure && { isErasure }),
+  ...(keyId && { keyId }),
   content: withTarget(content, target),
   receivedAt,
 });
@@ -101,7 +111,7 @@ const keyOf = ({ id, author, type, encrypted, isErasure = false, content }: Chan
     isErasure,
     content.type === EDIT && content.text === '',
     content.type === RESPONSE && slotOf(id, content),
-    dependsOnRole(type) && id,
+    (dependsOnRole(type) || type === PUBLICATION) && id,
   ].join();
 
 const dependsOnRole = (type: number): boolean => type === DELETE || type === RESTORE;
@@ -137,7 +147,8 @@ export function mergeChanges(
     latest.set(keyOf(change), change);
     hasChanged = true;
   }
-  return hasChanged ? withinResponseLimit(withinDeleteLimit([...latest.values()], facts)) : known;
+  if (!hasChanged) return known;
+  return withinResponseLimit(withinPublicationLimit(withinDeleteLimit([...latest.values()], facts), facts));
 }
 
 /** Reduces an erased message to its tombstone. */
@@ -180,7 +191,7 @@ export const textIn = ({ content }: MessageView): string | undefined =>
   content?.type === TEXT ? content.text : undefined;
 
 export function previewOf(message: Message, view: MessageView): Preview {
-  const { id, local, author, hlc, type, closed, encrypted, shared } = message;
+  const { id, local, hlc, type, closed, encrypted, shared } = message;
   const { state, content, admin, disappearsAt } = view;
   const { files, seconds, ...words } = (content && messageKind(type).preview?.(content)) ?? {};
   const whole = words.text ?? (type === TEXT ? '' : message.text);
@@ -191,7 +202,7 @@ export function previewOf(message: Message, view: MessageView): Preview {
   return {
     id,
     ...(local && { local }),
-    author,
+    author: signerOf(message),
     hlc,
     type,
     text,
@@ -208,7 +219,8 @@ export function previewOf(message: Message, view: MessageView): Preview {
 }
 
 /**
- * Whether somebody else's text in a group passes a mute: it mentions the user, or replies to one of their messages.
+ * Whether somebody else's text in a group passes a mute: it notifies all, mentions the user, or replies to one of
+ * their messages.
  * @param find returns a stored message of the chat
  */
 export async function addressesUser(
@@ -216,7 +228,8 @@ export async function addressesUser(
   facts: ChatFacts,
   find: (id: MessageId) => Promise<Message | undefined>,
 ): Promise<boolean> {
-  if (mentionsUser || facts.peer || content?.type !== TEXT || !content.replyTo) return mentionsUser;
-  const answered = await find(content.replyTo);
+  if (mentionsUser || facts.peer || content?.type !== TEXT) return mentionsUser;
+  if (content.notifiesAll) return true;
+  const answered = content.replyTo && (await find(content.replyTo));
   return !!answered && (personOf(facts, answered.author) === facts.self || facts.wasSelf?.(answered.author) === true);
 }

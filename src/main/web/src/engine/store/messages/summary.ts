@@ -4,12 +4,13 @@
  */
 import type { MessageId, Time } from '../../../model';
 import { required } from '../../base/errors';
-import { TIMER } from '../../protocol/content';
+import { TEXT, TIMER } from '../../protocol/content';
 import type { ChatFacts } from '../../protocol/conversation/chat-facts';
 import { latestTimer } from '../../protocol/conversation/chat-timer';
 import type { MessageView } from '../../protocol/conversation/message-view';
 import { bySignedTime } from '../../protocol/conversation/posted';
 import { orderAfter, orderOf } from '../../protocol/cursors';
+import { isAmendable } from '../../protocol/extensions';
 import { compareHlc, timeOf } from '../../protocol/records';
 import { accepts, backInList, isBeforeJoining, isShown, isUnread, isVisible, unreadAfter } from '../chat-state';
 import type { Chat, Message } from '../documents';
@@ -47,6 +48,7 @@ export class Summary {
       this.noteDecrypted(one);
       await this.noteMention(one);
       this.noteTimer(one);
+      if (one.view.content?.type === TEXT && isAmendable(one.view.content)) this.change({ hasAmendable: true });
     }
     if (isStale) await this.recount();
     await this.choosePreview(saved, isStale);

@@ -1,8 +1,9 @@
 /** The Bloom filter of a message: a few bits that say which words it may have, who has written it, and whom it mentions. */
-import type { Address } from '../../../model';
+import type { Address, Answer } from '../../../model';
 import { fragmentsOf, wordsOf } from '../../../search-words';
 import { byteAt, hex } from '../../base/bytes';
-import { contentIn, EDIT, TEXT } from '../../protocol/content';
+import { contentIn, EDIT, PUBLICATION, RESPONSE, TEXT } from '../../protocol/content';
+import { responseKind } from '../../protocol/extensions';
 import type { Change, Message } from '../documents';
 
 /** Bloom filter parameters for a false positive rate of about 1%. */
@@ -35,9 +36,24 @@ export function hasAll(bytes: Uint8Array, start: number, length: number, hashes:
 const editsOf = ({ author, changes = [] }: Message): Change[] =>
   changes.filter(one => one.type === EDIT && one.author === author);
 
+/** The words of a message's amendments, such as a new title. */
+const amendedWordsOf = ({ changes = [] }: Message): string[] =>
+  changes
+    .flatMap(({ content }): readonly Answer[] =>
+      content.type === PUBLICATION ? content.responses : content.type === RESPONSE ? [content] : [],
+    )
+    .flatMap(({ kind, text }) => (text && responseKind(kind)?.isAmendment ? text : []));
+
 /** Serializes all inputs of a message's Bloom filter. */
 const sourceOf = (message: Message): string =>
-  JSON.stringify([message.text, message.control, message.closed, message.erased, editsOf(message).map(({ id }) => id)]);
+  JSON.stringify([
+    message.text,
+    message.control,
+    message.closed,
+    message.erased,
+    editsOf(message).map(({ id }) => id),
+    amendedWordsOf(message),
+  ]);
 
 /** Whether two versions of a message have the same filter. That is much cheaper than building it. */
 export const haveSameFilter = (one: Message, other: Message): boolean => sourceOf(one) === sourceOf(other);
@@ -54,7 +70,12 @@ export function filterOf(message: Message): string {
     authorFragment(message.author),
     ...(text.extensions ? [EXTENSIONS_FRAGMENT] : []),
     ...[text, ...edits].flatMap(({ mentions = [] }) => mentions.map(({ user }) => mentionFragment(user))),
-    ...[text.text, ...edits.map(edit => edit.text), ...(text.files ?? []).map(({ name }) => name)]
+    ...[
+      text.text,
+      ...edits.map(edit => edit.text),
+      ...amendedWordsOf(message),
+      ...(text.files ?? []).map(({ name }) => name),
+    ]
       .flatMap(wordsOf)
       .flatMap(fragmentsOf),
   ]);

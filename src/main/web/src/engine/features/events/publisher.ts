@@ -1,0 +1,191 @@
+/**
+ * Keeps one invariant in each group: every part of an unfinished event's state is in a recent record that the nodes have,
+ * and that every member can decrypt. A join, a purge or the retention breaks it, and a publication restores it. The job
+ * stores no progress, so it can be interrupted at any point.
+ */
+import type { ChatId, Time } from '../../../model';
+import { byteAt, hex } from '../../base/bytes';
+import { computedList } from '../../base/signals';
+import { HOUR } from '../../base/time';
+import { type Content, DELETE, type Publication, PUBLICATION } from '../../protocol/content';
+import { isPurged, mayAmend, NOW, personOf } from '../../protocol/conversation/chat-facts';
+import type { Audience } from '../../protocol/e2ee/audience';
+import { isCurrentKey } from '../../protocol/e2ee/key-rules';
+import { timeOf } from '../../protocol/records';
+import { isVisible } from '../../store/chat-state';
+import { coveredPeriods } from '../../store/coverage';
+import type { Chat } from '../../store/documents';
+import { newOutgoing } from '../../store/messages/outgoing';
+import { attemptsOf, viewOf } from '../../store/messages/stored';
+import { ChatJobs } from '../../sync/chat-jobs';
+import { cutoffOf } from '../../sync/history-state';
+import type { JobContext } from '../feature';
+import { isGroupInSync, renewalDueBefore } from '../renewal';
+import { type Snapshot, snapshotOf } from './snapshot';
+import { StoredEvents } from './stored-events';
+
+/** The pause after a publication. It doubles for as long as another one is due, as during a series of joins. */
+const FIRST_BACKOFF_MS = 2_000;
+/** Answers wait for this time, and up to as long again. Otherwise each member would create a chat key after a join. */
+const ANSWER_DELAY_MS = 2_000;
+
+export class Publisher {
+  private readonly stored: StoredEvents;
+  /** The groups in which a publication was due at the last check. `until` is on the monotonic clock. */
+  private readonly backoffs = new Map<ChatId, { readonly ms: number; readonly until: number }>();
+
+  constructor(
+    private readonly context: JobContext,
+    private readonly end: AbortSignal,
+  ) {
+    this.stored = new StoredEvents(context.session.store);
+  }
+
+  private get tables() {
+    return this.context.session.store.tables;
+  }
+
+  /** Checks a group whenever its members or its events may have changed, until `end`. */
+  start(): void {
+    const { context, end } = this;
+    const { store } = context.session;
+    const jobs = new ChatJobs(context.session, end, id => this.check(id));
+    const versions = computedList(() =>
+      this.tables.chat
+        .all()
+        .filter(({ id, hasAmendable }) => hasAmendable && isGroupInSync(context, id))
+        .map(({ id, derivedFrom, publishedAfterDelete }) => [id, derivedFrom?.all, publishedAfterDelete].join(' ')),
+    );
+    const checkAll = (): void => versions.peek().forEach(version => jobs.run(version.replace(/ .*/, '')));
+    const stops = [
+      ...[versions, store.purges, store.personMap, store.messageDays].map(input => input.subscribe(checkAll)),
+      store.onMessages(({ chat, added, changed }) => {
+        if ([...added, ...changed].some(({ digest }) => digest)) jobs.run(chat);
+      }),
+      this.stored.close,
+    ];
+    end.addEventListener('abort', () => stops.forEach(stop => stop()));
+  }
+
+  /** Publishes what is due in a group, and returns when to check again. */
+  private async check(id: ChatId): Promise<number | undefined> {
+    const { session, history } = this.context;
+    const { env } = session;
+    if (!isGroupInSync(this.context, id)) return undefined;
+    const backoff = this.backoffs.get(id);
+    if (backoff && backoff.until > env.monotonic()) return backoff.until - env.monotonic();
+    await this.stored.load(id);
+    await this.reauthorize(id);
+    await this.repeatDeletes(id);
+
+    const due = await this.dueIn(id);
+    if (due.length === 0) {
+      this.backoffs.delete(id);
+      return this.msUntilNextCheck(id);
+    }
+    const hasEvent = due.some(({ original }) => original);
+    if (!hasEvent && !backoff) return this.pause(id, ANSWER_DELAY_MS * (1 + byteAt(env.random(1), 0) / 256));
+    // The event stream may not have delivered a delete yet, or another organizer's publication.
+    if (hasEvent) await history.resync(id);
+    const unsent = new Set(
+      this.tables.outgoing.peekAll().map(({ content }) => content.type === PUBLICATION && content.target),
+    );
+    await this.enqueue(
+      id,
+      (hasEvent ? await this.dueIn(id) : due).filter(({ target }) => !unsent.has(target)),
+    );
+    return this.pause(id, backoff ? Math.min(HOUR, 2 * backoff.ms) : FIRST_BACKOFF_MS);
+  }
+
+  private pause(id: ChatId, ms: number): number {
+    this.backoffs.set(id, { ms, until: this.context.session.env.monotonic() + ms });
+    return ms;
+  }
+
+  /** A record from a device whose clock is ahead can be published only when its time has come. */
+  private msUntilNextCheck(id: ChatId): number {
+    const now = this.context.session.env.now();
+    const records = this.stored.inChat(id).flatMap(message => [message, ...(message.changes ?? [])]);
+    return records.reduce(
+      (ms, { ts }) => (ts > now - FIRST_BACKOFF_MS ? Math.min(ms, ts - now + FIRST_BACKOFF_MS) : ms),
+      HOUR,
+    );
+  }
+
+  private async dueIn(id: ChatId): Promise<Publication[]> {
+    const { session, messages, audiences } = this.context;
+    const { env, store } = session;
+    const [chat, facts] = [this.tables.chat.peekRequired(id), await messages.loadFacts(id)];
+    const snapshots = this.stored
+      .inChat(id)
+      .filter(message => isVisible(chat, facts, message))
+      .flatMap(message => snapshotOf(message, facts, env.now(), hex(env.random(32))) ?? [])
+      .filter(({ lastPosted }) => this.hasAllSince(chat, lastPosted));
+    if (snapshots.length === 0) return [];
+    const keys = await this.keysOfAllMembers(id, snapshots, await audiences.of(chat));
+    const dueBefore = renewalDueBefore(store);
+    return snapshots.flatMap(({ sources, publications }) => {
+      const isAvailable = sources.every(ofPart =>
+        ofPart.some(one => one.ts >= dueBefore && keys.has(one.keyId) && !isPurged(facts, one)),
+      );
+      return isAvailable ? [] : publications;
+    });
+  }
+
+  /** Whether no message since a time has expired before this device could fetch it. It might have been a delete. */
+  private hasAllSince({ joined = '0' }: Chat, time: Time): boolean {
+    const { session } = this.context;
+    const cutoff = cutoffOf(session);
+    if (time >= cutoff) return true;
+    return timeOf(joined) <= time && coveredPeriods(session.store).some(({ from, to }) => from <= time && to >= cutoff);
+  }
+
+  /** Returns the ids of those chat keys of the sources that every current member has, or may request. */
+  private async keysOfAllMembers(
+    chat: ChatId,
+    snapshots: readonly Snapshot[],
+    audience: Audience,
+  ): Promise<Set<string | undefined>> {
+    const { chatKeys } = this.context;
+    const used = new Set(snapshots.flatMap(({ sources }) => sources.flat()).map(({ keyId }) => keyId));
+    const ids = new Set<string>();
+    for (const key of [...(await chatKeys.of(chat)).values()].filter(({ id }) => used.has(id))) {
+      const isForAll = key.shared ? audience.history : isCurrentKey(key, audience);
+      const noted = new Set(isForAll ? [] : await chatKeys.notedReaders(chat, key));
+      if (isForAll || [...audience.readers].every(reader => noted.has(reader))) ids.add(key.id);
+    }
+    return ids;
+  }
+
+  /** Chooses the stand-ins again whose publications a new op may have authorized or invalidated. */
+  private async reauthorize(id: ChatId): Promise<void> {
+    const { messages } = this.context;
+    const [chat, facts] = [this.tables.chat.peekRequired(id), await messages.loadFacts(id)];
+    const hidden = this.stored.inChat(id).filter(one => one.publication && !isVisible(chat, facts, one));
+    const ids = [...(chat.unauthorizedPublications ?? []), ...hidden.map(one => one.id)];
+    if (ids.length > 0) await messages.applyPublications(id, ids);
+  }
+
+  /** Deletes an event again that a stale device has published, since a later member does not get the first delete. */
+  private async repeatDeletes(id: ChatId): Promise<void> {
+    const { session, messages } = this.context;
+    const facts = await messages.loadFacts(id);
+    for (const target of this.tables.chat.peekRequired(id).publishedAfterDelete ?? []) {
+      const text = await session.store.db.message(this.tables.chat.requiredNumber(id), target);
+      const view = text && viewOf(text, facts, session.env.now());
+      // The author's own delete would be final, although an admin's can be undone.
+      const isDeleted = view && view.state !== 'shown' && !(view.admin && personOf(facts, text.author) === facts.self);
+      if (isDeleted && mayAmend(facts, { author: facts.self, hlc: NOW }, text))
+        await this.enqueue(id, [{ type: DELETE, targets: attemptsOf(text), isCopy: true }]);
+      await this.tables.chat.change(
+        id,
+        old => old && { ...old, publishedAfterDelete: old.publishedAfterDelete?.filter(one => one !== target) },
+      );
+    }
+  }
+
+  private async enqueue(chat: ChatId, contents: readonly Content[]): Promise<void> {
+    const entries = contents.map(content => newOutgoing(this.context.session.env, chat, content));
+    if (entries.length > 0) await this.tables.outgoing.changeAll(new Map(entries.map(one => [one.id, () => one])));
+  }
+}

@@ -1,0 +1,290 @@
+/** An unfinished event belongs to its group: it reaches newcomers, and outlasts its author and the retention. */
+import assert from 'node:assert/strict';
+import { DAY, HOUR } from 'engine/base/time';
+import type { Events, EventView } from 'engine/features/events/api';
+import { type CalendarEvent, type EventChange, eventFormat, withText } from 'engine/features/events/format';
+import { headcountOf } from 'engine/features/events/occurrences';
+import * as accountActions from './histories/account-actions';
+import { MINUTE } from './histories/clock';
+import type { Device } from './histories/device';
+import { answerEvent, editTitle, planEvent } from './histories/event-actions';
+import { runOracle, runOracleAfterRestart } from './histories/oracle';
+import { enterInPage, purge } from './histories/page-actions';
+import type { Room } from './histories/record';
+import { type Cast, erase, linesOn, newDevice, say, setRole, story } from './histories/story';
+import { pageOf } from './histories/tab';
+import * as userActions from './histories/user-actions';
+import { badGateway, MESSAGE } from './histories/wire';
+import type { World } from './histories/world';
+
+const LAST = 29;
+
+async function plan(device: Device, room: Room, name = 'Training') {
+  assert.ok(await planEvent(device, room, name));
+  await device.world.settle();
+  return device.world.record.texts.get(name)!;
+}
+
+async function eventsOn(device: Device) {
+  const { clock } = device.world;
+  const events = await clock.finish(pageOf(device).features.events());
+  return { events, views: (await clock.finish(events.upcoming())).value };
+}
+
+const titlesOn = async (device: Device): Promise<string[]> =>
+  (await eventsOn(device)).views.map(({ event }) => event.title);
+
+const lastDateOn = async (device: Device) => (await eventsOn(device)).views[0]!.occurrences[LAST]!;
+
+/** Acts on a device's only event. */
+async function act(device: Device, action: (events: Events, view: EventView) => Promise<void>): Promise<void> {
+  const { events, views } = await eventsOn(device);
+  await device.world.clock.finish(action(events, views[0]!));
+  await device.world.settle();
+}
+
+const change = (device: Device, one: EventChange) =>
+  act(device, (events, view) => events.change(view, [one], 'Changed'));
+
+const relocate = (device: Device, place: string, index = 0) =>
+  change(device, { type: 'relocate', index, andFollowing: true, place });
+
+/** Lets somebody join the club's group by its link. */
+async function join({ world, a, club }: Cast, name: string, node = a): Promise<Device> {
+  const device = (await userActions.newcomer(world, name, 'page', node, club))!;
+  await world.settle(MINUTE);
+  return device;
+}
+
+/** Lets days pass in which all devices are off. Those that were running start again. */
+async function passDays(world: World, days: number): Promise<void> {
+  const running = world.devices.filter(({ isRunning }) => isRunning);
+  running.forEach(device => device.kill());
+  await world.clock.skip(days * DAY);
+  await world.servers.expire();
+  for (const device of running) await device.start();
+  await world.settle(MINUTE);
+}
+
+async function keepMessagesFor({ world, ada }: Cast, messageDays: number): Promise<void> {
+  await world.clock.finish((await pageOf(ada).admin()).configure({ messageDays }));
+  await world.settle();
+}
+
+story('after a season, every member and a new device show the same schedule', 2, async cast => {
+  const { world, a, b, ada, ben, cem: coach, club } = cast;
+  await keepMessagesFor(cast, 90);
+  for (const one of [ben, coach]) await setRole(cast, one, 'admin');
+  await say(coach, club, { name: 'secret' });
+  await plan(coach, club, 'Trainig');
+  const [{ id, occurrences: planned }] = (await eventsOn(ada)).views as [EventView];
+  await act(ben, (events, view) =>
+    events.answer(view, view.occurrences[LAST]!, 'yes', { others: ['Mia', 'Tom'], includesAuthor: false }),
+  );
+  await passDays(world, 2);
+
+  const dora = await join(cast, 'Dora');
+  assert.deepEqual(await linesOn(dora, club), ['📅 Trainig\nevery week']);
+  await act(dora, (events, view) => events.answer(view, view.occurrences[LAST]!, 'yes'));
+  await act(coach, (events, view) => events.edit(view, [{ type: 'title', text: 'Training' }]));
+  const start = planned[25]!.start + 2 * HOUR;
+  await change(coach, { type: 'move', index: 25, andFollowing: false, start, minutes: 60 });
+  await passDays(world, 30);
+
+  await accountActions.lockOut(coach);
+  await world.settle();
+  await accountActions.makeReplacementLink(ada, coach.person);
+  await accountActions.replaceKey(coach, coach.person.replacementLink!);
+  await world.settle(MINUTE);
+  await change(coach, { type: 'cancel', index: 26, andFollowing: false, isCancelled: true, reason: 'Regatta' });
+  await userActions.leave(dora, club);
+  await passDays(world, 30);
+
+  await userActions.leave(coach, club);
+  await userActions.makeLink(ada, club);
+  await world.settle();
+  await world.servers.isolate(b);
+  await relocate(ada, 'Hall', 20);
+  await relocate(ben, 'Gym', 28);
+  const eli = await join(cast, 'Eli');
+  assert.equal((await lastDateOn(eli)).place, 'Hall');
+  await world.heal();
+  await world.settle(3 * MINUTE);
+  assert.equal((await lastDateOn(eli)).place, 'Gym');
+  for (let month = 0; month < 3; month++) await passDays(world, 33);
+
+  await userActions.makeLink(ada, club);
+  const fay = await join(cast, 'Fay');
+  for (const device of [ada, ben, eli, fay]) device.kill();
+  const laptop = await newDevice(eli, 'page', a);
+  assert.deepEqual(await linesOn(laptop, club), ['📅 Training\nevery week']);
+  const calendars = new Set<string>();
+  for (const device of [laptop, ada, ben, eli, fay]) {
+    if (!device.isRunning) await device.start();
+    const { events, views } = await eventsOn(device);
+    const dates = views[0]!.occurrences;
+    assert.deepEqual(
+      [
+        views.map(view => view.id),
+        dates[25]!.start,
+        dates[26]!.reason,
+        dates[27]!.place,
+        dates[28]!.place,
+        headcountOf(dates[LAST]!.answers.yes),
+      ],
+      [[id], start, 'Regatta', 'Hall', 'Gym', 2],
+      device.name,
+    );
+    calendars.add(await events.calendarFile(views[0]!).text());
+  }
+  assert.equal(calendars.size, 1);
+  assert.deepEqual([world.errors, (await world.keys.verdict()).findings], [[], []]);
+});
+
+story('a newcomer gets an event from its author, and each answer only from who gave it', 1, async cast => {
+  const { world, ada, ben, cem, club } = cast;
+  const java = await newDevice(ben, 'Java');
+  const event = await plan(cem, club);
+  await answerEvent(ben, event);
+  await world.settle();
+  for (const device of [ada, ben, cem]) device.kill();
+
+  const dora = await join(cast, 'Dora');
+  assert.deepEqual([await titlesOn(dora), (await eventsOn(dora)).events.isNewcomer()], [[], true]);
+  const tally = async () => {
+    const { answers, missingAnswers } = await lastDateOn(dora);
+    return [answers.yes.length, missingAnswers];
+  };
+  await cem.start();
+  await world.settle();
+  assert.deepEqual(await tally(), [0, 1]);
+  await ben.start();
+  await world.settle(MINUTE);
+  assert.deepEqual(await tally(), [1, 0]);
+
+  const { events, views } = await eventsOn(cem);
+  assert.ok(events.attendance(views[0]!, views[0]!.occurrences[0]!).remindable.some(({ name }) => name === 'Dora'));
+  assert.deepEqual(await linesOn(java, club), [event.words]);
+  await runOracleAfterRestart(world);
+});
+
+story('nothing is published while every member can read the current state', 1, async cast => {
+  const { world, ada, ben, cem, club } = cast;
+  await answerEvent(ben, await plan(cem, club));
+  const dora = await join(cast, 'Dora');
+  let posts = 0;
+  for (const device of [ada, ben, cem])
+    device.trap(MESSAGE, Infinity, (...request) => (posts++, badGateway(...request)));
+
+  await userActions.leave(dora, club);
+  await world.settle(2 * HOUR);
+
+  assert.equal(posts, 0);
+});
+
+story('an event with a timer, or without the notice, is not published, and its organizer is told', 1, async cast => {
+  const { world, ada, club } = cast;
+  const older: CalendarEvent = withText(
+    { title: 'Older', start: world.clock.now() + DAY, minutes: 0, place: '', count: 1, zone: 'UTC' },
+    'soon',
+  );
+  await world.clock.finish((await enterInPage(ada, club))!.view.send(eventFormat.encode(older)));
+  await world.settle();
+  await userActions.switchTimer(ada, club);
+  await plan(ada, club, 'Fleeting');
+
+  const dora = await join(cast, 'Dora');
+
+  const { events, views } = await eventsOn(ada);
+  assert.deepEqual(await titlesOn(dora), []);
+  assert.deepEqual(
+    views.map(view => events.attendance(view, view.occurrences[0]!).excluded.map(({ address }) => address)),
+    [[dora.person.address], [dora.person.address]],
+  );
+});
+
+story('deletes, purges and an account deletion cover publications', 1, async cast => {
+  const { world, ada, ben, cem, club } = cast;
+  const [byAuthor, byAdmin, purged] = [
+    await plan(cem, club, 'A'),
+    await plan(cem, club, 'B'),
+    await plan(cem, club, 'C'),
+  ];
+  await plan(ben, club, 'D');
+  const dora = await join(cast, 'Dora');
+  assert.equal((await titlesOn(dora)).length, 4);
+
+  await erase(cem, byAuthor);
+  await erase(ada, byAdmin);
+  assert.ok(await purge(ada, purged));
+  await accountActions.leaveClub(ben);
+  await world.settle();
+
+  for (const device of [dora, await newDevice(dora), await join(cast, 'Eli')])
+    assert.deepEqual(await titlesOn(device), [], device.name);
+});
+
+story('an event that is published behind a partition is deleted for the newcomer too', 2, async cast => {
+  const { world, b, ada, ben, club } = cast;
+  const event = await plan(ben, club);
+  await world.servers.isolate(b);
+  await erase(ada, event);
+  await world.clock.skip(2 * DAY);
+  const dora = await join(cast, 'Dora', b);
+  assert.deepEqual(await titlesOn(dora), ['Training']);
+
+  await world.heal();
+  await world.settle(3 * MINUTE);
+
+  assert.deepEqual(await titlesOn(dora), []);
+});
+
+story('a device that has missed a delete by the retention does not revive the event', 1, async cast => {
+  const { world, ada, ben, cem, club } = cast;
+  await keepMessagesFor(cast, 30);
+  const event = await plan(cem, club);
+  cem.kill();
+  await erase(ada, event);
+  await passDays(world, 8);
+  ada.kill();
+  await passDays(world, 40);
+
+  await cem.start();
+  await world.settle(MINUTE);
+
+  assert.deepEqual([await titlesOn(cem), await titlesOn(await newDevice(ben))], [['Training'], []]);
+});
+
+story('a publication survives a crash, and is dropped if its event is deleted meanwhile', 1, async cast => {
+  const { world, ada, cem, club } = cast;
+  const [kept, deleted] = [await plan(cem, club, 'Kept'), await plan(cem, club, 'Deleted')];
+  await editTitle(cem, kept);
+  await world.settle();
+  const java = await newDevice(ada, 'Java');
+  ada.kill();
+  cem.trap(MESSAGE, Infinity, badGateway);
+  const dora = await join(cast, 'Dora');
+  await erase(java, deleted);
+  cem.kill();
+
+  await runOracle(world);
+
+  assert.deepEqual(await linesOn(dora, club), ['📅 Kept edit 1\nevery week']);
+});
+
+story('an admin who has an event only from a publication passes it on', 1, async cast => {
+  const { world, ada, ben, club } = cast;
+  await plan(ben, club);
+  await relocate(ben, 'Hall');
+  const dora = await join(cast, 'Dora');
+  await setRole(cast, dora, 'admin');
+  await userActions.leave(ben, club);
+  await world.settle();
+  ada.kill();
+
+  const eli = await join(cast, 'Eli');
+
+  assert.equal((await lastDateOn(eli)).place, 'Hall');
+  const { messages } = await eli.app.scrollThrough(club.id);
+  assert.equal(messages.find(({ originalAuthor }) => originalAuthor)?.author.address, dora.person.address);
+});
