@@ -119,8 +119,8 @@ test('a group shows nothing of a lock-out’s key that its owner has never used'
   assert.deepEqual(unnamed(), []);
   assert.equal(chat.members.value.length, 2);
 
-  await returned.colleagues.deleteAccount();
-  await until(() => chat.members.value.some(({ person }) => person.deleted), 'the deletion');
+  await returned.colleagues.leave({ deletesData: true });
+  await until(() => chat.departed.value.some(({ person }) => person.deleted), 'the deletion');
   assert.ok(!chat.messages.value.some(({ content }) => content.type === 'new_account'));
 });
 

@@ -115,7 +115,7 @@ test('a change outlasts the account of its author, also on a new device, and ove
   await relocate(admin, id, 'Gym', 1);
   await shows(admin, id, 'Hall,Gym');
 
-  await coach.colleagues.deleteAccount();
+  await coach.colleagues.leave({ deletesData: true });
   await until(async () => (await allRecords(id)).every(({ author }) => author !== address), 'the purge');
   await idle(admin);
 

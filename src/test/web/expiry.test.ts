@@ -170,7 +170,7 @@ test('an account deletion reaches the copies that others have made of her pinned
   assert.equal((await allRecords(group, addressOfPin(pin))).length, 1);
 
   const again = await synced(await reopened(nina));
-  await again.colleagues.deleteAccount();
+  await again.colleagues.leave({ deletesData: true });
 
   await until(async () => (await allRecords(group, addressOfPin(pin))).length === 0, 'the purge');
   await closeTabs(again);

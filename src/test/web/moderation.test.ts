@@ -73,7 +73,7 @@ test('after she has left and deleted her data, a newcomer sees nothing of her tw
   await messageIn(atBen, 'New account');
   await say(atBen, 'Farewell');
 
-  await nina.colleagues.deleteAccount();
+  await nina.colleagues.leave({ deletesData: true });
 
   await Promise.all([gone(atBen, 'Old account'), gone(atBen, 'New account')]);
   const otto = await member('Otto');
@@ -96,7 +96,7 @@ test('an account deletion leaves other people the keys of their own messages', a
   const { first } = await zed.account.words();
   await closeTabs(zed);
 
-  await ida.colleagues.deleteAccount();
+  await ida.colleagues.leave({ deletesData: true });
 
   await messageIn(await dialog(await loggedIn(first!, node), ida), 'Answer');
 });

@@ -224,8 +224,8 @@ test('a removed person leaves the admin’s groups, and is marked in other chats
   await eventually(() => assert.equal(opened.members.value.length, 1));
   const { conversation } = await dialog(ole, sue);
   await until(() => conversation.value.peer!.outside, 'the mark in the dialog');
-  const { members } = await openGroup(ole, other);
-  const marked = () => members.value.flatMap(({ person }) => (person.outside ? person.address : []));
+  const { departed } = await openGroup(ole, other);
+  const marked = () => departed.value.map(({ person }) => person.address);
   await eventually(() => assert.deepEqual(marked(), [her]));
 
   await admin.add([her]);
@@ -235,16 +235,17 @@ test('a removed person leaves the admin’s groups, and is marked in other chats
   await until(() => !rowOf(sue, own)?.role, 'that she knows of the other removal');
 });
 
-test('a list of members shows who is not in the network', async () => {
+test('a list of members omits who was removed from the network, but marks a stranger, who gets keys', async () => {
   const gone = await joinQuietly(await ada.links.forNetwork());
   await admin.remove(gone);
   const tia = await colleague('Tia');
-  const { members } = await openGroup(tia, await tia.groups.create('group', 'Old', [gone, addressOf(ada)]));
+  const stranger = `0x${'5a'.repeat(20)}`;
+  const { members } = await openGroup(tia, await tia.groups.create('group', 'Old', [gone, stranger, addressOf(ada)]));
 
   await until(() => members.value.some(({ person }) => person.outside), 'the mark');
   assert.deepEqual(
     members.value.flatMap(({ person }) => (person.outside ? person.address : [])),
-    [gone],
+    [stranger],
   );
 });
 

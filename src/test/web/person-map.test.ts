@@ -58,7 +58,7 @@ test('a thief who names his own successor gains nothing, and the owner gets all 
 
   await thief.lostDevice.lockOut();
 
-  await assert.rejects(thief.colleagues.deleteAccount());
+  await assert.rejects(thief.colleagues.leave({ deletesData: true }));
   const owner = await newcomer('Dora', await admin.replace(stolen));
   const atOwner = await inGeneral(owner);
   await counted(atBen, [[addressOf(owner)], []]);

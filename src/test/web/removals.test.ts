@@ -1,5 +1,6 @@
 /** Removals and leaves hold after a restore, and against hostile admins and nodes. */
 import assert from 'node:assert/strict';
+import { leaveClub } from './histories/account-actions';
 import { addBackdated, hideRemovals, lieTo } from './histories/adversaries';
 import { nameIn } from './histories/app';
 import { MINUTE, SECOND } from './histories/clock';
@@ -260,4 +261,17 @@ story('the key oracle finds a grant and a text for the members before a removal'
       `Cem, whose removal it had, decrypts its "t1" with a key from Ben's phone`,
     ],
   );
+});
+
+story('the texts and reactions of somebody who leaves the club without deleting stay', 1, async cast => {
+  const { world, a, ada, ben, cem, club } = cast;
+  await userActions.react(cem, await say(ada, club));
+  const text = await say(cem, club);
+  await leaveClub(cem, { deletesData: false });
+  await world.settle();
+  await say(ada, club);
+  await userActions.anotherDevice(ben, 'page', a);
+
+  const verdict = await runOracle(world);
+  assert.deepEqual([text.deletes, [...verdict.exemptions.keys()]], [[], []]);
 });

@@ -184,6 +184,28 @@ export interface ColleagueQuery {
   readonly limit: number;
 }
 
+export interface LeaveOptions {
+  /** Whether the nodes delete the user's data, also that of earlier accounts. */
+  readonly deletesData: boolean;
+}
+
+export interface SoleAdminGroup {
+  readonly id: ChatId;
+  readonly title: string;
+  /** The members who could become admins. */
+  readonly candidates: readonly Person[];
+}
+
+/** What the user should know before leaving the network. */
+export interface LeavePreview {
+  /** Whether the network would have members, but no admin. */
+  readonly isSoleAdmin: boolean;
+  /** The closed and listed groups that would have members, but no admin. */
+  readonly groups: readonly SoleAdminGroup[];
+  /** Whether the outbox has failed messages, which `Parley.unsent` omits. */
+  readonly hasFailedMessages: boolean;
+}
+
 /** The people of a private network. There may be 10 000, so only the names that are shown are verified. */
 export interface Colleagues {
   /** Searches the network's members. `total` counts all matches. */
@@ -199,8 +221,9 @@ export interface Colleagues {
   readonly lockedOut: ReadonlySignal<readonly Person[]>;
   /** Takes a person off `lockedOut` on this device. */
   dismissLockOut(person: Address): void;
-  /** Leaves the network, whose nodes then delete the user's data, also that of earlier accounts. */
-  deleteAccount(): Promise<void>;
+  previewLeave(): Promise<LeavePreview>;
+  /** Leaves the network. Messages in the outbox can then no longer be sent. */
+  leave(options: LeaveOptions): Promise<void>;
   dismissNotice(): void;
 }
 

@@ -372,7 +372,13 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
       },
       lockedOut: signal([]),
       dismissLockOut: address => called('dismissLockOut', address),
-      deleteAccount: async () => called('deleteAccount'),
+      previewLeave: async () => {
+        const isSoleAdmin = network.peek()?.role === 'admin';
+        const candidates = people.slice(1, 5).map(({ person }) => person);
+        const groups = isSoleAdmin ? ['Committee', 'Juniors'].map(title => ({ id: title, title, candidates })) : [];
+        return { isSoleAdmin, groups, hasFailedMessages: isSoleAdmin };
+      },
+      leave: async ({ deletesData }) => called('leaveClub', deletesData),
       dismissNotice: () => update({ shortened: undefined }),
     },
   };

@@ -23,7 +23,7 @@ const [node] = await privateNetwork(new Node('first', { PARLEY_FIRST_GROUP: 'Gen
 const home = await withHostName(node);
 const atHome = link => home + /#join=[\w-]+/.exec(link)[0];
 
-let browser, chair, frida, nina, max;
+let browser, chair, frida, nina, max, otto;
 before(async () => (browser = await launch()));
 after(() => browser?.close());
 
@@ -101,10 +101,11 @@ test('the nuisance and all his messages are gone in four taps', async () => {
 
 test('she leaves and deletes her data, a newcomer sees nothing of hers, and the admin can undo it', async () => {
   for (const name of ['Back', 'Settings', /^Leave/]) await press(nina, name);
+  await nina.getByLabel('Delete everything I posted').check();
   await press(nina, 'Leave and delete my data');
   await nina.getByRole('heading', { name: 'You’re logged out' }).waitFor();
   await expect(row(frida, /Tuesday|new phone/)).toHaveCount(0);
-  const otto = await join('Otto Lind');
+  otto = await join('Otto Lind');
   await sees(otto, 'Welcome, Nina');
   await expect(otto.getByText(/Nina Berg|Tuesday|new phone/)).toHaveCount(0);
 
@@ -113,4 +114,23 @@ test('she leaves and deletes her data, a newcomer sees nothing of hers, and the 
   await confirm(frida, 'Undo');
 
   await sees(otto, 'See you on Tuesday');
+});
+
+test('the only admin appoints another one and leaves, and what she wrote stays', async () => {
+  await frida.goto(home);
+  for (const name of ['Settings', /^Leave/]) await press(frida, name);
+  await expect(frida.getByLabel('Delete everything I posted')).not.toBeChecked();
+  for (const name of [/General.*Choose a new admin/, /new admin for the club/]) {
+    await press(frida, name);
+    await frida.getByRole('checkbox', { name: 'Otto Lind' }).check();
+    await press(frida, 'Make admin');
+    await expect(frida.locator('dialog[open]')).toHaveCount(1);
+    await expect(frida.getByRole('button', { name })).toHaveCount(0);
+  }
+
+  await confirm(frida, 'Leave');
+
+  await frida.getByText('You’ve left. Your chats').waitFor();
+  await expect(frida.getByRole('button', { name: 'Log in again' })).toHaveCount(0);
+  await sees(await join('Pia Moor'), 'Welcome, Nina');
 });

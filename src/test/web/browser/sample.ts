@@ -295,6 +295,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     const chat: Chat = {
       id,
       ...shown,
+      departed: signal([]),
       replacements: signal([]),
       withoutAdmin: signal(undefined),
       housekeeping: signal({}),

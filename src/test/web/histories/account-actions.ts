@@ -38,15 +38,20 @@ function forgetDialogs({ world: { record }, person }: Device): void {
   record.rooms.splice(0, Infinity, ...record.rooms.filter(room => room.admin || !record.wasIn(room, person, 0)));
 }
 
-/** Leaves the network, whose nodes then delete all that the user has written. */
-export async function leaveClub(device: Device): Promise<void> {
+/** Leaves the network, and by default has its nodes delete all that the user has written. */
+export async function leaveClub(device: Device, { deletesData } = { deletesData: true }): Promise<void> {
   const { person, world } = device;
-  forgetDialogs(device);
-  const leave = { ...actionOf(device), person, isIn: false, isPurge: true };
-  person.removal = person.accountDeletion = leave;
+  const leave = { ...actionOf(device), person, isIn: false, isPurge: deletesData };
+  person.removal = leave;
   for (const room of world.record.rooms) room.changes.push(leave);
-  for (const text of world.record.texts.values()) if (text.device.person === person) text.deletes.push(leave);
-  await attempt(leave, 'leaves the club', {}, () => pageOf(device).colleagues.deleteAccount());
+  if (deletesData) {
+    forgetDialogs(device);
+    person.accountDeletion = leave;
+    for (const text of world.record.texts.values()) if (text.device.person === person) text.deletes.push(leave);
+  }
+  await attempt(leave, deletesData ? 'deletes its account' : 'leaves the club', {}, () =>
+    pageOf(device).colleagues.leave({ deletesData }),
+  );
 }
 
 export async function lockOut(device: Device): Promise<void> {

@@ -111,9 +111,9 @@ const onPerson =
 
 /** Chooses for a connected page of somebody who has created no group. It prefers junior admins, who may have deleted texts. */
 const asLeaver =
-  (action: 'leave the club' | 'lock-out'): Chooser =>
+  (action: 'leave the club' | 'leave without deleting' | 'lock-out'): Chooser =>
   ({ nonAdmins, groups }, rng) => {
-    const people = nonAdmins.filter(({ devices }) => action === 'leave the club' || devices.length === 1);
+    const people = nonAdmins.filter(({ devices }) => action !== 'lock-out' || devices.length === 1);
     const devices = people.flatMap(person => person.devices).filter(one => one.isLive && isPage(one));
     const device = rng.pick(devices.filter(one => groups.some(room => isJuniorAdmin(one, room)))) ?? rng.pick(devices);
     return device && { action, device: device.name };
@@ -299,6 +299,7 @@ export const ACTIONS: Table<Chooser> = {
   ],
   approval: [10, onPerson('approval', ({ isApplicant, approval }) => isApplicant && !approval?.done)],
   'leave the club': [1, asLeaver('leave the club')],
+  'leave without deleting': [1, asLeaver('leave without deleting')],
   'lock-out': [3, asLeaver('lock-out')],
   'replacement link': [12, onPerson('replacement link', ({ lockOut, replacementLink }) => lockOut && !replacementLink)],
   replacement: [

@@ -111,8 +111,8 @@ export const COVERAGE = {
     setForEveryone: ADMISSION,
   } satisfies Decisions<Parley['listed']>,
   colleagues: {
-    ...all(LOCAL, 'find', 'namesakes', 'dismissLockOut', 'dismissNotice'),
-    deleteAccount: 'leave the club',
+    ...all(LOCAL, 'find', 'namesakes', 'previewLeave', 'dismissLockOut', 'dismissNotice'),
+    leave: 'leave the club',
   } satisfies Decisions<Parley['colleagues']>,
   lostDevice: {
     ...all(LOCAL, 'added', 'dismiss'),

@@ -247,6 +247,7 @@ const USER_EXECUTORS = {
     await accountActions.approve(device, person);
   },
   'leave the club': (world, step) => accountActions.leaveClub(leaver(world, step)),
+  'leave without deleting': (world, step) => accountActions.leaveClub(leaver(world, step), { deletesData: false }),
   async 'lock-out'(world, step) {
     const device = leaver(world, step);
     skipUnless(device.person.devices.length === 1);

@@ -59,7 +59,9 @@ export const ARGUMENTS = {
   /** Asks to join, by the link with approval. */
   applicant: { name, node: name },
   approval: { device: name, person: name },
+  /** Leaves the club, and deletes the account's data. */
   'leave the club': { device: name },
+  'leave without deleting': { device: name },
   'lock-out': { device: name },
   /** The admin makes the link by which `person` can replace a key that is locked out. */
   'replacement link': { device: name, person: name },

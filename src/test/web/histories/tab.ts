@@ -2,7 +2,7 @@
 import type { Environment } from 'engine/base/environment';
 import { pollFormat, voteFor } from 'engine/features/polls/format';
 import type { Database } from 'engine/store/database';
-import type { Address, ChatId, Conversation, MessageId, Parley, Role } from 'model';
+import type { Address, Chat, ChatId, Conversation, MessageId, Parley, Role } from 'model';
 import { random } from '../environment';
 import { votesIn } from '../votes';
 import { until } from '../wait.mjs';
@@ -110,7 +110,7 @@ export class Tab extends App {
     return {
       title: chat.conversation.value.title,
       hasTimer: chat.conversation.value.timer > 0,
-      members: chat.members.value.map(({ person }) => person.address),
+      members: membersByOps(chat),
       messages: messages.map(message => ({ ...message, votes: votesIn(message) })),
       offers: (action, id) => action === 'reply' || chat.can(messages.find(one => one.id === id)!)[action],
       send: (text, replyTo, file) =>
@@ -170,7 +170,7 @@ export class Tab extends App {
       if (isLast) break;
       await this.finish(chat.showEarlier());
     }
-    const members = chat.members.value.map(({ person }) => person.address);
+    const members = membersByOps(chat);
     // A pinned message outside the window is read from the disk when somebody asks for it.
     chat.features.pins.all.peek();
     await this.device.world.clock.quiet();
@@ -275,3 +275,7 @@ export class Tab extends App {
 
 /** The engine of a device that runs the page. */
 export const pageOf = ({ app }: Device): Parley => (app as Tab).parley;
+
+/** Includes those who have left the network, as Java's lists of members do. */
+const membersByOps = ({ members, departed }: Chat): string[] =>
+  [...members.value, ...departed.value].map(({ person }) => person.address);

@@ -104,7 +104,8 @@ export function networkParts(device: Device, link: PendingLink): NetworkParts {
       }),
       dismissLockOut: key =>
         user().session.background(user().people.change(key, old => ({ ...old, isLockOutDismissed: true }))),
-      deleteAccount: async () => (await colleagues()).deleteAccount(),
+      previewLeave: async () => (await colleagues()).previewLeave(),
+      leave: async (...args) => (await colleagues()).leave(...args),
       dismissNotice: () => user().session.background(user().network.dismissNotice()),
     },
     lostDevice: {

@@ -18,6 +18,8 @@ export interface Chat {
   /** A window of at most 300 messages, oldest first. */
   readonly messages: ReadonlySignal<readonly Message[]>;
   readonly members: ReadonlySignal<readonly Member[]>;
+  /** Those who have left the network, but would be members again if an admin added them to it. Not in `members`. */
+  readonly departed: ReadonlySignal<readonly Member[]>;
   /** The group's description; empty if it has none. */
   readonly description: ReadonlySignal<string>;
   readonly features: ChatFeatures;

@@ -71,6 +71,7 @@ const twoReturn = page =>
   });
 
 const asAdmin = inNetwork({ role: 'admin' });
+const leave = steps(goTo({ at: 'settings' }), press(/^Leave/), dialog);
 const three = ask('Noor Haddad', 'Tom', 'W'.repeat(64));
 
 export default [
@@ -109,6 +110,10 @@ export default [
   ['no admin', '', steps(inNetwork(), chat('Rowing club'), losesAdmin, see('no admin any more'))],
   ['returned', '', steps(inNetwork(), chat('Rowing club'), twoReturn, see('is back in this group'))],
   ['carry on', '', steps(inNetwork(), chat('Rowing club'), losesAdmin, press('Carry on'), see('these new accounts'))],
+  ['leave', '', steps(inNetwork(), leave)],
+  ['leave and delete', '', steps(inNetwork(), leave, page => page.getByLabel('Delete everything').check())],
+  ['leave as the only admin', '', steps(asAdmin, leave, see('Committee'))],
+  ['leave and appoint', '', steps(asAdmin, leave, press('Committee'), see('Make admin'))],
   ['admin', '#operator', steps(ask('Noor Haddad', 'Tom'), admin(), namesake, see('with the same name'))],
   ['group of an admin', '#operator', steps(admin(), press('Boat repairs'), dialog)],
 ];

@@ -90,7 +90,7 @@ export default [
   ['chat with somebody who was removed', '', steps(adaLeft, chat('Ada'), see('is no longer in'))],
   ['group with somebody who was removed', '', steps(adaLeft, chat('Harbour crew'), see('Remove from group'))],
   [
-    'member who was removed',
+    'member who is not in the club',
     '',
     steps(adaLeft, details('Rowing club'), page => page.getByText(/^No longer in/).scrollIntoViewIfNeeded()),
   ],

@@ -18,6 +18,7 @@ import { descriptionIn, pinsIn } from '../protocol/group-info';
 import { clean } from '../protocol/names';
 import { pictureChanges } from '../protocol/profile-picture';
 import { compareHlc, isLimited, timeOf } from '../protocol/records';
+import { keyChangesOf } from '../protocol/rules/key-changes';
 import { resolved } from '../protocol/rules/resolve';
 import { addressIn, historyIn, Term } from '../protocol/terms';
 import type { AccessChange } from '../store/documents';
@@ -42,10 +43,11 @@ interface OpEvent {
 export class GroupView {
   private readonly stored = computed(() => this.session.store.tables.group.get(this.chat));
   private readonly ops = computed(() => this.stored.value?.ops ?? []);
-  private readonly roster = computed(() => {
-    const { group, network } = this.session.store.tables;
-    return group.get(network.get('current')?.roster?.id ?? '');
-  });
+  private readonly rosterId = computed(() => this.session.store.tables.network.get('current')?.roster?.id ?? '');
+  private readonly roster = computed(() => this.session.store.tables.group.get(this.rosterId.value));
+  private readonly keyChanges = computed(
+    () => this.roster.value && keyChangesOf(this.rosterId.value, this.roster.value.ops),
+  );
   readonly state = computed(() => resolved(this.ops.value));
   private readonly byId = computed(() => new Map(this.ops.value.map(op => [op.op_id, op])));
   /** The authorized ops that have a title, oldest first. */
@@ -62,7 +64,10 @@ export class GroupView {
     this.session.store.purges.value.ofChat(this.chat).length > 0 ? '' : (this.state.value?.description ?? ''),
   );
 
-  readonly members: ReadonlySignal<readonly Member[]> = computed(() => {
+  readonly members = computed(() => this.membersByOps.value.filter(({ person }) => !this.hasDeparted(person)));
+  readonly departed = computed(() => this.membersByOps.value.filter(({ person }) => this.hasDeparted(person)));
+
+  private readonly membersByOps: ReadonlySignal<readonly Member[]> = computed(() => {
     const state = this.state.value;
     if (!state) return [];
     const ranks = new Map(state.admins.map((admin, i) => [admin, i + 1]));
@@ -176,6 +181,23 @@ export class GroupView {
     return this.successors.awaitsLink(old) ? { address: member, name } : { ...person, name };
   }
 
+  /**
+   * Whether a person has left the network or was removed, and so gets no chat keys. `outside` is not sufficient: a key
+   * that the roster does not know can be a reader. A retired key stays a member until a successor takes its place.
+   */
+  private hasDeparted({ address, current = address }: Person): boolean {
+    const roster = this.keyChanges.value;
+    return !!roster && roster.isOut(address) && roster.isRemoved(current) && !roster.isRetired(current);
+  }
+
+  /** Whether a notice is about a deleted account. What that account did to others is still shown. */
+  private isAboutDeleted({ author, content }: Message): boolean {
+    if (content.type === 'new_account') return !!author.deleted;
+    if (content.type !== 'member' || content.change === 'created') return false;
+    const subject = content.change === 'joined' ? author : (content.whom ?? author);
+    return !!subject.deleted && this.hasDeparted(subject);
+  }
+
   /** Whether a lock-out has named a key, but its owner has returned with another one. */
   private isSuperseded(key: Address): boolean {
     const old = this.successors.lockedKeyNaming(key);
@@ -256,15 +278,12 @@ export class GroupView {
     const [first, last] = [isBeginning ? 0 : timeOf(from ?? '0'), until === undefined ? Infinity : timeOf(until)];
     const isInWindow = ({ shown }: { shown: Time }): boolean => first <= shown && shown <= last;
     return [
-      ...this.opEvents.value
-        .filter(isInWindow)
-        .flatMap(event => this.show(event, state))
-        .filter(({ author, content }) => !(author.deleted && content.type === 'new_account')),
+      ...this.opEvents.value.filter(isInWindow).flatMap(event => this.show(event, state)),
       ...this.accessChanges.value.filter(isInWindow).map(({ user, hasAccess, shown }) => {
         const change = hasAccess ? 'gained_access' : 'lost_access';
         return this.line(`${change}-${user}-${shown}`, user, shown, { type: 'member', change });
       }),
-    ];
+    ].filter(notice => !this.isAboutDeleted(notice));
   }
 
   private line(id: string, actor: Address, time: Time, content: Content): Message {

@@ -83,7 +83,9 @@ function Prompts({ chat }: { chat: Chat }): JSX.Element | null {
   if (change) return <NewAccountPrompt key={change.before.address + change.now?.address} chat={chat} change={change} />;
   if (role !== 'admin' || listed || isOutside(parley) || isRequest(parley, chat.id)) return null;
   // A lost account stays in the group until a new one takes its place.
-  const gone = chat.members.value.find(({ person, can }) => person.outside && !person.replaced && can.remove)?.person;
+  const gone = [...chat.departed.value, ...chat.members.value].find(
+    ({ person, can }) => person.outside && !person.replaced && can.remove,
+  )?.person;
   return gone ? <DepartedPrompt key={gone.address} chat={chat} person={gone} /> : null;
 }
 

@@ -56,6 +56,8 @@ export interface UiFeature {
   readonly Overlay?: ComponentType;
   /** A row in the settings, below the read receipts. */
   readonly SettingsRow?: ComponentType;
+  /** Says what others would lose. Shown to a user who is about to leave the network and delete their data. */
+  readonly AccountDeletionNotice?: ComponentType;
   /** A row among the operator's tools. */
   readonly OperatorRow?: ComponentType;
   /** Whether the open chat must not mark messages as read now. Reactive. */

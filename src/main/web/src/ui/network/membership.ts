@@ -1,5 +1,6 @@
 import { signal } from '@preact/signals';
 import type { Parley } from '../../model';
+import type { LeaveOptions } from '../../network';
 
 /** Whether the server itself is no longer in its network. */
 export const isNodeRemoved = ({ problems }: Parley): boolean =>
@@ -16,5 +17,5 @@ export const isOutside = ({ problems }: Parley): boolean => problems.value.some(
 export const isJoinLost = ({ problems }: Parley): boolean =>
   problems.value.some(problem => problem.code === 'not_invited' && problem.lost);
 
-/** Set once the user has deleted their account in this tab. */
-export const hasLeftClub = signal(false);
+/** Set once the user has left the network in this tab. */
+export const completedLeave = signal<LeaveOptions | undefined>(undefined);

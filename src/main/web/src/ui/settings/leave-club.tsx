@@ -1,11 +1,20 @@
 import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import type { Address } from '../../model';
+import type { SoleAdminGroup } from '../../network';
+import { UI_FEATURES } from '../../registry/ui';
+import { Button } from '../components/button';
 import { Confirm } from '../components/confirm';
 import { present } from '../components/modal';
 import { Card, Row } from '../components/row';
+import { Sheet } from '../components/sheet';
 import { Strip } from '../components/strip';
-import { hasLeftClub } from '../network/membership';
+import { CheckRow } from '../components/switch';
+import { completedLeave } from '../network/membership';
+import { ErrorMessage, useAction } from '../shared/action';
 import { useParley } from '../shared/context';
-import { language, t } from '../shared/texts';
+import { PeoplePicker } from '../shared/people-picker';
+import { t } from '../shared/texts';
 import { useLoad } from '../shared/use-load';
 
 export function LeaveClubCard(): JSX.Element | null {
@@ -17,36 +26,87 @@ export function LeaveClubCard(): JSX.Element | null {
   );
 }
 
-/** Leaves the private network, and deletes the user's data on its nodes and on this device. */
+/** Leaves the private network, and deletes the user's data on this device. Deleting it on the nodes is optional. */
 function LeaveClub({ onClose }: { onClose: () => void }): JSX.Element {
-  const parley = useParley();
-  const { account, colleagues, network } = parley;
-  const { value: orphaned = [] } = useLoad(async () => (await parley.admin()).soleAdminGroups(), []);
+  const { account, colleagues, networkName, unsent } = useParley();
+  const [deletesData, setDeletesData] = useState(false);
+  const isSending = unsent.value !== undefined;
+  const { value: preview, problem, reload } = useLoad(() => colleagues.previewLeave(), [isSending]);
   const leave = async (): Promise<void> => {
-    await colleagues.deleteAccount();
-    hasLeftClub.value = true;
+    await colleagues.leave({ deletesData });
+    completedLeave.value = { deletesData };
     await account.remove();
   };
+  const vacancy = (title: string, group?: SoleAdminGroup): JSX.Element => (
+    <Row
+      key={group?.id}
+      icon={group ? 'group' : 'globe'}
+      label={<bdi>{title}</bdi>}
+      detail={t(group ? 'leaveClub.appoint' : 'leaveClub.appoint.club')}
+      arrow
+      onClick={() => present(close => <AppointAdmin title={title} group={group} onDone={reload} onClose={close} />)}
+    />
+  );
   return (
     <Confirm
       title={t('leaveClub')}
       text={t('leaveClub.text')}
-      action={t('leaveClub.go')}
+      action={t(deletesData ? 'leaveClub.delete.go' : 'leaveClub.go')}
       danger
+      disabled={!preview && !problem}
       onConfirm={leave}
       onClose={onClose}
     >
-      <Card>
-        <Row label={<small>{t('leaveClub.stays')}</small>} />
-      </Card>
-      {network.value?.role === 'admin' && <Strip>{t('leaveClub.admin')}</Strip>}
-      {orphaned.length > 0 && (
-        <Strip>
-          {t('leaveClub.groups', {
-            groups: new Intl.ListFormat(language.value).format(orphaned.map(({ title }) => title)),
-          })}
-        </Strip>
+      {(isSending || preview?.hasFailedMessages) && <Strip icon="clock">{t('leaveClub.unsent')}</Strip>}
+      {preview && (preview.isSoleAdmin || preview.groups.length > 0) && (
+        <Card label={t('leaveClub.soleAdmin')} hint={t('leaveClub.soleAdmin.hint')}>
+          {preview.isSoleAdmin && vacancy(networkName.value || t('club.unknown'))}
+          {preview.groups.map(group => vacancy(group.title, group))}
+        </Card>
       )}
+      <Card hint={t(deletesData ? 'leaveClub.delete.text' : 'leaveClub.stays')}>
+        <CheckRow label={t('leaveClub.delete')} checked={deletesData} onChange={setDeletesData} />
+      </Card>
+      {deletesData && (
+        <>
+          {UI_FEATURES.map(({ AccountDeletionNotice }) => AccountDeletionNotice && <AccountDeletionNotice />)}
+          <small class="card-hint">{t('leaveClub.delete.stays')}</small>
+        </>
+      )}
+      <ErrorMessage of={problem} />
     </Confirm>
+  );
+}
+
+interface AppointProps {
+  title: string;
+  /** Undefined for the network itself. */
+  group: SoleAdminGroup | undefined;
+  onDone: () => void;
+  onClose: () => void;
+}
+
+function AppointAdmin({ title, group, onDone, onClose }: AppointProps): JSX.Element {
+  const parley = useParley();
+  const [chosen, setChosen] = useState<readonly Address[]>([]);
+  const { busy, problem, run } = useAction();
+  // An appointment is an add, which would bring a former member back.
+  const outsiders = parley.contacts.value.flatMap(({ address, outside }) => (outside ? address : []));
+  const appoint = async (): Promise<void> => {
+    if (group) await parley.groups.add(group.id, chosen, 'admin');
+    else for (const address of chosen) await (await parley.admin()).setRole(address, 'admin');
+    onDone();
+    onClose();
+  };
+  return (
+    <Sheet title={t('leaveClub.appoint')} text={title} onClose={onClose}>
+      <PeoplePicker chosen={chosen} onChange={setChosen} among={group?.candidates} without={outsiders} />
+      <div class="sheet-footer stack">
+        <ErrorMessage of={problem} />
+        <Button look="main" disabled={busy || chosen.length === 0} onClick={() => void run(appoint)}>
+          {t('member.makeAdmin')}
+        </Button>
+      </div>
+    </Sheet>
   );
 }

@@ -20,12 +20,14 @@ interface Props {
   onChange: (chosen: readonly Address[]) => void;
   /** People to leave out, because they are members already. */
   without?: readonly Address[];
+  /** The people to offer instead of the contacts and the network's members. */
+  among?: readonly Person[];
 }
 
 /** Selects people from the user's contacts, and from the private network or else by their invite links. */
-export function PeoplePicker({ chosen, onChange, without }: Props): JSX.Element {
+export function PeoplePicker({ chosen, onChange, without, among }: Props): JSX.Element {
   const parley = useParley();
-  const contacts = parley.contacts.value;
+  const contacts = among ?? parley.contacts.value;
   const inNetwork = parley.network.value !== undefined;
   const picker = useRef<HTMLDivElement>(null);
   const [text, setText] = useState('');
@@ -37,7 +39,7 @@ export function PeoplePicker({ chosen, onChange, without }: Props): JSX.Element 
   );
   const matches = useMemo(() => filterPeople([...byAddress.values()], text), [byAddress, text]);
   const [firstMatches, matchesEnd] = usePaging(matches);
-  const colleagues = useColleagues(text);
+  const colleagues = useColleagues(among ? undefined : text);
   const shown = matchesEnd
     ? firstMatches
     : [...matches, ...colleagues.people.filter(({ address }) => !members.has(address))];

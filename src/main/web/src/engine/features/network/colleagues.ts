@@ -1,16 +1,15 @@
 /** Finds the people of a private network. */
 import { fold } from '../../../fold';
 import type { Address } from '../../../model';
-import type { Colleague, ColleagueQuery, Colleagues } from '../../../network';
+import type { Colleague, ColleagueQuery, Colleagues, LeaveOptions, LeavePreview } from '../../../network';
 import { reportIfUnexpected, required } from '../../base/errors';
 import { append } from '../../base/lists';
 import { isAddress, type WireReading } from '../../protocol/wire';
 import type { Chats } from '../../sync/chats';
 import type { WireColleague } from '../../sync/network';
-import type { People } from '../../sync/people';
 import { Directory, type DirectoryParts, type Listing } from './directory';
 import { explained } from './invitations';
-import { deleteAccount } from './leave';
+import { leave, type LeaveParts, previewLeave } from './leave';
 
 /** The cache lifetime of the member list during a search, so that typing does not refetch it. */
 const SEARCH_FRESH_MS = 60_000;
@@ -33,12 +32,11 @@ export interface WireStorage {
 /** Caches the stored bytes per author for the lifetime of a member listing. */
 const storages = new WeakMap<Listing, Promise<ReadonlyMap<Address, number>>>();
 
-interface ColleagueParts extends DirectoryParts {
+interface ColleagueParts extends DirectoryParts, LeaveParts {
   readonly chats: Chats;
-  readonly people: People;
 }
 
-export class ColleagueActions implements Pick<Colleagues, 'find' | 'namesakes' | 'deleteAccount'> {
+export class ColleagueActions implements Pick<Colleagues, 'find' | 'namesakes' | 'previewLeave' | 'leave'> {
   constructor(private readonly parts: ColleagueParts) {}
 
   find({ text = '', adminsOnly, order = 'name', limit }: ColleagueQuery): ReturnType<Colleagues['find']> {
@@ -138,7 +136,11 @@ export class ColleagueActions implements Pick<Colleagues, 'find' | 'namesakes' |
     };
   }
 
-  deleteAccount(): Promise<void> {
-    return explained(this.parts.session.env, () => deleteAccount(this.parts.session, this.parts.network));
+  previewLeave(): Promise<LeavePreview> {
+    return explained(this.parts.session.env, () => previewLeave(this.parts));
+  }
+
+  leave(options: LeaveOptions): Promise<void> {
+    return explained(this.parts.session.env, () => leave(this.parts, options));
   }
 }

@@ -1,10 +1,24 @@
 /** The user's leave of a private network. */
-import type { Role } from '../../../model';
-import { MAX_HEADS } from '../../protocol/group';
+import type { Address, ChatId, Role } from '../../../model';
+import type { LeaveOptions, LeavePreview, SoleAdminGroup } from '../../../network';
+import { required } from '../../base/errors';
+import { MAX_HEADS, membersOf } from '../../protocol/group';
 import { type TermValues, writeTerms } from '../../protocol/terms';
+import type { Groups } from '../../sync/groups';
 import type { NetworkState } from '../../sync/network';
 import { sendAndStoreOps } from '../../sync/op-sender';
+import type { People } from '../../sync/people';
+import type { Roster } from '../../sync/roster';
 import type { Session } from '../../sync/session';
+
+export interface LeaveParts {
+  readonly session: Session;
+  readonly network: NetworkState;
+  readonly roster: Roster;
+  readonly groups: Groups;
+  readonly people: People;
+  readonly isAccepted: (chat: ChatId) => boolean;
+}
 
 export async function sendLeave(
   session: Session,
@@ -28,7 +42,34 @@ export async function sendLeave(
   );
 }
 
-/** Leaves the network, and makes its nodes delete the user's records. The user stays in closed groups, for an undo. */
-export async function deleteAccount(session: Session, network: NetworkState): Promise<void> {
-  await sendLeave(session, await network.refresh(), { erase: new Uint8Array() });
+export async function previewLeave({ session, roster, groups, people, isAccepted }: LeaveParts): Promise<LeavePreview> {
+  const { chat, outgoing } = session.store.tables;
+  const verified = await roster.verify();
+  /** Returns the people who would remain in a group, unless one of them is an admin. */
+  const leftWithoutAdmin = async (id: ChatId): Promise<Address[]> => {
+    const state = await groups.state(id);
+    if (!state?.admins.includes(session.self)) return [];
+    // The root key and the node of a listed group are admins, but no people.
+    const server = id === roster.id || state.listed ? state.create.author : undefined;
+    const remains = (key: Address): boolean => key !== session.self && key !== server && verified.isMember(key);
+    return state.admins.some(remains) ? [] : [...membersOf(state).keys()].filter(remains);
+  };
+  const found: SoleAdminGroup[] = [];
+  for (const { id, title, role, accepted } of chat.peekAll()) {
+    if (role !== 'admin' || !(accepted || isAccepted(id))) continue;
+    const members = await leftWithoutAdmin(id);
+    await people.askAll(members);
+    const candidates = members.map(key => people.at(key).peek()).filter(({ bot }) => !bot);
+    if (candidates.length > 0) found.push({ id, title, candidates });
+  }
+  return {
+    isSoleAdmin: (await leftWithoutAdmin(required(roster.id, 'roster'))).length > 0,
+    groups: found,
+    hasFailedMessages: outgoing.peekAll().some(({ problem }) => problem),
+  };
+}
+
+/** Leaves the network atomically, by one op. The ops of closed groups still list the user, who gets no more chat keys. */
+export async function leave({ session, network }: LeaveParts, { deletesData }: LeaveOptions): Promise<void> {
+  await sendLeave(session, await network.refresh(), { erase: deletesData ? new Uint8Array() : undefined });
 }

@@ -35,6 +35,7 @@ export class ChatView implements Chat {
   readonly messages: Chat['messages'];
   readonly members: Chat['members'];
   readonly description: Chat['description'];
+  readonly departed: Chat['departed'];
   readonly replacements: Chat['replacements'];
   readonly withoutAdmin: Chat['withoutAdmin'];
   readonly housekeeping: Chat['housekeeping'];
@@ -86,6 +87,7 @@ export class ChatView implements Chat {
     this.found = parts.finder.found;
     this.members = parts.group?.members ?? signal([]);
     this.description = parts.group?.description ?? signal('');
+    this.departed = parts.group?.departed ?? signal([]);
     this.replacements = parts.group?.replacements ?? signal([]);
     this.withoutAdmin = parts.group?.withoutAdmin ?? signal(undefined);
     this.housekeeping = parts.group?.housekeeping ?? signal({});
