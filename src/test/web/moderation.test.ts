@@ -6,6 +6,7 @@ import { ADMIN_DELAY_MS } from 'engine/protocol/conversation/message-view';
 import type { StoredPurges } from 'engine/store/documents';
 import type { Parley } from 'model';
 import { ada, admin, general, gone, inGeneral, lockOutAndReturn, member, messageIn, node } from './club';
+import { loaded, pattern, picture } from './files';
 import {
   addressOf,
   browser,
@@ -30,6 +31,8 @@ import { eventually, until } from './wait.mjs';
 after(closeAll);
 
 const ben = await member('Ben');
+
+const heading = (name: string): string => `Reported ${name}`;
 
 const undoLast = async () => admin.undoPurge((await admin.overview()).recentPurges[0]!);
 
@@ -133,13 +136,30 @@ test('a private message is reported with its author, and never to that author', 
   await say(await dialog(eve, ben), 'I know where you live');
   const chat = await dialog(ben, eve);
 
-  await chat.report((await messageIn(chat, 'I know where you live')).id);
+  await chat.report((await messageIn(chat, 'I know where you live')).id, { heading });
 
   const inbox = await dialog(ada, ben);
   await eventually(() => assert.match(texts(inbox).join(), /Eve\n“I know where you live”/));
   await say(inbox, 'From the only admin');
   const withAdmin = await dialog(ben, ada);
-  await assert.rejects(withAdmin.report((await messageIn(withAdmin, 'From the only admin')).id), /no_other_admin/);
+  await assert.rejects(
+    withAdmin.report((await messageIn(withAdmin, 'From the only admin')).id, { heading }),
+    /no_other_admin/,
+  );
+});
+
+test('a report has the photo only if the reporter includes it', async () => {
+  const [nick, pia] = [await member('Nick'), await member('Pia')];
+  await (await dialog(nick, pia)).send({ text: 'Look', files: [picture(100)] });
+  const chat = await dialog(pia, nick);
+  const { id } = await messageIn(chat, 'Look');
+
+  for (const includesFiles of [false, true]) await chat.report(id, { heading, includesFiles });
+
+  const inbox = await dialog(ada, pia);
+  await until(() => texts(inbox).filter(text => text.startsWith('⚠ Reported Nick')).length === 2, 'the reports');
+  const withFiles = inbox.messages.value.filter(({ content }) => content.type === 'text' && content.files);
+  assert.deepEqual(await Promise.all(withFiles.map(one => loaded(inbox.file(one.id, 0)))), [pattern(100)]);
 });
 
 test('a message that is deleted for oneself is erased on all own devices, also on later ones, and on no other', async () => {

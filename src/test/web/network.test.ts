@@ -422,7 +422,7 @@ test('a reported message is purged, and so is all of a member who is removed wit
     'the question',
   );
 
-  await (await openGroup(max, id)).report(first!);
+  await (await openGroup(max, id)).report(first!, { heading: name => name });
   await until(() => ada.conversations.value.some(one => previewIn(ada, one.id)?.startsWith('⚠ Eve')), 'the report');
   await admin.purge({ messages: [first!] });
   assert.deepEqual([await isStored(first!), await isStored(second!)], [false, true]);

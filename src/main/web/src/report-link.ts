@@ -15,3 +15,6 @@ export function reportedIn(text: string): Reported | undefined {
   const [, message, author] = /#purge=([0-9a-f]{64})(?:&by=(0x[0-9a-f]{40}))?$/.exec(text) ?? [];
   return message ? { message, author } : undefined;
 }
+
+/** Removes the last line of a report, which is its link. */
+export const withoutReportLink = (text: string): string => (reportedIn(text) ? text.replace(/\n\S+$/, '') : text);

@@ -117,7 +117,7 @@ export function sampleChanges({ called, scene, role, replace, append, setTimer }
       }
     },
     deleteForMe: async id => call('deleteForMe', id),
-    report: async id => call('report', id),
+    report: async (id, { heading, includesFiles }) => call('report', id, heading('Ada'), includesFiles),
     forward: async (id, to) => {
       call('forward', id, ...to);
       const { content } = find(id);

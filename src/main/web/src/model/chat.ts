@@ -11,6 +11,13 @@ import type { Problem } from './problems';
 import type { Found, SearchFilter } from './search';
 import type { ChatId, MessageId, Time } from './values';
 
+export interface ReportOptions {
+  /** Words the first line. It gets the author's profile name, since the user's nickname for them is private. */
+  readonly heading: (author: string) => string;
+  /** Whether the admins get copies of the message's files. The report then fails if one cannot be loaded. */
+  readonly includesFiles?: boolean;
+}
+
 /** The open conversation. It has separate signals, so that a new message is rendered without the others. */
 export interface Chat {
   readonly id: ChatId;
@@ -111,7 +118,7 @@ export interface Chat {
   /** Erases a message on the user's devices only. */
   deleteForMe(message: MessageId): Promise<void>;
   /** Sends a message's text to the network's admins, except its author, with a link by which they can purge it. */
-  report(message: MessageId): Promise<void>;
+  report(message: MessageId, options: ReportOptions): Promise<void>;
   /** Sends a copy of a message to other chats, without its author. Rejects if its file cannot be loaded. */
   forward(message: MessageId, to: readonly ChatId[]): Promise<void>;
   /** Makes new messages disappear after so many seconds; 0 turns that off. In a group it needs an admin and a node. */

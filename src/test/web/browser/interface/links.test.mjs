@@ -2,7 +2,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { eventually } from '../../wait.mjs';
 import { expect } from '../expect.mjs';
+import { reportPhoto } from '../screens/club.mjs';
 import { chooseMore } from '../screens/details.mjs';
+import { photos, receive } from '../screens/files.mjs';
 import {
   emptyGroup,
   inviteAsMember,
@@ -298,8 +300,25 @@ test('a reader reports an announcement, and an admin removes it or its chat from
     await choose('Delete…', 'Delete for everyone');
     await expect
       .poll(async () => (await calls(page)).slice(-2))
-      .toStrictEqual([`report ${id}`, `purge {"messages":["${id}"]}`]);
+      .toStrictEqual([`report ${id} Reported a message by Ada false`, `purge {"messages":["${id}"]}`]);
     await details(title)(page);
     await chooseMore('Delete group for everyone…')(page);
     await see('can undo this for 7 days')(page);
+  }));
+
+test('a report names a photo, and can include it and block its author', () =>
+  visit('', { phone: true }, async page => {
+    await reportPhoto(page);
+    for (const label of ['Include the photo', 'Also block']) await page.getByLabel(label).check();
+    await press('Report')(page);
+    await expect.poll(async () => (await calls(page)).join()).toMatch(/Reported a photo by Ada true.*,block 0x/);
+  }));
+
+test('a screen reader gets a report and its photo without the link', () =>
+  visit('', {}, async page => {
+    await chat('Ada')(page);
+    const heading = '⚠ Reported a photo by Nick';
+    await receive(page, photos(1), [], `${heading}\nhttps://club.example/#purge=${'5a'.repeat(32)}`);
+    await expect(page.locator('p[role=log]')).toHaveText(/by Nick$/);
+    await expect(page.locator('.log').getByRole('img', { name: heading, exact: true })).toBeVisible();
   }));

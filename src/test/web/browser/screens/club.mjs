@@ -1,5 +1,6 @@
 // Listed groups, the link with approval, and groups without an admin.
 import { admin } from './admin.mjs';
+import { photos, receive } from './files.mjs';
 import { noChats } from './links.mjs';
 import { chat, details, dialog, goTo, inNetwork, press, see, steps } from './steps.mjs';
 
@@ -70,6 +71,13 @@ const twoReturn = page =>
     messages.value = [...messages.value, ...lines];
   });
 
+export const reportPhoto = steps(inNetwork(), chat('Ada'), async page => {
+  const id = await receive(page, photos(1));
+  await page.locator(`[id="${id}"]`).press('Shift+F10');
+  await page.getByText('Report', { exact: true }).click();
+  await see('Include the photo')(page);
+});
+
 const asAdmin = inNetwork({ role: 'admin' });
 const leave = steps(goTo({ at: 'settings' }), press(/^Leave/), dialog);
 const three = ask('Noor Haddad', 'Tom', 'W'.repeat(64));
@@ -110,6 +118,7 @@ export default [
   ['no admin', '', steps(inNetwork(), chat('Rowing club'), losesAdmin, see('no admin any more'))],
   ['returned', '', steps(inNetwork(), chat('Rowing club'), twoReturn, see('is back in this group'))],
   ['carry on', '', steps(inNetwork(), chat('Rowing club'), losesAdmin, press('Carry on'), see('these new accounts'))],
+  ['report a photo', '', reportPhoto],
   ['leave', '', steps(inNetwork(), leave)],
   ['leave and delete', '', steps(inNetwork(), leave, page => page.getByLabel('Delete everything').check())],
   ['leave as the only admin', '', steps(asAdmin, leave, see('Committee'))],

@@ -1,6 +1,6 @@
 /** An open dialog that continues earlier ones, because one of its two people has a new key. */
 import { computed } from '@preact/signals';
-import type { Chat, ChatId, Message, MessageId } from '../../model';
+import type { Chat, ChatId, Message, MessageId, ReportOptions } from '../../model';
 import { required } from '../base/errors';
 import type { Successors } from '../features/succession/successors';
 import type { Session } from '../sync/session';
@@ -162,8 +162,8 @@ class ContinuedChat extends ChatView {
     return this.isAbove(id) ? this.before.deleteForMe(id) : super.deleteForMe(id);
   }
 
-  override report(id: MessageId): Promise<void> {
-    return this.isAbove(id) ? this.before.report(id) : super.report(id);
+  override report(id: MessageId, options: ReportOptions): Promise<void> {
+    return this.isAbove(id) ? this.before.report(id, options) : super.report(id, options);
   }
 
   override forward(id: MessageId, to: readonly ChatId[]): Promise<void> {

@@ -1,21 +1,47 @@
 import type { JSX } from 'preact';
-import type { Chat, Conversation, Message } from '../../model';
+import { useState } from 'preact/hooks';
+import { kindOf } from '../../file-format';
+import type { Attachment, Chat, Conversation, Message } from '../../model';
 import type { Purge } from '../../network';
 import { Preview } from '../chat/quote';
 import { Confirm } from '../components/confirm';
+import { Card } from '../components/row';
 import type { SheetProps } from '../components/sheet';
+import { CheckRow } from '../components/switch';
 import { showToast } from '../components/toast';
+import { describeFiles } from '../files/describe-files';
 import { useParley } from '../shared/context';
-import { titleOf } from '../shared/person';
-import { t } from '../shared/texts';
+import { nameOf, titleOf } from '../shared/person';
+import { startOver } from '../shared/route';
+import { splitAtValues, t } from '../shared/texts';
 
 interface Props {
   onClose: () => void;
 }
 
+function reportedKind([first, second]: readonly Attachment[]) {
+  if (!first) return 'text';
+  const kind = second ? 'several' : kindOf(first);
+  return kind === 'sound' ? 'document' : kind;
+}
+
 export function ReportMessage({ chat, message, onClose }: Props & { chat: Chat; message: Message }): JSX.Element {
+  const { people } = useParley();
+  const [includesFiles, setIncludesFiles] = useState(false);
+  const [blocks, setBlocks] = useState(false);
+  const { author, content } = message;
+  const attachments = (content.type === 'text' && content.files) || [];
+  const kind = reportedKind(attachments);
+  const files = describeFiles(attachments);
+  const heading = (name: string): string =>
+    splitAtValues(t(`report.heading.${kind}`, { name: name || t('person.unknown'), files })).join('');
   const report = async (): Promise<void> => {
-    await chat.report(message.id);
+    await chat.report(message.id, { heading, includesFiles });
+    if (blocks) {
+      await people.block(author.address);
+      if (author.current) await people.block(author.current);
+      if (chat.conversation.peek().peer) startOver({ at: 'list' });
+    }
     showToast(t('report.done'));
   };
   return (
@@ -27,6 +53,16 @@ export function ReportMessage({ chat, message, onClose }: Props & { chat: Chat; 
       onClose={onClose}
     >
       <Preview chat={chat} message={message} />
+      <Card>
+        {kind !== 'text' && (
+          <CheckRow
+            label={t(`report.include.${kind}`, { files })}
+            checked={includesFiles}
+            onChange={setIncludesFiles}
+          />
+        )}
+        <CheckRow label={t('report.block', { name: nameOf(author) })} checked={blocks} onChange={setBlocks} />
+      </Card>
     </Confirm>
   );
 }

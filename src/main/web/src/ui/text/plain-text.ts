@@ -1,5 +1,6 @@
 import { type MarkedText, plain } from '../../engine/protocol/conversation/markdown';
 import type { Mention } from '../../model';
+import { withoutReportLink } from '../../report-link';
 import { nameOf } from '../shared/person';
 
 export const ALL = '@all';
@@ -8,7 +9,7 @@ export const ALL = '@all';
 export const labelOf = ({ person }: Mention): string => (person ? `@${nameOf(person)}` : ALL);
 
 /** A message without its markers, for previews, quotes and notifications. */
-export const plainText = (content: MarkedText<Mention>): string => plain(content, labelOf);
+export const plainText = (content: MarkedText<Mention>): string => withoutReportLink(plain(content, labelOf));
 
 /** A message with its markers, but without the text that its mentions hide. */
-export const textToCopy = (content: MarkedText<Mention>): string => plainText({ ...content, markdown: false });
+export const textToCopy = (content: MarkedText<Mention>): string => plain({ ...content, markdown: false }, labelOf);

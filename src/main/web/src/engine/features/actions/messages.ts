@@ -12,6 +12,7 @@ import {
   type MessageId,
   type NewFile,
   Refusal,
+  type ReportOptions,
   type Restorable,
 } from '../../../model';
 import { FORWARDERS } from '../../../registry/engine';
@@ -172,11 +173,12 @@ export class MessageActions {
     if (isStored(target)) await deleteForMe(this.parts, this.chat, target);
   }
 
-  async report(target: Target): Promise<void> {
+  async report(target: Target, { heading, includesFiles }: ReportOptions): Promise<void> {
     if (!isStored(target)) return;
     const { content } = this.viewOf(target);
     const words = content?.type === TEXT ? this.parts.contents.withNames(content, true) : '';
-    await explained(this.parts.session.env, () => report(this.parts, this.chat, target, words));
+    const files = includesFiles && content?.type === TEXT ? await this.copyFiles(target, content) : [];
+    await explained(this.parts.session.env, () => report(this.parts, this.chat, target, { heading, words, files }));
   }
 
   /**
@@ -207,13 +209,7 @@ export class MessageActions {
       extensions: knownExtensions(content),
       responses: [],
     };
-    const [id, stored] = isStored(target) ? [idOf(target), target] : [target.id, undefined];
-    const copies: NewFile[] = [];
-    await forEachConcurrently([...(content.files ?? []).entries()], MAX_BULK_REQUESTS, async ([index, file]) => {
-      const read = (part?: 'thumbnail'): Promise<Blob> => files.file(this.chat, id, index, stored, part).blob();
-      const [blob, thumbnail] = await Promise.all([read(), file.thumbnail && read('thumbnail').catch(tolerate(env))]);
-      copies[index] = { ...attachmentOf(file), blob, thumbnail };
-    });
+    const copies = await this.copyFiles(target, content);
     for (const chat of to) {
       const { timer } = conversationOf(chat);
       const copy = newOutgoing(env, chat, { type: TEXT, text, markdown, extensions, forwarded: true, timer });
@@ -223,6 +219,19 @@ export class MessageActions {
       await this.parts.chats.accept(chat);
       await this.tables.chat.change(chat, old => old && backInList(old, env.now()));
     }
+  }
+
+  private async copyFiles(target: Target, content: Text): Promise<NewFile[]> {
+    const { files } = this.parts;
+    const { env } = this.parts.session;
+    const [id, stored] = isStored(target) ? [idOf(target), target] : [target.id, undefined];
+    const copies: NewFile[] = [];
+    await forEachConcurrently([...(content.files ?? []).entries()], MAX_BULK_REQUESTS, async ([index, file]) => {
+      const read = (part?: 'thumbnail'): Promise<Blob> => files.file(this.chat, id, index, stored, part).blob();
+      const [blob, thumbnail] = await Promise.all([read(), file.thumbnail && read('thumbnail').catch(tolerate(env))]);
+      copies[index] = { ...attachmentOf(file), blob, thumbnail };
+    });
+    return copies;
   }
 
   private async groupActions() {

@@ -1,5 +1,5 @@
 /** Reports a message to the admins of a private network, in an ordinary text to each of them. */
-import { type ChatId, Refusal } from '../../../model';
+import { type ChatId, type NewFile, Refusal, type ReportOptions } from '../../../model';
 import { reportFragment } from '../../../report-link';
 import { required } from '../../base/errors';
 import { TEXT } from '../../protocol/content';
@@ -11,18 +11,30 @@ import type { Roster } from '../../sync/roster';
 import { resolved } from '../../protocol/rules/resolve';
 import { storedOps } from '../../sync/op-sender';
 import { acceptDialog, type AcceptParts } from '../actions/accept';
+import type { Files } from '../files/files';
 
 /** The maximum number of admins who receive a report, chosen by seniority. */
 const MAX_RECIPIENTS = 10;
 const QUOTED_CHARS = 500;
 
 export interface ReportParts extends AcceptParts {
+  readonly files: Files;
   readonly people: People;
   readonly roster: Roster;
 }
 
-/** @param words the message as the user sees it, after edits */
-export async function report(parts: ReportParts, chat: ChatId, message: Message, words: string): Promise<void> {
+interface Report extends Pick<ReportOptions, 'heading'> {
+  /** The message's text as the user sees it, after edits. */
+  readonly words: string;
+  readonly files: readonly NewFile[];
+}
+
+export async function report(
+  parts: ReportParts,
+  chat: ChatId,
+  message: Message,
+  { heading, words, files }: Report,
+): Promise<void> {
   const { session, people, roster } = parts;
   const { self, store, api, env } = session;
   // The recipients come from the signed ops, since a node could otherwise direct a private message to itself.
@@ -33,13 +45,12 @@ export async function report(parts: ReportParts, chat: ChatId, message: Message,
   if (recipients.length === 0) throw new Refusal({ code: 'no_other_admin' });
 
   const { name, profileName = name } = people.show(message.author, true);
-  const source = [profileName, store.tables.chat.peekRequired(chat).title].filter(Boolean).join(' · ');
+  const source = [heading(profileName), store.tables.chat.peekRequired(chat).title].filter(Boolean).join(' · ');
   const quote = [...clean(words)].slice(0, QUOTED_CHARS).join('');
   const link = api.base + reportFragment({ message: message.id, author: message.author });
-  // The report has no fixed wording, since the admins' language is unknown.
   const text = [`⚠ ${source}`, quote && `“${quote}”`, link].filter(Boolean).join('\n');
   for (const admin of recipients) {
     const outgoing = newOutgoing(env, await acceptDialog(parts, admin), { type: TEXT, text });
-    await store.tables.outgoing.change(outgoing.id, () => outgoing);
+    await parts.files.send(outgoing, files);
   }
 }

@@ -1,4 +1,4 @@
-import type { Answer, Chat, Draft, Message, MessageId, Restorable } from '../../../model';
+import type { Answer, Chat, Draft, Message, MessageId, ReportOptions, Restorable } from '../../../model';
 import type { FoundMessage } from '../../features/feature';
 import { knownExtensions } from '../../protocol/extensions';
 import type { MessageActions, Target } from '../../features/actions/messages';
@@ -90,8 +90,8 @@ export class Changes {
     await this.withTargets([id], (actions, [target]) => actions.deleteForMe(target));
   }
 
-  async report(id: MessageId): Promise<void> {
-    await this.withTargets([id], (actions, [target]) => actions.report(target));
+  async report(id: MessageId, options: ReportOptions): Promise<void> {
+    await this.withTargets([id], (actions, [target]) => actions.report(target, options));
   }
 
   async forward(id: MessageId, to: readonly string[]): Promise<void> {

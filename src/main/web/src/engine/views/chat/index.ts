@@ -9,6 +9,7 @@ import type {
   Message,
   MessageId,
   QuoteOutcome,
+  ReportOptions,
   Restorable,
   SearchFilter,
   Time,
@@ -235,8 +236,8 @@ export class ChatView implements Chat {
     return this.changes.deleteForMe(id);
   }
 
-  report(id: MessageId): Promise<void> {
-    return this.changes.report(id);
+  report(id: MessageId, options: ReportOptions): Promise<void> {
+    return this.changes.report(id, options);
   }
 
   forward(id: MessageId, to: readonly string[]): Promise<void> {
