@@ -51,7 +51,8 @@ const lines = (chat: Chat): string[] =>
     content.type === 'member' ? `${author.name} ${content.change}` : [],
   );
 
-const members = (chat: Chat): string[] => chat.members.value.map(({ person }) => person.address).sort();
+const members = (chat: Chat): string[] =>
+  [...chat.members.value, ...chat.departed.value].map(({ person }) => person.address).sort();
 
 async function hasMembers(chat: Chat, ...people: Parley[]): Promise<void> {
   await until(() => members(chat).join() === people.map(addressOf).sort().join(), 'the members');

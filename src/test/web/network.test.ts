@@ -221,7 +221,7 @@ test('a removed person leaves the admin’s groups, and is marked in other chats
   assert.deepEqual(await admin.remove(her), ['Pair']);
 
   const opened = await openGroup(ada, own);
-  await eventually(() => assert.equal(opened.members.value.length, 1));
+  await eventually(() => assert.deepEqual([opened.members.value.length, opened.departed.value], [1, []]));
   const { conversation } = await dialog(ole, sue);
   await until(() => conversation.value.peer!.outside, 'the mark in the dialog');
   const { departed } = await openGroup(ole, other);
@@ -272,7 +272,7 @@ test('who is removed with a group’s link is out of the group, and returns by n
   await ada.links.revoke(leaked, { removeInvitees: true });
 
   const opened = await openGroup(ada, id);
-  await eventually(() => assert.equal(opened.members.value.length, 1));
+  await eventually(() => assert.deepEqual([opened.members.value.length, opened.departed.value], [1, []]));
   await until(() => isOutside(eve).value, 'that she is out');
   await assert.rejects(eve.joining.join(codeOf(await ada.links.forNetwork({ uses: 2 }))), endedBy('removed'));
 });

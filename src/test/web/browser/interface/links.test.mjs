@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { eventually } from '../../wait.mjs';
 import { expect } from '../expect.mjs';
-import { reportPhoto } from '../screens/club.mjs';
+import { leave, reportPhoto } from '../screens/club.mjs';
 import { chooseMore } from '../screens/details.mjs';
 import { photos, receive } from '../screens/files.mjs';
 import {
@@ -321,4 +321,15 @@ test('a screen reader gets a report and its photo without the link', () =>
     await receive(page, photos(1), [], `${heading}\nhttps://club.example/#purge=${'5a'.repeat(32)}`);
     await expect(page.locator('p[role=log]')).toHaveText(/by Nick$/);
     await expect(page.locator('.log').getByRole('img', { name: heading, exact: true })).toBeVisible();
+  }));
+
+test('the dialog for leaving the club warns of unsent messages until they are sent', () =>
+  visit('', {}, async page => {
+    await inNetwork()(page);
+    await page.evaluate(() => void (window.parley.unsent.value = { oldest: 'text' }));
+    await leave(page);
+    const warning = page.getByText('If you leave now, they’re lost');
+    await expect(warning).toBeVisible();
+    await page.evaluate(() => void (window.parley.unsent.value = undefined));
+    await expect(warning).toHaveCount(0);
   }));

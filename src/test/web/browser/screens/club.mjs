@@ -79,7 +79,7 @@ export const reportPhoto = steps(inNetwork(), chat('Ada'), async page => {
 });
 
 const asAdmin = inNetwork({ role: 'admin' });
-const leave = steps(goTo({ at: 'settings' }), press(/^Leave/), dialog);
+export const leave = steps(goTo({ at: 'settings' }), press(/^Leave/), dialog);
 const three = ask('Noor Haddad', 'Tom', 'W'.repeat(64));
 
 export default [
