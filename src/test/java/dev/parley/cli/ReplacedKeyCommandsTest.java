@@ -112,7 +112,7 @@ class ReplacedKeyCommandsTest {
     Result replaced = run("ada", "network replace --yes --stolen-for 1d " + dora);
     assertThat(run("ada", "network links").out()).contains("replaces the account " + dora + ":");
     assertThat(run("ada", "chat join --look " + replaced.out().strip()).err())
-        .contains("replaces the account " + dora);
+        .contains("replaces the account dora (" + dora + ")");
     String next = joinWithNewKey("next", replaced);
 
     assertThat(replaced.err()).contains("removed: " + helper);
