@@ -97,10 +97,11 @@ story('after a season, every member and a new device show the same schedule', 2,
   await accountActions.replaceKey(coach, coach.person.replacementLink!);
   await world.settle(MINUTE);
   await change(coach, { type: 'cancel', index: 26, andFollowing: false, isCancelled: true, reason: 'Regatta' });
+  await act(coach, (events, view) => events.answer(view, view.occurrences[LAST]!, 'yes'));
   await userActions.leave(dora, club);
   await passDays(world, 30);
 
-  await userActions.leave(coach, club);
+  await accountActions.leaveClub(coach, { deletesData: false });
   await userActions.makeLink(ada, club);
   await world.settle();
   await world.servers.isolate(b);
@@ -213,6 +214,11 @@ story('deletes, purges and an account deletion cover publications', 1, async cas
   await plan(ben, club, 'D');
   const dora = await join(cast, 'Dora');
   assert.equal((await titlesOn(dora)).length, 4);
+  const ofBen = await world.clock.finish((await eventsOn(ben)).events.own());
+  assert.deepEqual(
+    ofBen.value.map(({ event }) => event.title),
+    ['D'],
+  );
 
   await erase(cem, byAuthor);
   await erase(ada, byAdmin);

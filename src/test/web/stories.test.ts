@@ -126,7 +126,11 @@ function rosterOf({ successors = {}, purges = [] }: any): RosterFacts {
   const steps = Object.entries<string>(successors).map(
     ([old, next]) => [users[old], { next: users[next], confirmedBy: users.ada }] as const,
   );
-  return { people: new PersonMap(new Map(steps)), purgesOf: message => index.ofMessage(chat, message) };
+  return {
+    people: new PersonMap(new Map(steps)),
+    hasDeparted: () => false,
+    purgesOf: message => index.ofMessage(chat, message),
+  };
 }
 
 const knownFacts = new Map<string, ChatFacts>();

@@ -44,7 +44,6 @@ const viewsIn = ({ conversation: chat, messages }: Scene): EventView[] =>
           id,
           event,
           hash: '',
-          isOwn: true,
           occurrences: occurrencesOf(event, responses),
           isSent: true,
           hasUnsent: false,
@@ -56,6 +55,7 @@ const viewsIn = ({ conversation: chat, messages }: Scene): EventView[] =>
 
 export const sampleEvents = (scenes: ReadonlyMap<string, Scene>): Events => ({
   upcoming: async () => signal([...scenes.values()].flatMap(viewsIn)),
+  own: async () => signal([...scenes.values()].flatMap(viewsIn)),
   watch: async (chat, id) => signal(viewsIn(scenes.get(chat)!).find(view => view.id === id)),
   nextUnanswered: async () => {
     const [view] = [...scenes.values()].flatMap(viewsIn);

@@ -132,7 +132,7 @@ export const COVERAGE = {
     undoPurge: 'undo purge',
   } satisfies Decisions<Awaited<ReturnType<Parley['admin']>>>,
   events: {
-    ...all(LOCAL, 'upcoming', 'nextUnanswered', 'isNewcomer', 'watch', 'attendance', 'calendarFile'),
+    ...all(LOCAL, 'upcoming', 'own', 'nextUnanswered', 'isNewcomer', 'watch', 'attendance', 'calendarFile'),
     remind: SAME_PATH,
     answer: 'event answer',
     edit: 'event title',

@@ -30,6 +30,8 @@ export interface ResponseKind {
   readonly name: keyof ResponseNames;
   /** Whether the response changes the text's state for everybody. Only its author and the group's admins may do that. */
   readonly isAmendment?: true;
+  /** Whether the response stops counting when its author leaves the network, as a promise to come does. */
+  readonly endsWithDeparture?: true;
 }
 
 export interface ResponseRules<Value> {

@@ -18,9 +18,9 @@ import { descriptionIn, pinsIn } from '../protocol/group-info';
 import { clean } from '../protocol/names';
 import { pictureChanges } from '../protocol/profile-picture';
 import { compareHlc, isLimited, timeOf } from '../protocol/records';
-import { keyChangesOf } from '../protocol/rules/key-changes';
 import { resolved } from '../protocol/rules/resolve';
 import { addressIn, historyIn, Term } from '../protocol/terms';
+import { hasDeparted } from '../store/departures';
 import type { AccessChange } from '../store/documents';
 import { admissionsOf, bannedJoins, isAboutMember } from '../store/group-log';
 import type { Groups } from '../sync/groups';
@@ -43,11 +43,10 @@ interface OpEvent {
 export class GroupView {
   private readonly stored = computed(() => this.session.store.tables.group.get(this.chat));
   private readonly ops = computed(() => this.stored.value?.ops ?? []);
-  private readonly rosterId = computed(() => this.session.store.tables.network.get('current')?.roster?.id ?? '');
-  private readonly roster = computed(() => this.session.store.tables.group.get(this.rosterId.value));
-  private readonly keyChanges = computed(
-    () => this.roster.value && keyChangesOf(this.rosterId.value, this.roster.value.ops),
-  );
+  private readonly roster = computed(() => {
+    const { group, network } = this.session.store.tables;
+    return group.get(network.get('current')?.roster?.id ?? '');
+  });
   readonly state = computed(() => resolved(this.ops.value));
   private readonly byId = computed(() => new Map(this.ops.value.map(op => [op.op_id, op])));
   /** The authorized ops that have a title, oldest first. */
@@ -181,13 +180,9 @@ export class GroupView {
     return this.successors.awaitsLink(old) ? { address: member, name } : { ...person, name };
   }
 
-  /**
-   * Whether a person has left the network or was removed, and so gets no chat keys. `outside` is not sufficient: a key
-   * that the roster does not know can be a reader. A retired key stays a member until a successor takes its place.
-   */
-  private hasDeparted({ address, current = address }: Person): boolean {
-    const roster = this.keyChanges.value;
-    return !!roster && roster.isOut(address) && roster.isRemoved(current) && !roster.isRetired(current);
+  /** `outside` would hide readers: a key that the roster does not know gets chat keys in a closed group. */
+  private hasDeparted({ address }: Person): boolean {
+    return hasDeparted(this.session.store, address);
   }
 
   /** Whether a notice is about a deleted account. What that account did to others is still shown. */

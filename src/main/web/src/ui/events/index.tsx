@@ -36,6 +36,7 @@ export const events: UiFeature = {
     );
   },
   attachEntries: [{ icon: 'calendar', label: 'event', Form: lazy(async () => (await import('./forms')).NewEventForm) }],
+  AccountDeletionNotice: lazy(async () => (await import('./own-events')).OwnEvents),
   ListRow: () => (useParley().features.hasEvents.value ? <NextDateRow /> : null),
   ListButton: () => (
     <IconButton

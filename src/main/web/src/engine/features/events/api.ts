@@ -28,8 +28,6 @@ export interface EventView {
   readonly mayAnswer: boolean;
   /** Whether the user may move and cancel the event, and remind people of it. */
   readonly isOrganizer: boolean;
-  /** Whether the user has created the event, with any of their keys. */
-  readonly isOwn: boolean;
 }
 
 /** One occurrence of an event. */
@@ -56,6 +54,8 @@ export interface Attendance extends Readonly<Record<Choice, readonly Attendee[]>
 export interface Events {
   /** The events of all chats that the user is in, except those that are certainly over. */
   upcoming(): Promise<ReadonlySignal<readonly EventView[]>>;
+  /** The events that the user has created in groups, also in those that the user has left. */
+  own(): Promise<ReadonlySignal<readonly EventView[]>>;
   /** The first date of the coming week that the user has not answered. */
   nextUnanswered(): Promise<ReadonlySignal<EventDate | undefined>>;
   /** Whether the user has joined a group within the last week, so that its events may not have arrived yet. Reactive. */

@@ -338,7 +338,7 @@ export const eventFormat: TextFormat<CalendarEvent> = {
   isPublishable: event => event.isPublishable === true,
   responses: {
     kinds: {
-      [Kind.rsvp]: { name: 'rsvp' },
+      [Kind.rsvp]: { name: 'rsvp', endsWithDeparture: true },
       [Kind.move]: CHANGE,
       [Kind.cancel]: CHANGE,
       [Kind.relocate]: CHANGE,

@@ -74,6 +74,17 @@ export class UserEvents implements Events {
     return this.unfinished;
   }
 
+  async own(): Promise<ReadonlySignal<readonly EventView[]>> {
+    await this.load(this.tables.chat.peekAll().flatMap(({ id, peer }) => (peer ? [] : id)));
+    return computed(() =>
+      [...this.stored.byId.value.values()].flatMap(({ chat, message }) => {
+        const facts = this.context.messages.facts(chat);
+        const isOwn = !facts.peer && personOf(facts, message.author) === facts.self;
+        return (isOwn && this.storedView(message.id).value) || [];
+      }),
+    );
+  }
+
   async nextUnanswered(): Promise<ReadonlySignal<EventDate | undefined>> {
     const { session, clock } = this.context;
     await this.load(this.tables.chat.peekAll().flatMap(({ id, hasAmendable }) => (hasAmendable ? id : [])));
@@ -141,7 +152,6 @@ export class UserEvents implements Events {
       hasUnsent: !isSent || this.hasUnsentResponse(message.id).value,
       mayAnswer: isActive && mayRespond(facts, facts.self, NOW),
       isOrganizer: isActive && (!isSent || mayAmend(facts, { author: facts.self, hlc: NOW }, message)),
-      isOwn: !isSent || personOf(facts, message.author) === facts.self,
     };
   }
 

@@ -25,6 +25,8 @@ export interface ChatFacts {
 
 export interface RosterFacts {
   readonly people: PersonMap;
+  /** Whether a key's owner has left the network, although a closed group may still list the key. */
+  hasDeparted(key: Address): boolean;
   purgesOf(message: Purgeable): readonly Pick<ReceivedPurge, 'id' | 'by' | 'until' | 'receivedAt'>[];
 }
 

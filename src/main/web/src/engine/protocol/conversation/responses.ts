@@ -112,10 +112,11 @@ export function countedResponseOf(response: PostedResponse, facts: ChatFacts): C
 }
 
 /** Whether a response is tallied. That of a former member is not, or one who returns with a new key would vote twice. */
-function isCounted(facts: ChatFacts, response: Posted): boolean {
-  const { author, hlc } = response;
+function isCounted(facts: ChatFacts, response: PostedResponse): boolean {
+  const { author, hlc, content } = response;
   const person = personOf(facts, author);
   if (isHidden(facts, person) || isPurged(facts, response)) return false;
+  if (responseKind(content.kind)?.endsWithDeparture && facts.roster?.hasDeparted(author)) return false;
   const mayVote = (key: Address): boolean => isMember(facts, key) && mayRespond(facts, key, NOW);
   return mayVote(author) || (mayVote(person) && isMember(facts, author, hlc));
 }

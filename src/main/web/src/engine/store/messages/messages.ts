@@ -13,6 +13,7 @@ import { resolved } from '../../protocol/rules/resolve';
 import { isDeleted, isLate } from '../chat-state';
 import { syncedAt } from '../coverage';
 import { changeDocument, type Found } from '../database';
+import { hasDeparted } from '../departures';
 import type { Chat, Message, SignedCopy } from '../documents';
 import { type Listing, updateInventory } from '../inventory';
 import { retentionDays } from '../retention';
@@ -42,6 +43,7 @@ interface Context {
 /** Returns what the roster says about the messages of a group. Reactive. */
 export const rosterFacts = (store: Store, group: ChatId): RosterFacts => ({
   people: store.personMap.value,
+  hasDeparted: key => hasDeparted(store, key),
   purgesOf: message => store.purges.value.ofMessage(group, message),
 });
 
