@@ -18,8 +18,8 @@ import {
   sees,
   withoutAdmin,
 } from './key-stories';
-import { addressOf, browser, closeAll, closeTabs, openGroup, rowOf, say, texts } from './people';
-import { codeOf } from './private-network';
+import { addressOf, arrivalsAt, browser, closeAll, closeTabs, openGroup, restored, rowOf, say, texts } from './people';
+import { codeOf, follow } from './private-network';
 import { votesIn } from './votes';
 import { eventually, idle, until } from './wait.mjs';
 
@@ -79,6 +79,34 @@ test('with nobody online, newcomers find the history, a renewed pin, votes and a
       await goOffline(one);
     }
   });
+});
+
+test('history that a newcomer had to wait for marks the chat as unread, without a notification', async () => {
+  const id = await groupForEveryone(admin, 'group');
+  const link = await admin.links.forNetwork({ uses: 1 });
+  const pia = await browser(node);
+  const arrivals = arrivalsAt(pia);
+  await withoutAdmin(async () => {
+    await follow(pia, link, 'Pia');
+    await pia.listed.arrive();
+    const waiting = await openGroup(pia, id);
+    await until(() => waiting.messages.value.some(({ content }) => content.type === 'closed'), 'the placeholder');
+    await idle(pia);
+    assert.equal(rowOf(pia, id)!.markedUnread, undefined);
+  });
+
+  await until(() => texts(pia.opened.value!).includes('earlier'), 'the history');
+  await idle(pia);
+  assert.deepEqual([rowOf(pia, id)!.markedUnread, arrivals.value], [true, []]);
+
+  pia.opened.value!.markRead(pia.opened.value!.messages.value.at(-1)!.id);
+  await until(() => !rowOf(pia, id)!.markedUnread, 'that the chat is read');
+  await idle(pia);
+  const laptop = await restored(pia, node);
+  await until(() => rowOf(laptop, id)?.last?.content.type === 'text', 'the preview');
+  await idle(laptop);
+  await until(() => !rowOf(laptop, id)!.markedUnread, 'that the chat is read on the new device too');
+  await Promise.all([pia, laptop].map(goOffline));
 });
 
 test('what was written without history stays unreadable', async () => {

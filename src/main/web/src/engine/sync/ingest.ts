@@ -7,11 +7,12 @@ import type { ChatId, MessageId } from '../../model';
 import { tolerate } from '../base/errors';
 import { chunks } from '../base/lists';
 import { pacer } from '../base/pace';
-import { contentIn, EDIT, KEY_REQUEST, NOT_FOR_READING, SHARED } from '../protocol/content';
+import { contentIn, EDIT, KEY_REQUEST, NOT_FOR_READING, SHARED, TEXT } from '../protocol/content';
 import { orderOf } from '../protocol/cursors';
 import { mayRespond } from '../protocol/group';
 import { timeOf } from '../protocol/records';
 import { isHash, isHlc, signedMessageOf, type WireMessage } from '../protocol/wire';
+import { isBeforeJoining } from '../store/chat-state';
 import type { Chat, Message, Outgoing, SignedCopy } from '../store/documents';
 import { knownAmong, type Listing } from '../store/inventory';
 import type { ExtraWrites, Messages } from '../store/messages/messages';
@@ -20,7 +21,7 @@ import type { GrantReader } from './e2ee/grant-reader';
 import type { KeyStore } from './e2ee/key-store';
 import type { Opener } from './e2ee/opener';
 import { storeKeyRequests } from './e2ee/pending-requests';
-import { Undecrypted } from './e2ee/undecrypted';
+import { Undecrypted, type Waiting } from './e2ee/undecrypted';
 import type { Groups } from './groups';
 import type { Reader } from './reader';
 import type { Session } from './session';
@@ -32,6 +33,8 @@ export interface IngestOptions
   extends Pick<ExtraWrites, 'edit' | 'cursor'>, Pick<Listing, 'range'>, Pick<Message, 'renewedPins'> {
   readonly pause?: () => Promise<void>;
 }
+
+const markUnread = (chat: Chat): Chat => ({ ...chat, markedUnread: true });
 
 const positionOf = ({ hlc, msg_id: id }: WireMessage): string => orderOf({ hlc, id });
 
@@ -121,7 +124,10 @@ export class Ingest {
         stored.flatMap(message => (message?.closed ? message : [])),
       );
       const closed = new Set(opened.filter(({ closed }) => closed === 'waiting').map(message => message.id));
-      added.push(...(await this.store(chat, opened.filter(message => !closed.has(message.id)).map(restrictRenewed))));
+      const decrypted = opened.filter(message => !closed.has(message.id)).map(restrictRenewed);
+      // Texts from before the join are never counted as unread, so the chat gets the mark instead.
+      const along = (await this.hasRequestedHistory(chat, some, decrypted)) ? { edit: markUnread } : undefined;
+      added.push(...(await this.store(chat, decrypted, along)));
       this.undecrypted.remove(
         id,
         some.filter(one => !closed.has(one.id)),
@@ -136,6 +142,22 @@ export class Ingest {
     const unread = added.filter(one => late.has(one.id));
     if (unread.length > 0) this.becameUnread(id, unread);
     return added;
+  }
+
+  /**
+   * Whether this device had to ask the members for the key of a text from before the join. The user's later devices
+   * find that key among the grants.
+   */
+  private async hasRequestedHistory(
+    chat: Chat,
+    waiting: readonly Waiting[],
+    decrypted: readonly Message[],
+  ): Promise<boolean> {
+    const history = decrypted.filter(one => one.type === TEXT && !one.closed && isBeforeJoining(chat, one));
+    if (history.length === 0) return false;
+    const ids = new Set(history.map(({ id }) => id));
+    const { sent } = (await this.tables.keyRequests.read(chat.id)) ?? {};
+    return waiting.some(({ id, keyId }) => ids.has(id) && sent?.keyIds.includes(keyId));
   }
 
   /**

@@ -19,7 +19,7 @@ export interface ReadingFields {
   readonly readByAll?: string | undefined;
   /** How many stored messages after the read position are unread. */
   readonly unread: number;
-  /** Whether the user has marked the chat as unread. That does not move the read position. */
+  /** Whether the user, or the arrival of the history, has marked the chat as unread. The read position stays. */
   readonly markedUnread?: boolean | undefined;
   /** The node's unread count, which is shown until this device has fetched all unread messages. */
   readonly listedUnread?: ListedUnread | undefined;

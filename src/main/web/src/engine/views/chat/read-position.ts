@@ -81,6 +81,7 @@ export class ReadPosition {
     const message = incoming.at(-1) ?? (unreadOf(chat) > 0 ? seen.at(-1) : undefined);
     const newest = seen.at(-1);
     if (!newest) return;
+    if (chat.markedUnread) session.background(this.scope.change(old => ({ ...old, markedUnread: false })));
     const shown = (old: StoredChat): StoredChat => withShown(session, old, newest.hlc);
     if (shown(chat) !== chat) session.background(this.scope.change(old => shown(old)));
     session.background(chats.moveTo(this.scope.id, message?.hlc ?? position).then(() => chats.sendReadReceipts()));
