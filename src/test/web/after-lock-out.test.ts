@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { ada, admin, lockOutAndReturn, member, messageIn, node } from './club';
-import { addressOf, browser, closeAll, dialog, openGroup, rowOf, say } from './people';
+import { addressOf, browser, closeAll, dialog, openGroup, restored, rowOf, say } from './people';
 import { follow, newAdmin, newcomer } from './private-network';
-import { idle, until } from './wait.mjs';
+import { eventually, idle, until } from './wait.mjs';
 
 after(closeAll);
 
@@ -141,4 +141,47 @@ test('the offer of a successor names its role, and does not mark a name that it 
   await until(() => chat.replacements.value[0]?.now.name === 'Nia', 'the name');
   const { before, becomesAdmin } = chat.replacements.value[0]!;
   assert.deepEqual([before.nameMark, becomesAdmin], [undefined, true]);
+});
+
+test('a new device lists no empty dialog with a former member whose name is gone', async () => {
+  const [uma, vic, wes, zoe] = [await member('Uma'), await member('Vic'), await member('Wes'), await member('Zoe')];
+  for (const peer of [vic, wes, zoe]) await uma.people.dialog(addressOf(peer));
+  await vic.colleagues.deleteAccount();
+  await lockOutAndReturn(wes);
+  await idle(uma);
+
+  const laptop = await restored(uma, node);
+
+  const names = () => laptop.conversations.value.flatMap(({ peer }) => peer?.name ?? []).sort();
+  await until(() => names().includes('Zoe'), 'the dialogs');
+  await idle(laptop);
+  await eventually(() => assert.deepEqual(names(), ['Wes', 'Zoe']));
+});
+
+test('all devices draw the flag of a person’s first key, after two key changes', async () => {
+  const rita = await member('Rita');
+  const first = addressOf(rita);
+  await lockOutAndReturn(rita);
+  const second = addressOf(rita);
+  await lockOutAndReturn(rita);
+
+  for (const device of [rita, ada, await restored(rita, node), await member('Sam')])
+    await eventually(() =>
+      assert.deepEqual(
+        [first, second, addressOf(rita)].map(key => device.people.firstKey(key)),
+        [first, first, first],
+      ),
+    );
+});
+
+test('a key loses a person’s flag when an admin gives the account to another', async () => {
+  const thief = await member('Tess');
+  const first = addressOf(thief);
+  await lockOutAndReturn(thief);
+  const stolen = addressOf(thief);
+
+  const owner = await newcomer('Tess', await admin.replace(first));
+
+  await eventually(() => assert.equal(ada.people.firstKey(addressOf(owner)), first));
+  assert.equal(ada.people.firstKey(stolen), stolen);
 });

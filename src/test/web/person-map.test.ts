@@ -172,3 +172,14 @@ test('a chain of keys leads to the current one, and a cycle ends', () => {
   );
   assert.deepEqual(map.earlierKeys('c'), ['a', 'b']);
 });
+
+test('the first key of merged or cyclic successions does not depend on their order', () => {
+  const successions = Object.entries({ b: 'c', a: 'c', x: 'y', y: 'x' }).map(([old, next]) => [old, { next }] as const);
+  for (const entries of [successions, [...successions].reverse()]) {
+    const people = new PersonMap(new Map(entries));
+    assert.deepEqual(
+      ['c', 'x', 'z'].map(key => people.firstKey(key)),
+      ['a', 'x', 'z'],
+    );
+  }
+});

@@ -566,6 +566,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       blocked.value = blocked.value.filter(one => one.address !== address);
       markBlocked(address, undefined);
     },
+    firstKey: address => address,
     safetyNumber: () =>
       Array.from({ length: 12 }, (_, i) => String((i * 48_271 + 10_007) % 100_000).padStart(5, '0')).join(' '),
     setNickname: async (address, name) => {

@@ -80,7 +80,7 @@ export const COVERAGE = {
     leave: 'leave',
   } satisfies Decisions<Groups>,
   people: {
-    ...all(LOCAL, 'readInvitation', 'lookUp', 'safetyNumber', 'commonGroups'),
+    ...all(LOCAL, 'readInvitation', 'lookUp', 'firstKey', 'safetyNumber', 'commonGroups'),
     ...all(SAME_PATH, 'accept', 'setNickname', 'setVerified'),
     ...all(HIDES, 'block', 'unblock'),
     dialog: INDIRECT,

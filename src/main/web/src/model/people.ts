@@ -44,6 +44,8 @@ export interface People {
   readInvitation(text: string): Address | undefined;
   /** Looks up a person at the node. The person is not notified. */
   lookUp(address: Address): Promise<Person>;
+  /** The first key of an address's person, by verified successions. It determines the flag and the colour. Reactive. */
+  firstKey(address: Address): Address;
   /** The conversation with this person, which may have no message yet. */
   dialog(address: Address): Promise<ChatId>;
   /** Moves a conversation from `requests` to the others. */

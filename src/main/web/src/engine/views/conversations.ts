@@ -1,6 +1,6 @@
 /** The view models of the chat list, with one signal per conversation. */
 import { computed, type ReadonlySignal } from '@preact/signals';
-import type { ChatId, Conversation, Encryption, Line, NewAccount } from '../../model';
+import type { Address, ChatId, Conversation, Encryption, Line, NewAccount, Person } from '../../model';
 import { required } from '../base/errors';
 import { computedFor } from '../base/signals';
 import type { Deletions } from '../features/deletions';
@@ -120,8 +120,11 @@ export class Conversations {
     if (unlisted || this.deletions.beginning.value.includes(id)) return undefined;
     if (this.successors.continuedIn(id).value) return undefined;
     const hasMessages = last || this.earlierOf(id).some(one => one.last);
+    const isEmpty = !hasMessages && !draft && !this.waitingIn(id).value;
     // The user's own dialog also carries the device map, so it is listed only if it has notes.
-    if (peer === this.session.self) return hasMessages || draft || this.waitingIn(id).value ? 'accepted' : undefined;
+    if (peer === this.session.self) return isEmpty ? undefined : 'accepted';
+    // The device map outlasts the messages and the name of a deleted account.
+    if (peer && isEmpty && this.isForgotten(peer)) return undefined;
     if (!accepted && !hasMessages && !role) return undefined;
     const from = peer ?? (accepted ? undefined : addedBy);
     const person = from ? this.session.store.tables.person.get(from) : undefined;
@@ -129,6 +132,17 @@ export class Conversations {
     // A colleague's chat does not turn into a request when that colleague's key is retired.
     if (person?.succession) return 'accepted';
     return accepted || (from && (this.people.isColleague(from) || this.contacts.has(from))) ? 'accepted' : 'requests';
+  }
+
+  private isForgotten(peer: Address): boolean {
+    const { outside, name } = this.showPeer(peer);
+    return outside === true && !name;
+  }
+
+  /** A dialog keeps the name of a deleted account, if this device has it. */
+  private showPeer(peer: Address): Person {
+    const person = this.people.at(peer).value;
+    return person.deleted ? this.people.show(peer) : person;
   }
 
   private show(chat: Chat): Conversation {
@@ -146,7 +160,7 @@ export class Conversations {
     return {
       id,
       kind: kind === 'dm' ? 'dialog' : kind,
-      ...(peer && { peer: this.people.at(peer).value.deleted ? this.people.show(peer) : this.people.at(peer).value }),
+      ...(peer && { peer: this.showPeer(peer) }),
       title,
       ...(picture && this.listOf(id).value === 'accepted' && { picture }),
       ...(typing.length > 0 && { typing: typing.map(address => this.people.at(address).value) }),

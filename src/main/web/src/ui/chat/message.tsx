@@ -86,7 +86,7 @@ export function MessageRow({
         aria-label={spokenAuthor}
       >
         {showsAuthor && (
-          <p class={`author ${colourOf(author)}`}>
+          <p class={`author ${colourOf(context.parley, author)}`}>
             <Name person={author} />
             <AdminBadge person={author} />
             {author.replaced && !author.deleted && !own && <span class="name-mark quiet">{t('person.previous')}</span>}

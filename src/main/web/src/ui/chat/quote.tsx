@@ -3,6 +3,7 @@ import type { Attachment, Chat, Message, Person } from '../../model';
 import { currentOf } from '../changes/current';
 import { Icon } from '../components/icon';
 import { describeFiles, iconOf } from '../files/describe-files';
+import { useParley } from '../shared/context';
 import { line } from '../shared/descriptions';
 import { colourOf, Name, nameOf } from '../shared/person';
 import { t } from '../shared/texts';
@@ -21,9 +22,10 @@ interface Props {
 
 /** The beginning of a message, below the name of its author. */
 export function Quote({ author, heading, text, files, onClick }: Props): JSX.Element {
+  const parley = useParley();
   const Box = (onClick ? 'button' : 'div') as 'button';
   return (
-    <Box type={onClick && 'button'} class={author ? `quote ${colourOf(author)}` : 'quote'} onClick={onClick}>
+    <Box type={onClick && 'button'} class={author ? `quote ${colourOf(parley, author)}` : 'quote'} onClick={onClick}>
       {heading && <span class="name truncated">{heading}</span>}
       <span class="truncated" dir="auto">
         {files && (

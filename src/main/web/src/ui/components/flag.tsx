@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Person } from '../../model';
+import { useParley } from '../shared/context';
 
 /**
  * A flag is an identicon of an address: one of nine patterns in one of twelve pairs of colours. It helps to recognize
@@ -138,9 +139,10 @@ interface Props {
   picture?: string;
 }
 
-/** The avatar of a person, a group, a channel or a node. */
+/** The avatar of a person, a group, a channel or a node. A person's identicon outlasts a key change. */
 export function FlagOf({ address, shape = 'dialog', size = 48, picture }: Props): JSX.Element {
-  const props = { flag: flagOf(address), shape, size };
+  const { people } = useParley();
+  const props = { flag: flagOf(shape === 'dialog' ? people.firstKey(address) : address), shape, size };
   return picture ? <Photo {...props} picture={picture} /> : <FlagSvg {...props} />;
 }
 
@@ -149,10 +151,10 @@ export function PersonFlag({
   person,
   size,
 }: {
-  person: Pick<Person, 'address' | 'current' | 'picture'>;
+  person: Pick<Person, 'address' | 'picture'>;
   size?: number;
 }): JSX.Element {
-  return <FlagOf address={person.current ?? person.address} picture={person.picture} size={size} />;
+  return <FlagOf address={person.address} picture={person.picture} size={size} />;
 }
 
 /** The avatar of the Note to self: a bookmark, which no identicon resembles. */

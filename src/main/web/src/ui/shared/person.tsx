@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import type { Conversation, Person } from '../../model';
+import type { Conversation, Parley, Person } from '../../model';
 import { Badge } from '../components/badge';
 import { FlagOf, NoteFlag } from '../components/flag';
 import { Icon } from '../components/icon';
@@ -27,8 +27,8 @@ const COLOURS = 8;
 const MARK_TONES = { taken: 'alarm', shared: 'warn', former: 'quiet' };
 
 /** A class that sets `--name-colour`. The same person always has the same one. */
-export const colourOf = ({ address, current = address }: Person): string =>
-  `colour-${parseInt(current.slice(-2), 16) % COLOURS}`;
+export const colourOf = ({ people }: Parley, { address }: Person): string =>
+  `colour-${parseInt(people.firstKey(address).slice(-2), 16) % COLOURS}`;
 
 /**
  * A person's name. A name that looks like another has a warning, and a bot has a label. `marks` adds the shield of a

@@ -50,6 +50,10 @@ export class PeopleActions implements Model {
     return { address, name: isMisleading(name) ? '' : name };
   }
 
+  firstKey(address: Address): Address {
+    return this.parts()?.session.store.personMap.value.firstKey(address) ?? address;
+  }
+
   async dialog(address: Address): Promise<ChatId> {
     return acceptDialog(this.present, address);
   }

@@ -41,6 +41,12 @@ export class PersonMap {
     return this.successors.has(key) ? required(this.chain(key).at(-1), 'key') : key;
   }
 
+  /** Returns the key with which a key's chain begins. Of merged chains it takes the lowest, so that all devices agree. */
+  firstKey(key: Address): Address {
+    const roots = this.earlierKeys(key).filter(old => this.earlierKeys(old).length === 0);
+    return roots.sort()[0] ?? key;
+  }
+
   /** Returns the keys that a key has succeeded. */
   earlierKeys(key: Address): readonly Address[] {
     if (!this.predecessors) {
