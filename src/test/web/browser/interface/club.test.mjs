@@ -2,6 +2,7 @@ import { test } from 'node:test';
 import { expect } from '../expect.mjs';
 import { admin } from '../screens/admin.mjs';
 import { ask, comings, hasPoster, listed, losesAdmin } from '../screens/club.mjs';
+import { emptyGroup, groupLinks, privateServer } from '../screens/links.mjs';
 import { chat, details, goTo, inNetwork, press, see } from '../screens/steps.mjs';
 import { newGroup } from '../user.mjs';
 import { calls, visit } from './visit.mjs';
@@ -133,4 +134,50 @@ test('leaving the club names the groups that would have no admin', () =>
     await press(/^Leave/)(page);
 
     await expect(page.getByRole('dialog')).toContainText(/only admin of .?Committee and Family/);
+  }));
+
+test('the list offers to browse groups only while one is left to join', () =>
+  visit('', {}, async page => {
+    await inNetwork()(page);
+    const row = page.locator('.list').getByRole('button', { name: 'Browse groups' });
+    await row.waitFor();
+
+    await page.evaluate(() => {
+      const { roster, conversations } = window.parley;
+      roster.groups = roster.groups.map((one, i) => ({ ...one, state: i ? 'member' : 'banned' }));
+      conversations.value = conversations.value.map(one => ({ ...one, listed: !one.peer }));
+    });
+
+    await expect(row).toHaveCount(0);
+  }));
+
+test('a founder is offered to add people only once the club has some', () =>
+  visit('', {}, async page => {
+    await emptyGroup(page);
+    await details('Eight')(page);
+    const offers = page.getByRole('button', { name: /^Add( people)?$/ });
+    await inNetwork({ role: 'admin', people: 1 })(page);
+    await expect(offers).toHaveCount(0);
+    await inNetwork({ role: 'admin', people: 2 })(page);
+    await expect(offers).toHaveCount(2);
+  }));
+
+test('a used-up link is listed only if it has let several people in', () =>
+  visit('#operator', {}, async page => {
+    await groupLinks([1, 100].map(uses => ({ uses, used: uses, state: 'used_up' })))(page);
+    await admin()(page);
+    await expect(page.getByText('Used up')).toHaveCount(1);
+    await expect(page.getByText('Used up')).not.toContainText('once');
+  }));
+
+test('the default limit for files is a round number', () =>
+  visit('#operator', {}, async page => {
+    await admin()(page);
+    await expect(page.getByLabel('Largest file').locator(`[value="${100 * 2 ** 20}"]`)).toHaveText('100 MB');
+  }));
+
+test('logging in is the main button of a private server', () =>
+  visit('?welcome', {}, async page => {
+    await privateServer(page);
+    await expect(page.locator('.button.main')).toHaveText('I’m already a member');
   }));

@@ -10,10 +10,12 @@ import { bytes } from '../operator/figures';
 import { chatText, t } from '../operator/texts';
 import { change, showError } from './changes';
 
+const DEFAULT_FILE_SIZE = 100 * 2 ** 20;
+
 /** The selectable limits. 0 means unlimited; for the file retention, the same as for messages. */
 const DAYS = [7, 30, 90, 365, 0];
 const QUOTAS = [100e6, 500e6, 1e9, 5e9, 20e9, 0];
-const FILE_SIZES = [10e6, 50e6, 100 * 2 ** 20, 500e6, 1e9, 0];
+const FILE_SIZES = [10e6, 50e6, DEFAULT_FILE_SIZE, 500e6, 1e9, 0];
 
 const unlimitedLast = (value: number): number => value || Number.MAX_VALUE;
 
@@ -22,6 +24,9 @@ const describeDays = (count: number): string => (count ? chatText('link.dayCount
 const describeFileDays = (count: number): string => (count ? describeDays(count) : t('settings.likeMessages'));
 
 const describeSize = (size: number): string => (size ? bytes(size) : t('settings.unlimited'));
+
+/** The default of 100 MiB is rounded down, to match the other options. */
+const describeFileSize = (size: number): string => describeSize(size === DEFAULT_FILE_SIZE ? 100e6 : size);
 
 /** The settings that all nodes of the network obey. */
 export function NetworkSettingsCard({ admin, settings }: { admin: Admin; settings: NetworkSettings }): JSX.Element {
@@ -76,7 +81,7 @@ export function NetworkSettingsCard({ admin, settings }: { admin: Admin; setting
         setting="largestFile"
         value={shown.largestFile}
         options={FILE_SIZES}
-        describe={describeSize}
+        describe={describeFileSize}
         onChange={largestFile => apply({ largestFile })}
       />
       <SelectRow

@@ -3,7 +3,7 @@ import type { Chat } from '../../model';
 import { Button } from '../components/button';
 import { present } from '../components/modal';
 import { showInviteSheet } from '../links/show-sheets';
-import { isOutside } from '../network/membership';
+import { isAloneInClub, isOutside } from '../network/membership';
 import { useParley } from '../shared/context';
 import { lazy } from '../shared/lazy';
 import { t } from '../shared/texts';
@@ -29,9 +29,11 @@ export function EmptyGroup({ chat }: { chat: Chat }): JSX.Element | null {
         <Button look="soft" icon="link" onClick={invite}>
           {t(conversation.listed ? 'network.invite' : 'link.invite')}
         </Button>
-        <Button look="soft" icon="addPerson" onClick={add}>
-          {t('member.add')}
-        </Button>
+        {!isAloneInClub(parley) && (
+          <Button look="soft" icon="addPerson" onClick={add}>
+            {t('member.add')}
+          </Button>
+        )}
       </div>
     </div>
   );

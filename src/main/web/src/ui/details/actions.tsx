@@ -8,6 +8,7 @@ import { Icon, type IconName } from '../components/icon';
 import { type MenuItem, openMenu } from '../components/menu';
 import { present } from '../components/modal';
 import { Card, Row } from '../components/row';
+import { isAloneInClub } from '../network/membership';
 import { moderateChat } from '../network/moderation';
 import { blockAction } from '../shared/block-action';
 import { archiveAction, deleteAction, muteAction, pinAction } from '../shared/chat-actions';
@@ -41,7 +42,7 @@ export function Tiles({ chat }: { chat: Chat }): JSX.Element {
     openMenu({ title: titleOf(conversation), anchor, items: moreActions(parley, conversation) });
   return (
     <div class="details-tiles">
-      {role === 'admin' && <Tile icon="addPerson" label={t('details.add')} onClick={add} />}
+      {role === 'admin' && !isAloneInClub(parley) && <Tile icon="addPerson" label={t('details.add')} onClick={add} />}
       <Tile
         icon={muted ? 'bell' : 'mute'}
         label={t(muted ? 'mute.end' : 'details.mute')}

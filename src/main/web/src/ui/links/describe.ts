@@ -27,8 +27,8 @@ export function describeUse(link: Link): string {
 export const describeMaker = ({ maker }: Link): string =>
   !maker ? t('invited') : maker.isMe ? t('link.own') : t('link.by', { name: nameOf(maker) });
 
-/** Whether to list a link. Any link that is not revoked may still need revoking. */
-export const isListed = ({ state }: Link): boolean => state !== 'revoked';
+/** Whether to list a link. A used-up link for many may have leaked, and revoking it can remove all who joined. */
+export const isListed = ({ state, used }: Link): boolean => (state === 'used_up' ? used > 1 : state !== 'revoked');
 
 /** Whether the user can give this link to somebody. */
 export const isShareable = (link: Link): link is Link & { url: string } => link.state === 'live' && !!link.url;

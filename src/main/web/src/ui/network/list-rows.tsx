@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import { Badge } from '../components/badge';
 import { Icon } from '../components/icon';
 import { present } from '../components/modal';
+import { useListedGroups } from '../listed/listed-groups';
 import { useParley } from '../shared/context';
 import { lazy } from '../shared/lazy';
 import { nameOf } from '../shared/person';
@@ -26,12 +27,22 @@ export function NetworkRows(): JSX.Element | null {
           <Badge>{waiting.length}</Badge>
         </button>
       )}
-      {conversations.value.length > 0 && (
-        <button type="button" class="folder-row" onClick={() => go({ at: 'groups' })}>
-          <Icon name="group" />
-          <span class="folder-name">{t('listed.browse')}</span>
-        </button>
-      )}
+      {conversations.value.length > 0 && <BrowseRow />}
     </>
+  );
+}
+
+/** The last answer outlives the row, so that the chats do not shift each time that the list is mounted. */
+let hasGroupToJoin = false;
+
+function BrowseRow(): JSX.Element | null {
+  const groups = useListedGroups().value;
+  if (groups) hasGroupToJoin = groups.some(({ state }) => state === 'open');
+  if (!hasGroupToJoin) return null;
+  return (
+    <button type="button" class="folder-row" onClick={() => go({ at: 'groups' })}>
+      <Icon name="group" />
+      <span class="folder-name">{t('listed.browse')}</span>
+    </button>
   );
 }

@@ -19,3 +19,6 @@ export const isJoinLost = ({ problems }: Parley): boolean =>
 
 /** Set once the user has left the network in this tab. */
 export const completedLeave = signal<LeaveOptions | undefined>(undefined);
+
+/** Whether the user is the only person in a private network, and so has nobody to add to a group. */
+export const isAloneInClub = ({ network }: Parley): boolean => network.value?.people === 1;

@@ -134,7 +134,8 @@ export function describeProblem(problem: Problem): string {
       return t(`problem.${problem.code}`, { limit: problem.limit.toLocaleString(language.value) });
     case 'file_too_large': {
       // Round the limit down, so that a file of the displayed size is accepted.
-      const size = bytes(problem.limit - (problem.limit % (problem.limit < 1e6 ? 1e3 : 1e6)));
+      const step = problem.limit < 1e6 ? 1e3 : problem.limit < 1e8 ? 1e6 : 1e7;
+      const size = bytes(problem.limit - (problem.limit % step));
       const count = problem.names?.length;
       if (!count) return t('problem.file_too_large', { size });
       const named = problem.names.slice(0, NAMED).join(', ');

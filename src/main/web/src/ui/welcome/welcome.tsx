@@ -62,7 +62,9 @@ export function Welcome(): JSX.Element {
       text={isPrivate ? t('private.text') : at.at === 'operator' && t('welcome.operator')}
       footer={
         <>
-          <Button onClick={signIn}>{t('welcome.signIn')}</Button>
+          <Button look={isPrivate && !isHomeScreenApp() ? 'main' : 'plain'} onClick={signIn}>
+            {t('welcome.signIn')}
+          </Button>
           <Encrypted />
         </>
       }
