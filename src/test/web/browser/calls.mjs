@@ -77,6 +77,11 @@ export async function videoCall(caller, callee) {
   for (const page of [caller, callee]) await receives(page, { video: 1 });
 }
 
+export async function callGroup(page, kind) {
+  await press(page, kind);
+  await press(page.getByRole('dialog', { name: 'Call this group?' }), kind);
+}
+
 export async function hangUp(page, other) {
   await press(page, 'End');
   await Promise.all([page, other].map(hasHungUp));
@@ -93,6 +98,7 @@ export const skipTime = (page, ms) =>
 export async function switchRelay(page) {
   const chat = await page.locator('.chat-header h1 .name').textContent();
   await press(page, 'Settings');
+  await press(page, 'Advanced');
   await page.getByRole('switch', { name: 'Always relay calls' }).click();
   await chatRow(page, chat).first().click();
 }

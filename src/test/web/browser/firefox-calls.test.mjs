@@ -66,6 +66,7 @@ test('a relayed call in which Firefox offers', async () => {
   await ada.evaluate(biasDeviceId, 255);
   await switchRelay(ada);
   await ben.click('button', 'Settings');
+  await ben.click('.row', 'Advanced');
   await ben.click('.row', 'Always relay calls');
   await talk('relay udp');
 });

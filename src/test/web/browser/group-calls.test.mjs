@@ -2,7 +2,17 @@
 import { after, before, test } from 'node:test';
 import { Node, privateNetwork } from '../nodes.mjs';
 import { launch } from './browser.mjs';
-import { CALL_FLAGS, committee, hasConnections, hasHungUp, joinCall, joinClub, receives, skipTime } from './calls.mjs';
+import {
+  CALL_FLAGS,
+  callGroup,
+  committee,
+  hasConnections,
+  hasHungUp,
+  joinCall,
+  joinClub,
+  receives,
+  skipTime,
+} from './calls.mjs';
 import { expect } from './expect.mjs';
 import { chatRow, press } from './user.mjs';
 
@@ -26,7 +36,7 @@ after(() => browser?.close());
 
 test('a latecomer joins from a page that was closed when the call began', async () => {
   await ben.goto('about:blank');
-  await press(ada, 'Voice call');
+  await callGroup(ada, 'Voice call');
   await ada.getByText('Waiting for others…').waitFor();
   await ben.goto(nodes[1].url);
   await chatRow(ben, 'Ongoing call').click();
@@ -106,7 +116,7 @@ test('somebody who is added during the call gets in by calling, and the others k
   await chatRow(finn, 'Committee').click();
   await finn.locator('.chat-header', { hasText: 'Committee' }).waitFor();
 
-  await press(finn, 'Voice call');
+  await callGroup(finn, 'Voice call');
 
   for (const page of [finn, ben]) await receives(page, { audio: 2 });
   await expect.poll(() => ben.evaluate(() => window.connections[0].connectionState)).toBe('connected');

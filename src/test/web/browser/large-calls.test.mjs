@@ -4,6 +4,7 @@ import { Node, privateNetwork } from '../nodes.mjs';
 import { launch } from './browser.mjs';
 import {
   CALL_FLAGS,
+  callGroup,
   committee,
   hasConnections,
   hasHungUp,
@@ -39,7 +40,7 @@ async function isToldFull(page) {
 }
 
 test('four people see each other, in a smaller size', async () => {
-  await press(ada, 'Video call');
+  await callGroup(ada, 'Video call');
   for (const page of [ben, cem, dora]) await joinCall(page);
   for (const page of [ben, cem, dora]) await press(page, 'Camera');
 

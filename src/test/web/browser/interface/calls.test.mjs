@@ -281,7 +281,7 @@ test('a call is one line and no bubble, and joining a video call leaves the came
 
 test('a switch relays all calls', () =>
   visit('', {}, async page => {
-    await goTo({ at: 'settings' })(page);
+    await goTo({ at: 'settings', page: 'advanced' })(page);
     await page.getByRole('switch', { name: 'Always relay calls' }).click();
     await page.waitForFunction(() => window.parley.settings.value.relayCalls);
   }));
@@ -303,11 +303,15 @@ test('the test of the relay names each path, and what to do', () =>
     }
   }));
 
-test('calling a group of more than six asks first', () =>
+test('calling a group asks first, even a small one', () =>
   visit('', {}, async page => {
     await chat('Rowing club')(page);
+    await page.evaluate(() => {
+      const { members } = window.parley.opened.value;
+      members.value = members.value.slice(0, 2);
+    });
     await press('Voice call')(page);
-    const question = page.getByRole('dialog', { name: /^Call all \d+ members/ });
+    const question = page.getByRole('dialog', { name: 'Call this group?' });
     await button(question, 'Cancel').click();
     await expect.poll(() => actions(page)).toEqual([]);
 

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { expect } from '../expect.mjs';
 import { LINK, noChats, row } from '../screens/list.mjs';
-import { goTo } from '../screens/steps.mjs';
+import { chat, goTo, inNetwork } from '../screens/steps.mjs';
 import { longPress, swipe } from '../touch.mjs';
 import { calls, visit } from './visit.mjs';
 
@@ -138,6 +138,61 @@ test('the title and the icon count unread chats, and strangers can only add a do
     await expect.poll(() => page.evaluate(() => [document.title, window.badge])).toStrictEqual(['• Parley', 0]);
     await page.evaluate(() => window.parley.requests.value.forEach(({ id }) => window.parley.chats.markRead(id)));
     await titleIs(page, 'Parley');
+  }));
+
+test('Back counts the other unread chats, mentions in muted ones, and requests', () =>
+  visit('', PHONE, async page => {
+    await chat('Ada')(page);
+    const back = button(page, /^Back$/);
+    const counts = count => expect(back).toHaveAccessibleDescription(`Unread chats and requests: ${count}`);
+    const setUnread = (list, changes) =>
+      page.evaluate(
+        ([list, changes]) => {
+          const { [list]: chats, opened } = window.parley;
+          const read = { unread: 0, muted: false, mentioned: false };
+          chats.value = chats.value.map(one => ({
+            ...one,
+            ...read,
+            ...(one.id === opened.value.id ? { unread: 1 } : changes.shift()),
+          }));
+        },
+        [list, changes],
+      );
+    await setUnread('requests', []);
+    await setUnread('conversations', [{ unread: 3, muted: true }]);
+    await expect(back).toHaveAccessibleDescription(/^(Back)?$/);
+
+    await setUnread('conversations', [{ unread: 3, muted: true, mentioned: true }, { unread: 5 }]);
+    await counts(2);
+    await setUnread('requests', [{ unread: 1 }]);
+    await counts(3);
+    await inNetwork({ role: 'admin' })(page);
+    await page.evaluate(() => window.parley.roster.ask('Noor', 'Tom'));
+    await counts(5);
+  }));
+
+test('a desktop shows the whole name of the club', () =>
+  visit('', {}, async page => {
+    await inNetwork({ name: 'Riverside Rowing Club' })(page);
+    const title = heading(page, 'Riverside Rowing Club');
+    const isCut = h1 =>
+      [h1, h1.firstChild].some(one => one.scrollWidth > one.clientWidth || one.scrollHeight > one.clientHeight + 2);
+    await expect.poll(() => title.evaluate(isCut)).toBe(false);
+  }));
+
+test('a flag is that of the person’s first key', () =>
+  visit('', {}, async page => {
+    const own = button(page, /^Settings$/).locator('.flag');
+    const before = await own.innerHTML();
+    await page.evaluate(() => {
+      const { me, people } = window.parley;
+      const [first, next] = [me.value.address, `0x${'5a'.repeat(20)}`];
+      people.firstKey = key => (key === next ? first : key);
+      me.value = { ...me.value, address: next };
+    });
+    await goTo({ at: 'settings' })(page);
+    await expect.poll(() => own.innerHTML()).toBe(before);
+    await expect.poll(() => page.locator('.own-profile .flag').innerHTML()).toBe(before);
   }));
 
 test('a lost connection is announced once, however often the page tries again', () =>

@@ -29,7 +29,7 @@ export const failCapture = (source, reason) => page =>
 
 export const start = (name, kind = 'Video call') => steps(chat(name), press(kind), dialog);
 
-/** The club is so large that the page asks first. */
+/** In a group, the page asks first. */
 export const startInClub = steps(start('Rowing club'), press('Video call'), page =>
   page.locator('.call-screen').waitFor(),
 );
@@ -67,7 +67,7 @@ export default [
   ['incoming', '', ringing],
   ['calling', '', start('Ada', 'Voice call')],
   ['two people', '', steps(pair, press(/^Mute$/), frames)],
-  ['large group', '', start('Rowing club')],
+  ['confirm a group call', '', start('Rowing club')],
   ['three people', '', steps(startInClub, connect('ada', camera), connect('ken'), frames)],
   ['six people', '', six('camera')],
   ['shared screen', '', six('screen')],

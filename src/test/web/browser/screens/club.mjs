@@ -88,6 +88,8 @@ export default [
   ['waiting', '', steps(request('waiting'), see('has to let you in'))],
   ['declined', '', steps(request('declined'), see('was a mistake'))],
   ['somebody asks', '', steps(asAdmin, ask('Noor Haddad'), see('asks to join'))],
+  ['unread elsewhere', '', steps(asAdmin, three, chat('Ada'))],
+  ['long name', '', steps(inNetwork({ name: 'Riverside Rowing Club' }), see('Browse groups'))],
   ['requests', '', steps(asAdmin, three, press('people ask to join'), see('Approve all'))],
   [
     'poster',

@@ -9,6 +9,7 @@ import { Card } from '../components/row';
 import { Sheet } from '../components/sheet';
 import { Strip } from '../components/strip';
 import { RadioRow } from '../components/switch';
+import { wantsAttention } from '../list/unread-count';
 import { useParley } from '../shared/context';
 import { TitleOf } from '../shared/person';
 import { t } from '../shared/texts';
@@ -56,7 +57,7 @@ export function CallScreen({ session, onMinimize }: { session: CallSession; onMi
 
 /** The call covers the chats, so it shows how many have new messages. */
 function UnreadChats(): JSX.Element | null {
-  const count = useParley().conversations.value.filter(({ unread, muted }) => unread > 0 && !muted).length;
+  const count = useParley().conversations.value.filter(wantsAttention).length;
   return count > 0 ? <Badge label={t('call.unread', { count })}>{count}</Badge> : null;
 }
 

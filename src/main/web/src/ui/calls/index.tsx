@@ -4,6 +4,7 @@ import type { FeatureContext, UiFeature } from '../chat/feature';
 import { Confirm } from '../components/confirm';
 import type { MenuItem } from '../components/menu';
 import { present } from '../components/modal';
+import { Card } from '../components/row';
 import { SwitchRow } from '../components/switch';
 import { useParley } from '../shared/context';
 import { lazy } from '../shared/lazy';
@@ -27,13 +28,15 @@ function Overlay(): JSX.Element {
 function RelaySwitch(): JSX.Element {
   const parley = useParley();
   return (
-    <SwitchRow
-      icon="phone"
-      label={t('call.relay')}
-      detail={t('call.relay.text')}
-      checked={parley.settings.value.relayCalls}
-      onChange={relayCalls => parley.change({ relayCalls })}
-    />
+    <Card>
+      <SwitchRow
+        icon="phone"
+        label={t('call.relay')}
+        detail={t('call.relay.text')}
+        checked={parley.settings.value.relayCalls}
+        onChange={relayCalls => parley.change({ relayCalls })}
+      />
+    </Card>
   );
 }
 
@@ -43,20 +46,19 @@ function headerActions({ parley, chat }: FeatureContext): MenuItem[] {
   return [true, false].map(isVideo => ({
     icon: isVideo ? 'video' : 'phone',
     label: kindOf(isVideo),
-    select: () => confirmIfLarge({ parley, chat }, isVideo),
+    select: () => confirmInGroup({ parley, chat }, isVideo),
   }));
 }
 
-/** Starts a call. In a group that does not fit into one, it asks first, since every member is notified. */
-function confirmIfLarge({ parley, chat }: FeatureContext, isVideo: boolean): void {
-  const count = chat.members.peek().length;
+/** Starts a call. In a group it asks first, since every member is notified. */
+function confirmInGroup({ parley, chat }: FeatureContext, isVideo: boolean): void {
   const start = async (): Promise<void> => startCall(parley, chat.id, isVideo);
-  if (count <= MAX_PEOPLE || liveSession(parley) || parley.features.calls.recentIn(chat.id).some(isActive))
+  if (chat.conversation.peek().peer || liveSession(parley) || parley.features.calls.recentIn(chat.id).some(isActive))
     return void start();
   present(close => (
     <Confirm
-      title={t('call.large', { count })}
-      text={t('call.large.text', { count: MAX_PEOPLE })}
+      title={t('call.group')}
+      text={t('call.group.text', { count: MAX_PEOPLE })}
       action={kindOf(isVideo)}
       onConfirm={start}
       onClose={close}
@@ -70,7 +72,7 @@ export const calls: UiFeature = {
   listPreview,
   ChatBar: JoinBar,
   Overlay,
-  SettingsRow: RelaySwitch,
+  SettingsCard: RelaySwitch,
   OperatorRow: lazy(async () => (await import('./operator-row')).TestCallsRow),
   defersReading(parley) {
     const session = liveSession(parley);

@@ -54,10 +54,10 @@ export interface UiFeature {
   readonly ListRow?: ComponentType;
   /** Mounted on every route while the user is signed in. */
   readonly Overlay?: ComponentType;
-  /** A row in the settings, below the read receipts. */
-  readonly SettingsRow?: ComponentType;
   /** Says what others would lose. Shown to a user who is about to leave the network and delete their data. */
   readonly AccountDeletionNotice?: ComponentType;
+  /** A card in the advanced settings. */
+  readonly SettingsCard?: ComponentType;
   /** A row among the operator's tools. */
   readonly OperatorRow?: ComponentType;
   /** Whether the open chat must not mark messages as read now. Reactive. */

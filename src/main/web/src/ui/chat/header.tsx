@@ -15,6 +15,7 @@ import { t } from '../shared/texts';
 import { exactDuration } from '../shared/units';
 import { useConnectionTrouble } from '../shared/use-connection';
 import { columns, hasMouse } from '../shared/viewport';
+import { BackButton } from './back-button';
 import { isRequest } from './request-bar';
 import { searchedChat } from './search-state';
 
@@ -56,7 +57,7 @@ export function Header({ chat, isSearching }: { chat: Chat; isSearching: boolean
   };
   return (
     <header class={isCrowded ? 'bar chat-header crowded' : 'bar chat-header'}>
-      {columns.value === 1 && <IconButton icon="back" label={t('back')} onClick={back} />}
+      {columns.value === 1 && <BackButton />}
       <div class="chat-identity">
         <ChatFlag chat={conversation} size={38} />
         <div>

@@ -92,7 +92,7 @@ function HomeBar(): JSX.Element {
   return (
     <header class="bar list-bar">
       <Logo />
-      <h1 class="truncated" tabIndex={-1}>
+      <h1 tabIndex={-1}>
         <bdi class="name">{appName(parley)}</bdi>
       </h1>
       {UI_FEATURES.map(({ ListButton }) => ListButton && <ListButton />)}

@@ -2,8 +2,9 @@ import { computed, effect } from '@preact/signals';
 import type { Conversation, Parley } from '../../model';
 import { titlePrefix } from '../app-name';
 
-const wantsAttention = ({ unread, markedUnread = false, muted }: Conversation): boolean =>
-  (unread > 0 || markedUnread) && !muted;
+/** Whether badges count a chat. A mention or a reply passes a mute. */
+export const wantsAttention = ({ unread, markedUnread = false, muted, mentioned }: Conversation): boolean =>
+  muted ? mentioned : unread > 0 || markedUnread;
 
 function show(chats: number, hasRequest: boolean): void {
   titlePrefix.value = chats > 0 ? `(${chats}) ` : hasRequest ? '• ' : '';

@@ -1,5 +1,6 @@
 import type { JSX } from 'preact';
 import type { Me } from '../../model';
+import { UI_FEATURES } from '../../registry/ui';
 import { Confirm } from '../components/confirm';
 import { Icon } from '../components/icon';
 import { present } from '../components/modal';
@@ -23,6 +24,7 @@ export function Advanced({ me }: { me: Me }): JSX.Element {
     <Page title={t('advanced')}>
       {parley.connection.value.origin === 'exposed' && <Strip>{t('welcome.exposed')}</Strip>}
       <Server />
+      {UI_FEATURES.map(({ SettingsCard }) => SettingsCard && <SettingsCard />)}
       <Card label={t('devices.this')} hint={t(me.locked ? 'advanced.locked' : 'advanced.unlocked')}>
         <LockRows locked={me.locked} />
       </Card>

@@ -1,6 +1,5 @@
 import type { JSX } from 'preact';
 import type { Me } from '../../model';
-import { UI_FEATURES } from '../../registry/ui';
 import { IconButton } from '../components/button';
 import { Rename } from '../components/confirm';
 import { Icon } from '../components/icon';
@@ -62,7 +61,6 @@ function Overview({ me }: { me: Me }): JSX.Element {
       <Card>
         <NotificationRows />
         <SettingSwitch icon="checks" setting="tellReads" detail={t('settings.tellReads.typing')} />
-        {UI_FEATURES.map(({ SettingsRow }) => SettingsRow && <SettingsRow />)}
       </Card>
       <Appearance />
       <NetworkCard />
