@@ -36,7 +36,7 @@ record GroupDetailsImpl(
     state
         .users()
         .forEach((user, membership) -> members.compute(user, (key, none) -> membership.role()));
-    members.keySet().removeIf(keyChanges::isSuperseded);
+    keyChanges.obsoleteAmong(members.keySet()).forEach(members::remove);
 
     long joined = state.membership(self).since();
     GroupInfo info = GroupInfo.of(state, ops);

@@ -95,14 +95,13 @@ record VerifiedGroup(GroupState state, History history, ResolvedOps resolved) {
   }
 
   /**
-   * Returns the members, ordered by address. A superseded key gets no chat keys, so omitting it
-   * hides no reader.
+   * Returns the members, ordered by address, without obsolete keys.
    *
    * @param reads the members' read positions, which are not part of the ops
    */
   List<Member> members(Map<Address, @Nullable ReadPosition> reads, KeyChanges keyChanges) {
     SortedSet<Address> members = members();
-    members.removeIf(keyChanges::isSuperseded);
+    keyChanges.obsoleteAmong(members).forEach(members::remove);
     List<Address> admins =
         members.stream()
             .filter(user -> state.membership(user).isAdmin())

@@ -194,6 +194,20 @@ public final class KeyChanges {
     return superseded.contains(key);
   }
 
+  /**
+   * Returns those of a group's members that are superseded, or whose successor is a member too.
+   * They get no chat keys, so omitting them hides no reader.
+   */
+  public List<Address> obsoleteAmong(Set<Address> members) {
+    return members.stream()
+        .filter(
+            key ->
+                isSuperseded(key)
+                    || people().chain(key).stream()
+                        .anyMatch(next -> !next.equals(key) && members.contains(next)))
+        .toList();
+  }
+
   public boolean isIn(Address key) {
     return !isRetired(key) && !isRemoved(key) && !isStranger(key);
   }

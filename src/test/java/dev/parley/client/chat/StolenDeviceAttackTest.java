@@ -140,6 +140,17 @@ class StolenDeviceAttackTest {
   }
 
   @Test
+  void a_group_does_not_list_a_replaced_key_beside_its_successor() {
+    Hash rowing = group(ben, "Rowing", dora);
+    await(next.joinAsSuccessor(await(ada.network().replace(dora.address())).link()));
+
+    await(ben.groups().add(rowing, next.address(), Role.MEMBER));
+    club.clock.advance(Duration.ofMinutes(2));
+
+    assertThat(await(ben.group(rowing)).members()).containsOnlyKeys(ben.address(), next.address());
+  }
+
+  @Test
   void a_key_that_is_out_gets_no_new_key_though_its_group_lists_it() {
     Recipient rowing = new Recipient.Group(group(ben, "Rowing", dora, ada));
     await(ben.send(rowing, "before"));
