@@ -146,7 +146,7 @@ test('the offer of a successor names its role, and does not mark a name that it 
 test('a new device lists no empty dialog with a former member whose name is gone', async () => {
   const [uma, vic, wes, zoe] = [await member('Uma'), await member('Vic'), await member('Wes'), await member('Zoe')];
   for (const peer of [vic, wes, zoe]) await uma.people.dialog(addressOf(peer));
-  await vic.colleagues.deleteAccount();
+  await vic.colleagues.leave({ deletesData: true });
   await lockOutAndReturn(wes);
   await idle(uma);
 

@@ -16,6 +16,7 @@ import { pageOf } from './histories/tab';
 import * as userActions from './histories/user-actions';
 import { badGateway, MESSAGE } from './histories/wire';
 import type { World } from './histories/world';
+import { eventually, until } from './wait.mjs';
 
 const LAST = 29;
 
@@ -66,9 +67,24 @@ async function passDays(world: World, days: number): Promise<void> {
   await world.settle(MINUTE);
 }
 
-async function keepMessagesFor({ world, ada }: Cast, messageDays: number): Promise<void> {
+/** Devices publish nothing while their node catches up after a partition, which takes real time. */
+const onceCaughtUp = (world: World, check: () => Promise<void>) =>
+  eventually(async () => {
+    await world.settle();
+    await check();
+  });
+
+/** A shorter retention comes into force after a week. The node caches it for a second of real time, hence the reconnects. */
+async function keepMessagesFor({ world, ada, club }: Cast, messageDays: number): Promise<void> {
   await world.clock.finish((await pageOf(ada).admin()).configure({ messageDays }));
   await world.settle();
+  await passDays(world, 8);
+  await until(async () => {
+    await passDays(world, 0);
+    return world.devices.every(device => pageOf(device).connection.value.messageDays === messageDays);
+  }, 'the new retention');
+  world.networkLink = await world.clock.finish(ada.app.makeLink());
+  await userActions.makeLink(ada, club);
 }
 
 story('after a season, every member and a new device show the same schedule', 2, async cast => {
@@ -110,12 +126,12 @@ story('after a season, every member and a new device show the same schedule', 2,
   const eli = await join(cast, 'Eli');
   assert.equal((await lastDateOn(eli)).place, 'Hall');
   await world.heal();
-  await world.settle(3 * MINUTE);
-  assert.equal((await lastDateOn(eli)).place, 'Gym');
+  await onceCaughtUp(world, async () => assert.equal((await lastDateOn(eli)).place, 'Gym'));
   for (let month = 0; month < 3; month++) await passDays(world, 33);
 
   await userActions.makeLink(ada, club);
   const fay = await join(cast, 'Fay');
+  await onceCaughtUp(world, async () => assert.equal((await lastDateOn(fay)).answers.yes.length, 1));
   for (const device of [ada, ben, eli, fay]) device.kill();
   const laptop = await newDevice(eli, 'page', a);
   assert.deepEqual(await linesOn(laptop, club), ['📅 Training\nevery week']);
@@ -240,9 +256,8 @@ story('an event that is published behind a partition is deleted for the newcomer
   assert.deepEqual(await titlesOn(dora), ['Training']);
 
   await world.heal();
-  await world.settle(3 * MINUTE);
 
-  assert.deepEqual(await titlesOn(dora), []);
+  await onceCaughtUp(world, async () => assert.deepEqual(await titlesOn(dora), []));
 });
 
 story('a device that has missed a delete by the retention does not revive the event', 1, async cast => {
@@ -251,7 +266,6 @@ story('a device that has missed a delete by the retention does not revive the ev
   const event = await plan(cem, club);
   cem.kill();
   await erase(ada, event);
-  await passDays(world, 8);
   ada.kill();
   await passDays(world, 40);
 
@@ -293,4 +307,127 @@ story('an admin who has an event only from a publication passes it on', 1, async
   assert.equal((await lastDateOn(eli)).place, 'Hall');
   const { messages } = await eli.app.scrollThrough(club.id);
   assert.equal(messages.find(({ originalAuthor }) => originalAuthor)?.author.address, dora.person.address);
+});
+
+story('a complete tally stays complete when somebody changes his answer', 1, async cast => {
+  const { ben, cem, club } = cast;
+  await answerEvent(ben, await plan(cem, club));
+  const dora = await join(cast, 'Dora');
+
+  await act(ben, (events, view) => events.answer(view, view.occurrences[LAST]!, 'no'));
+
+  const { answers, missingAnswers } = await lastDateOn(dora);
+  assert.deepEqual([answers.no.length, missingAnswers], [1, 0]);
+});
+
+story('a member who returns is told that answers from her absence are missing', 1, async cast => {
+  const { world, ada, ben, cem, club } = cast;
+  const event = await plan(ada, club);
+  await userActions.leave(cem, club);
+  await world.settle();
+  await answerEvent(ben, event);
+  await world.settle();
+  ben.kill();
+
+  await userActions.add(ada, club, cem.person);
+  await world.settle(MINUTE);
+
+  assert.equal((await lastDateOn(cem)).missingAnswers, 1);
+});
+
+story('a stale publisher repeats the delete that it gets afterwards', 2, async cast => {
+  const { world, b, ada, ben, cem, club } = cast;
+  await setRole(cast, ben, 'admin');
+  const event = await plan(cem, club);
+  await world.servers.isolate(b);
+  await erase(cem, event);
+  for (const device of [ada, cem]) device.kill();
+  await world.clock.skip(2 * DAY);
+  const dora = await join(cast, 'Dora', b);
+
+  await world.servers.bringBack(b);
+
+  await onceCaughtUp(world, async () => assert.deepEqual(await titlesOn(dora), []));
+});
+
+story('an event that was first signed by a fast clock reaches a newcomer with its answers', 1, async cast => {
+  const { world, ben, cem, club } = cast;
+  await say(cem, club);
+  cem.setClockError(DAY);
+  const event = await plan(cem, club);
+  cem.setClockError(0);
+  cem.kill();
+  await cem.start();
+  await world.settle(3 * MINUTE);
+
+  const dora = await join(cast, 'Dora');
+  for (const device of [ben, dora]) assert.ok(await answerEvent(device, event));
+  await world.settle();
+
+  for (const device of [ben, dora]) assert.equal((await lastDateOn(device)).answers.yes.length, 2);
+});
+
+story('an admin publishes the event of somebody whom she has blocked', 1, async cast => {
+  const { world, ada, cem, club } = cast;
+  await plan(cem, club);
+  await userActions.leave(cem, club);
+
+  await world.clock.finish(pageOf(ada).people.block(cem.person.address));
+
+  assert.deepEqual(await titlesOn(await join(cast, 'Dora')), ['Training']);
+});
+
+story('an admin publishes a change that a restored node has lost', 1, async ({ world, a, ben, cem, club }) => {
+  await plan(cem, club);
+  await world.servers.backUp(a);
+  await relocate(cem, 'Hall');
+  cem.kill();
+
+  await world.servers.restore(a);
+  await world.settle(3 * MINUTE);
+
+  assert.equal((await lastDateOn(await newDevice(ben))).place, 'Hall');
+});
+
+story('an organizer who clears the chat keeps its unfinished events, on all her devices', 1, async cast => {
+  const { world, ada, ben, club } = cast;
+  const laptop = await newDevice(ada);
+  await plan(ada, club);
+  await relocate(ada, 'Hall');
+
+  await world.clock.finish(pageOf(ada).chats.delete(club.id).commit());
+  await world.settle(MINUTE);
+  ada.kill();
+  await ada.start();
+  const text = await say(ben, club);
+
+  for (const device of [ada, laptop])
+    assert.deepEqual([await linesOn(device, club), (await lastDateOn(device)).place], [[text.name], 'Hall']);
+  assert.deepEqual(await titlesOn(await join(cast, 'Dora')), ['Training']);
+});
+
+story('a team that has lost its only admin carries on with one schedule', 1, async cast => {
+  const { world, ada, ben, cem: coach } = cast;
+  const team = (await userActions.createGroup(coach, 'Team', [ada.person, ben.person], false))!;
+  await plan(coach, team);
+  await relocate(coach, 'Hall', 5);
+  const groupsOn = async (device: Device) => (await eventsOn(device)).views.map(({ chat }) => chat.id).sort();
+  const next = await world.clock.finish(pageOf(ben).groups.recreate(team.id, []));
+  await world.settle(MINUTE);
+  assert.deepEqual(await groupsOn(ada), [team.id, next].sort(), 'a member hides no event that has an organizer');
+
+  await accountActions.makeReplacementLink(ada, coach.person);
+  await world.settle(MINUTE);
+
+  assert.deepEqual([await groupsOn(ada), (await lastDateOn(ada)).place], [[next], 'Hall']);
+});
+
+story('of several organizers, only the one who has added the newcomer publishes', 1, async cast => {
+  const { ada, ben, club } = cast;
+  await setRole(cast, ben, 'admin');
+  await plan(ada, club);
+  let posts = 0;
+  ben.trap(MESSAGE, Infinity, (_, pass) => (posts++, pass()));
+
+  assert.deepEqual([await titlesOn(await join(cast, 'Dora')), posts], [['Training'], 0]);
 });

@@ -205,3 +205,11 @@ test('the largest state fits into the publications that a device keeps', async (
   const dates = datesOf(await rowAfter(publications.map(one => messageOf(BEN, NOW, one))), event);
   assert.ok(dates.every(one => one.changes.length === 3 && one.answers.yes.length === 1));
 });
+
+test('an organizer who has the event publishes it again after a false publication', async () => {
+  const forged = publication(BEN, 200, [], { ...ORIGINAL, ...eventFormat.encode({ ...TRAINING, start: 2 * DAY }) });
+
+  const row = (await rowAfter([posted(), forged]))!;
+
+  assert.deepEqual(snapshotOf(row, { ...FACTS, self: ADA }, DAY, idOf(1))?.sources, [[]]);
+});

@@ -71,6 +71,7 @@ export const sampleEvents = (scenes: ReadonlyMap<string, Scene>): Events => ({
     const unanswered = members.filter(one => ![...yes, ...no].some(({ person }) => person === one));
     return { yes, maybe: [], no, unanswered, excluded: [], remindable: unanswered, changedBy: changes[0] && ada };
   },
+  copyAll: async () => undefined,
   edit: async () => undefined,
   answer: async () => undefined,
   change: async () => undefined,

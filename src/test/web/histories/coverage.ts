@@ -133,7 +133,7 @@ export const COVERAGE = {
   } satisfies Decisions<Awaited<ReturnType<Parley['admin']>>>,
   events: {
     ...all(LOCAL, 'upcoming', 'own', 'nextUnanswered', 'isNewcomer', 'watch', 'attendance', 'calendarFile'),
-    remind: SAME_PATH,
+    ...all(SAME_PATH, 'remind', 'copyAll'),
     answer: 'event answer',
     edit: 'event title',
     change: 'cancellation',

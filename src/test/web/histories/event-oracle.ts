@@ -50,8 +50,8 @@ export class EventOracle {
     const [organizer, model] =
       [...shown].find(([{ row, device }]) => row?.role === 'admin' || device.person === text.device.person) ?? [];
     if (!model || model.disappears || isOver(stateOf(model), now)) return;
-    // A publication is lost like any message, and nobody notices that until the next one is due.
-    if ([text, ...text.titles, ...text.cancellations].some(one => this.guarantees.isPermanentlyLost(one))) return;
+    // A member may have a change that the nodes have lost before any organizer got it.
+    if ([...text.titles, ...text.cancellations].some(one => this.guarantees.isPermanentlyLost(one))) return;
     const scheduleOf = (message: Shown) => `${stateOf(message).words}, cancelled: ${stateOf(message).isCancelled}`;
     for (const view of views) {
       const message = shown.get(view);

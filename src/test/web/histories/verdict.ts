@@ -329,7 +329,7 @@ class RoomVerdict {
       const texts = this.texts.filter(({ device }) => device.person === author);
       const lines = (...types: string[]) =>
         view.messages.filter(
-          one => isKeyOf(author, one.originalAuthor ?? one.author.address) && types.includes(one.content.type),
+          one => isKeyOf(author, (one.originalAuthor ?? one.author).address) && types.includes(one.content.type),
         ).length;
       const gone = texts.filter(({ name }) => !view.texts.has(name));
       if (lines('deleted') > gone.filter(({ deletes }) => deletes.length > 0).length)

@@ -2,13 +2,13 @@ import type { CountedResponse, Extensions } from './features';
 import type { Attachment } from './files';
 import type { Person } from './people';
 import type { Problem } from './problems';
-import type { Address, ChatId, MessageId, Period, Time } from './values';
+import type { ChatId, MessageId, Period, Time } from './values';
 
 export interface Message {
   readonly id: MessageId;
   readonly author: Person;
   /** Set if this device has the message only from a publication. `author` is then the publisher. */
-  readonly originalAuthor?: Address;
+  readonly originalAuthor?: Person;
   readonly own: boolean;
   readonly time: Time;
   readonly content: Content;
@@ -23,6 +23,8 @@ export interface Message {
   readonly reactions?: readonly Reaction[];
   /** The valid responses, such as votes, oldest first. Absent unless the message's feature accepts responses. */
   readonly responses?: readonly CountedResponse[];
+  /** Whether this device gets the responses from before the user's membership only as their authors publish them. */
+  readonly mayLackResponses?: true;
   /** When the message's timer expires. */
   readonly disappears?: Time;
 }

@@ -1,7 +1,7 @@
 /** Registers the features' engine components, which are loaded once there is an account. */
 import { UserCalls } from '../engine/features/calls/user-calls';
-import { forwardEvent, hasEvents, lazyEvents, watchEvents } from '../engine/features/events';
-import type { BackgroundJob, ChatContext, Forwarder, UserContext } from '../engine/features/feature';
+import { copyEvents, forwardEvent, hasEvents, lazyEvents, watchEvents } from '../engine/features/events';
+import type { BackgroundJob, ChatContext, Forwarder, GroupCopier, UserContext } from '../engine/features/feature';
 import { chatPins } from '../engine/features/pins/chat-pins';
 import { watchPins } from '../engine/features/pins/watcher';
 import { chatPolls } from '../engine/features/polls/chat-polls';
@@ -21,3 +21,5 @@ export const userFeatures = (context: UserContext, end: AbortSignal): UserFeatur
 export const BACKGROUND_JOBS: readonly BackgroundJob[] = [watchPins, watchEvents];
 
 export const FORWARDERS: readonly Forwarder[] = [forwardEvent];
+
+export const GROUP_COPIERS: readonly GroupCopier[] = [copyEvents];

@@ -2,7 +2,7 @@
  * The interface by which a feature encodes a structured value in a text. A client without the feature shows only the
  * text.
  */
-import type { Answer, Extensions, FormatLabels, ResponseNames } from '../../model';
+import type { Answer, Extensions, FormatLabels, ResponseNames, Time } from '../../model';
 
 export interface ExtendedText {
   readonly text: string;
@@ -21,8 +21,8 @@ export interface TextFormat<Value> {
   /** Names a text in the reader's language, which follows the preview in the list of chats and in notifications. */
   label?(value: Value): keyof FormatLabels;
   readonly isEditable: boolean;
-  /** Whether the text belongs to its group, so that a publication may show it to later members. */
-  isPublishable?(value: Value): boolean;
+  /** Until when the text belongs to its group, and may be published to later members; undefined if it never does. */
+  publishableUntil?(value: Value, responses: readonly Answer[]): Time | undefined;
   readonly responses?: ResponseRules<Value>;
 }
 

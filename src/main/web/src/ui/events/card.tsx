@@ -8,6 +8,7 @@ import type { BodyProps } from '../chat/feature';
 import { canReact } from '../chat/read-only';
 import { Button } from '../components/button';
 import { Icon } from '../components/icon';
+import { nameOf } from '../shared/person';
 import { t } from '../shared/texts';
 import { isInOtherZone, localTime, weeklyUntil } from './describe';
 import { showDetails } from './details';
@@ -21,8 +22,8 @@ interface Props extends Omit<BodyProps, 'searched'> {
 /** The next occurrence of an event. If that is cancelled, the next one that takes place follows. */
 export function EventCard({ context, message, event, isTabbable }: Props): JSX.Element {
   const { chat } = context;
-  const isStandIn = message.originalAuthor !== undefined;
-  const occurrences = useMemo(() => occurrencesOf(event, message.responses, isStandIn).sort(byStart), [message]);
+  const { originalAuthor, responses, mayLackResponses } = message;
+  const occurrences = useMemo(() => occurrencesOf(event, responses, mayLackResponses).sort(byStart), [message]);
   const first = nextOf(occurrences, Date.now());
   const next = occurrences.find(one => isOpen(one, Date.now())) ?? first;
   const last = occurrences.findLast(({ isCancelled }) => !isCancelled);
@@ -31,8 +32,10 @@ export function EventCard({ context, message, event, isTabbable }: Props): JSX.E
     <div class="event-card" role="group" aria-label={event.title}>
       <small>
         <Icon name="calendar" inline /> {event.count > 1 && last ? weeklyUntil(last.start) : t('event')}
-        {isStandIn && ` · ${t('event.sharedAgain')}`}
       </small>
+      {originalAuthor && originalAuthor.address !== message.author.address && (
+        <small>{t('event.passedOn', { name: nameOf(originalAuthor) })}</small>
+      )}
       {event.description && (
         <p class="event-description" dir="auto">
           {event.description}

@@ -59,7 +59,11 @@ export function Welcome(): JSX.Element {
       key={isPrivate}
       picture={<Logo size={80} />}
       title={t(isPrivate ? 'private.title' : 'welcome.title')}
-      text={isPrivate ? t('private.text') : at.at === 'operator' && t('welcome.operator')}
+      text={
+        isPrivate
+          ? `${t('private.host', { host: location.hostname })} ${t('private.text')}`
+          : at.at === 'operator' && t('welcome.operator')
+      }
       footer={
         <>
           <Button look={isPrivate && !isHomeScreenApp() ? 'main' : 'plain'} onClick={signIn}>

@@ -6,7 +6,9 @@ import {
   type Role,
   type Time,
   type Undo,
+  type UserFeatures,
 } from '../../../model';
+import { GROUP_COPIERS } from '../../../registry/engine';
 import { base64, hex, uint, unhex, utf8 } from '../../base/bytes';
 import { activeUser } from '../../base/errors';
 import { MOVED } from '../../protocol/content';
@@ -36,6 +38,7 @@ function requireCapacity(members: Iterable<Address>): void {
 export interface GroupParts extends HousekeepingParts {
   readonly people: People;
   readonly keySharer: KeySharer;
+  readonly features: UserFeatures;
 }
 
 /** The user's actions in groups and channels. The node checks the permissions. */
@@ -215,6 +218,7 @@ export class GroupActions implements Model {
       history: state.history ? historyTerm(true) : undefined,
     };
     const next = await this.found(state.create.kind, state.title, members, terms, state.description);
+    for (const copy of GROUP_COPIERS) await copy(this.present.features, chat, next);
     // Non-admins cannot post a notice in the old channel. Its members find the new one in their chat lists.
     if (state.create.kind === 'channel' && !state.admins.includes(session.self)) return next;
     const text = `This group goes on as ${next}`;

@@ -72,6 +72,8 @@ export interface Events {
   change(view: EventView, changes: readonly EventChange[], notice: string): Promise<void>;
   /** Sends `text` privately to each remindable person. */
   remind(view: EventView, occurrence: Occurrence, text: string): Promise<void>;
+  /** Posts a group's unfinished events, without their answers, in the group that replaces it. */
+  copyAll(from: ChatId, to: ChatId): Promise<void>;
   /** The event as an iCalendar file. */
   calendarFile(view: EventView): Blob;
 }

@@ -1,6 +1,7 @@
 /** The wire formats of an event, of the responses to it, and of a link to one of its occurrences. */
 import type { Answer, ChatId, Extensions, MessageId, Time } from '../../../model';
 import { base64, concat, fromUtf8, hex, Malformed, Reader, uint, unbase64, unhex, utf8 } from '../../base/bytes';
+import { DAY, HOUR, MINUTE } from '../../base/time';
 import type { ExtendedText, TextFormat } from '../../protocol/format';
 import { encodeItem, findItem, findItems, NOTHING } from '../../protocol/items';
 import { hash, LATEST } from '../../protocol/records';
@@ -39,6 +40,8 @@ export interface CalendarEvent extends NewEvent {
   readonly isPoll?: true;
   /** Whether the author was told that later members will see the event. */
   readonly isPublishable?: true | undefined;
+  /** The event of which this is the copy in a recreated group. */
+  readonly continues?: MessageId | undefined;
 }
 
 export const CHOICES = ['yes', 'maybe', 'no'] as const;
@@ -98,7 +101,7 @@ export interface EventLink {
   readonly index: number;
 }
 
-const Item = { poll: 11, pollDate: 12, event: 15, link: 16, publishable: 18 } as const;
+const Item = { poll: 11, pollDate: 12, event: 15, link: 16, publishable: 18, continues: 20 } as const;
 const Kind = {
   vote: 0,
   rsvp: 1,
@@ -122,6 +125,8 @@ export const MAX_OTHERS = 8;
 /** The bit in an answer's mask that leaves its author out. */
 const WITHOUT_AUTHOR = 8;
 const LINK_BYTES = 65;
+/** How long an occurrence without an end stays among the upcoming ones. */
+const OPEN_END_MS = 3 * HOUR;
 
 /** Begins a reminder, and tells it from a notice. */
 export const REMINDER_SYMBOL = '⏰';
@@ -179,6 +184,7 @@ function decodeEvent(text: string, control: Uint8Array): CalendarEvent | undefin
   }));
   if (!fields?.count || !ZONE.test(fields.zone)) return undefined;
   const isPublishable = findItem(control, Item.publishable, 0) !== undefined;
+  const continues = findItem(control, Item.continues, 32);
   return {
     ...fields,
     title,
@@ -186,6 +192,7 @@ function decodeEvent(text: string, control: Uint8Array): CalendarEvent | undefin
     text,
     ...(description && { description }),
     ...(isPublishable && { isPublishable }),
+    ...(continues && { continues: hex(continues) }),
   };
 }
 
@@ -319,6 +326,18 @@ function withEdit(event: CalendarEvent, { kind, text = '' }: Answer): CalendarEv
   return withText({ ...event, ...(kind === Kind.title ? { title: text } : { description: text }) }, when);
 }
 
+export const endOf = ({ start, minutes }: Period): Time => start + (minutes * MINUTE || OPEN_END_MS);
+
+/** Returns an upper bound for the end of an event's last occurrence, without expanding the series. */
+export function endBoundOf(event: CalendarEvent, responses: readonly Answer[] = []): Time {
+  const moves = responses.flatMap(response => {
+    const change = decodeResponse(event, response);
+    return change?.type === 'move' ? change : [];
+  });
+  const ends = [event, ...moves].map(endOf);
+  return ends.reduce((a, b) => Math.max(a, b)) + (event.count - 1) * 7 * DAY + DAY;
+}
+
 const CHANGE = { name: 'eventChange', isAmendment: true } as const;
 
 export const eventFormat: TextFormat<CalendarEvent> = {
@@ -330,12 +349,16 @@ export const eventFormat: TextFormat<CalendarEvent> = {
   encode: event => ({
     text: event.text,
     extensions: base64(
-      concat(encodeItems(event), event.isPublishable ? encodeItem(Item.publishable, NOTHING) : NOTHING),
+      concat(
+        encodeItems(event),
+        event.isPublishable ? encodeItem(Item.publishable, NOTHING) : NOTHING,
+        event.continues ? encodeItem(Item.continues, unhex(event.continues)) : NOTHING,
+      ),
     ),
   }),
   preview: ({ title }) => `📅 ${title}`,
   isEditable: false,
-  isPublishable: event => event.isPublishable === true,
+  publishableUntil: (event, responses) => (event.isPublishable ? endBoundOf(event, responses) : undefined),
   responses: {
     kinds: {
       [Kind.rsvp]: { name: 'rsvp', endsWithDeparture: true },

@@ -6,14 +6,11 @@ import type { Forwarded } from '../feature';
 import { type CalendarEvent, encodeChange, type EventChange, eventFormat, hashOfEvent, withText } from './format';
 import { addWeeks, isOpen, nextOf, type Occurrence, occurrencesOf } from './occurrences';
 
-/** Returns undefined if the event still has its first schedule. */
-export function withCurrentSchedule(
-  source: CalendarEvent,
-  responses: readonly CountedResponse[],
-  now: Time,
-): Forwarded | undefined {
-  const all = occurrencesOf(source, responses);
-  if (all.every(({ changes }) => changes.length === 0)) return undefined;
+export const forwardedCopyOf = (event: CalendarEvent, responses: readonly CountedResponse[], now: Time): Forwarded =>
+  copyOf({ ...event, continues: undefined }, occurrencesOf(event, responses), now);
+
+export function copyOf(source: CalendarEvent, all: readonly Occurrence[], now: Time): Forwarded {
+  if (all.every(({ changes }) => changes.length === 0)) return { ...eventFormat.encode(source), responses: [] };
   const open = all.filter(one => isOpen(one, now));
   const first = open[0] ?? nextOf(all, now);
   const last = open.at(-1) ?? first;

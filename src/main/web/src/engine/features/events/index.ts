@@ -1,5 +1,6 @@
 /** The entry points of the events. Their implementation is loaded only where there is an event. */
 import { computed, type ReadonlySignal } from '@preact/signals';
+import type { ChatId, UserFeatures } from '../../../model';
 import { TEXT } from '../../protocol/content';
 import type { Store } from '../../store/store';
 import type { Forwarder, JobContext, UserContext } from '../feature';
@@ -35,5 +36,9 @@ export function watchEvents(context: JobContext, end: AbortSignal): () => void {
 
 export const forwardEvent: Forwarder = async ({ content, responses = [] }, now) => {
   const event = content?.type === TEXT ? eventFormat.decode(content) : undefined;
-  return event && (await import('./forward')).withCurrentSchedule(event, responses, now);
+  return event && (await import('./forward')).forwardedCopyOf(event, responses, now);
 };
+
+export async function copyEvents(features: UserFeatures, from: ChatId, to: ChatId): Promise<void> {
+  if (features.hasEvents.peek()) await (await features.events()).copyAll(from, to);
+}

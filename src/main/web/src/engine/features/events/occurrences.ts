@@ -5,12 +5,13 @@
 import * as ZonedDateTime from 'temporal-polyfill/fns/ZonedDateTime';
 import type { Address, CountedResponse, Time } from '../../../model';
 import { required } from '../../base/errors';
-import { DAY, HOUR, MINUTE } from '../../base/time';
+import { DAY, HOUR } from '../../base/time';
 import {
   AUTHOR_ALONE,
   type CalendarEvent,
   type Choice,
   decodeResponse,
+  endOf,
   type EventChange,
   type Party,
   type Rsvp,
@@ -20,8 +21,6 @@ import {
 
 /** An answer no longer counts if its occurrence is moved this far. */
 export const ANSWER_TOLERANCE_MS = 12 * HOUR;
-/** How long an occurrence without an end stays among the upcoming ones. */
-const OPEN_END_MS = 3 * HOUR;
 
 export interface GivenAnswer extends Party {
   readonly author: Address;
@@ -68,12 +67,12 @@ interface Registers {
 
 /**
  * @param responses the responses that count, oldest first
- * @param isStandIn whether this device has the event only from a publication, and so may lack earlier answers
+ * @param mayLackAnswers whether this device depends on publications for the earlier answers
  */
 export function occurrencesOf(
   event: CalendarEvent,
   responses: readonly CountedResponse[] = [],
-  isStandIn = false,
+  mayLackAnswers = false,
 ): Occurrence[] {
   const all = Array.from({ length: event.count }, (): Registers => ({ latest: {}, rsvps: new Map() }));
   let lastParty = AUTHOR_ALONE;
@@ -85,7 +84,7 @@ export function occurrencesOf(
     } else if ('andFollowing' in value) {
       for (const { latest } of all.slice(value.index, value.andFollowing ? undefined : value.index + 1))
         Object.assign(latest, { [value.type]: { ...value, response } });
-    } else if (value.type === 'answerCounts' && isStandIn) {
+    } else if (value.type === 'answerCounts' && mayLackAnswers) {
       for (const [index, count] of value.counts.entries())
         required(all[index], 'occurrence').published = { count, time: response.time };
     }
@@ -102,7 +101,7 @@ function occurrenceOf(event: CalendarEvent, index: number, registers: Registers,
   for (const { choice, party, response } of current)
     if (choice) answers[choice].push({ ...party, author: response.author });
   const own = current.find(({ response }) => response.own);
-  const earlier = [...rsvps.values()].filter(({ choice, response }) => choice && response.time <= published.time);
+  const earlier = [...rsvps.values()].filter(({ response }) => (response.firstTime ?? response.time) <= published.time);
   return {
     index,
     start,
@@ -126,18 +125,7 @@ export const headcountOf = (answers: readonly Party[]): number => answers.reduce
 export const isOpen = (occurrence: Occurrence, now: Time): boolean =>
   !occurrence.isCancelled && !isOver(occurrence, now);
 
-export const isOver = ({ start, minutes }: Schedule, now: Time): boolean =>
-  start + (minutes * MINUTE || OPEN_END_MS) <= now;
-
-/** Returns an upper bound for the end of an event's last occurrence, without expanding the series. */
-export function endBoundOf(event: CalendarEvent, responses: readonly CountedResponse[] = []): Time {
-  const moves = responses.flatMap(response => {
-    const change = decodeResponse(event, response);
-    return change?.type === 'move' ? change : [];
-  });
-  const ends = [event, ...moves].map(({ start, minutes }) => start + (minutes * MINUTE || OPEN_END_MS));
-  return ends.reduce((a, b) => Math.max(a, b)) + event.count * 7 * DAY;
-}
+export const isOver = (period: Schedule, now: Time): boolean => endOf(period) <= now;
 
 export const byStart = (a: Occurrence, b: Occurrence): number => a.start - b.start || a.index - b.index;
 

@@ -1,6 +1,6 @@
 /**
  * Keeps one invariant in each group: every part of an unfinished event's state is in a recent record that the nodes have,
- * and that every member can decrypt. A join, a purge or the retention breaks it, and a publication restores it. The job
+ * and that every member can decrypt. A join, a purge, a lost record or the retention breaks it, and a publication restores it. The job
  * stores no progress, so it can be interrupted at any point.
  */
 import type { ChatId, Time } from '../../../model';
@@ -8,31 +8,44 @@ import { byteAt, hex } from '../../base/bytes';
 import { computedList } from '../../base/signals';
 import { HOUR } from '../../base/time';
 import { type Content, DELETE, type Publication, PUBLICATION } from '../../protocol/content';
-import { isPurged, mayAmend, NOW, personOf } from '../../protocol/conversation/chat-facts';
+import { type ChatFacts, isPurged, mayAmend, NOW, personOf } from '../../protocol/conversation/chat-facts';
+import { orderOf } from '../../protocol/cursors';
 import type { Audience } from '../../protocol/e2ee/audience';
 import { isCurrentKey } from '../../protocol/e2ee/key-rules';
 import { timeOf } from '../../protocol/records';
-import { isVisible } from '../../store/chat-state';
+import { isDeleted } from '../../store/chat-state';
 import { coveredPeriods } from '../../store/coverage';
 import type { Chat } from '../../store/documents';
+import { knownAmong } from '../../store/inventory';
 import { newOutgoing } from '../../store/messages/outgoing';
 import { attemptsOf, viewOf } from '../../store/messages/stored';
 import { ChatJobs } from '../../sync/chat-jobs';
 import { cutoffOf } from '../../sync/history-state';
 import type { JobContext } from '../feature';
 import { isGroupInSync, renewalDueBefore } from '../renewal';
-import { type Snapshot, snapshotOf } from './snapshot';
-import { StoredEvents } from './stored-events';
+import { snapshotOf, type Source } from './snapshot';
+import { isInSchedule, StoredEvents } from './stored-events';
 
-/** The pause after a publication. It doubles for as long as another one is due, as during a series of joins. */
+/** The pause after a publication. It doubles for as long as another one is due although the members are the same. */
 const FIRST_BACKOFF_MS = 2_000;
-/** Answers wait for this time, and up to as long again. Otherwise each member would create a chat key after a join. */
-const ANSWER_DELAY_MS = 2_000;
+/**
+ * All but the user who has added the newest member wait for this time, and up to as long again. Otherwise each device
+ * would create a chat key after a join, and each organizer would publish the same.
+ */
+const DELAY_MS = 3_000;
+
+interface Backoff {
+  readonly ms: number;
+  /** On the monotonic clock. */
+  readonly until: number;
+  /** The number of the group's authorized ops at the time. */
+  readonly ops: number | undefined;
+}
 
 export class Publisher {
   private readonly stored: StoredEvents;
-  /** The groups in which a publication was due at the last check. `until` is on the monotonic clock. */
-  private readonly backoffs = new Map<ChatId, { readonly ms: number; readonly until: number }>();
+  /** The groups in which a publication was due at the last check. */
+  private readonly backoffs = new Map<ChatId, Backoff>();
 
   constructor(
     private readonly context: JobContext,
@@ -53,7 +66,7 @@ export class Publisher {
     const versions = computedList(() =>
       this.tables.chat
         .all()
-        .filter(({ id, hasAmendable }) => hasAmendable && isGroupInSync(context, id))
+        .filter(({ id, hasAmendable, deleting }) => hasAmendable && !deleting && isGroupInSync(context, id))
         .map(({ id, derivedFrom, publishedAfterDelete }) => [id, derivedFrom?.all, publishedAfterDelete].join(' ')),
     );
     const checkAll = (): void => versions.peek().forEach(version => jobs.run(version.replace(/ .*/, '')));
@@ -72,6 +85,7 @@ export class Publisher {
     const { session, history } = this.context;
     const { env } = session;
     if (!isGroupInSync(this.context, id)) return undefined;
+    if (this.backoffs.get(id)?.ops !== this.opCountOf(id)) this.backoffs.delete(id);
     const backoff = this.backoffs.get(id);
     if (backoff && backoff.until > env.monotonic()) return backoff.until - env.monotonic();
     await this.stored.load(id);
@@ -84,7 +98,8 @@ export class Publisher {
       return this.msUntilNextCheck(id);
     }
     const hasEvent = due.some(({ original }) => original);
-    if (!hasEvent && !backoff) return this.pause(id, ANSWER_DELAY_MS * (1 + byteAt(env.random(1), 0) / 256));
+    if (!backoff && !(hasEvent && this.hasAddedNewestMember(id)))
+      return this.pause(id, DELAY_MS * (1 + byteAt(env.random(1), 0) / 256));
     // The event stream may not have delivered a delete yet, or another organizer's publication.
     if (hasEvent) await history.resync(id);
     const unsent = new Set(
@@ -97,15 +112,24 @@ export class Publisher {
     return this.pause(id, backoff ? Math.min(HOUR, 2 * backoff.ms) : FIRST_BACKOFF_MS);
   }
 
+  private opCountOf(id: ChatId): number | undefined {
+    return this.tables.chat.peekRequired(id).derivedFrom?.counting;
+  }
+
+  private hasAddedNewestMember(id: ChatId): boolean {
+    const { group, self } = this.context.messages.facts(id);
+    return group?.memberships.reduce((a, b) => (b.from > a.from ? b : a)).addedBy === self;
+  }
+
   private pause(id: ChatId, ms: number): number {
-    this.backoffs.set(id, { ms, until: this.context.session.env.monotonic() + ms });
+    this.backoffs.set(id, { ms, until: this.context.session.env.monotonic() + ms, ops: this.opCountOf(id) });
     return ms;
   }
 
-  /** A record from a device whose clock is ahead can be published only when its time has come. */
+  /** A response from a device whose clock is ahead can be published only when its time has come. */
   private msUntilNextCheck(id: ChatId): number {
     const now = this.context.session.env.now();
-    const records = this.stored.inChat(id).flatMap(message => [message, ...(message.changes ?? [])]);
+    const records = this.stored.inChat(id).flatMap(message => message.changes ?? []);
     return records.reduce(
       (ms, { ts }) => (ts > now - FIRST_BACKOFF_MS ? Math.min(ms, ts - now + FIRST_BACKOFF_MS) : ms),
       HOUR,
@@ -113,23 +137,34 @@ export class Publisher {
   }
 
   private async dueIn(id: ChatId): Promise<Publication[]> {
-    const { session, messages, audiences } = this.context;
+    const { session, audiences } = this.context;
     const { env, store } = session;
-    const [chat, facts] = [this.tables.chat.peekRequired(id), await messages.loadFacts(id)];
+    const [chat, facts] = [this.tables.chat.peekRequired(id), await this.factsOf(id)];
     const snapshots = this.stored
       .inChat(id)
-      .filter(message => isVisible(chat, facts, message))
+      .filter(message => isInSchedule(chat, facts, message))
       .flatMap(message => snapshotOf(message, facts, env.now(), hex(env.random(32))) ?? [])
       .filter(({ lastPosted }) => this.hasAllSince(chat, lastPosted));
     if (snapshots.length === 0) return [];
-    const keys = await this.keysOfAllMembers(id, snapshots, await audiences.of(chat));
+    const all = snapshots.flatMap(({ sources }) => sources.flat());
+    const keys = await this.keysOfAllMembers(id, all, await audiences.of(chat));
+    const atNode = await knownAmong(store.db, this.tables.chat.requiredNumber(id), all.map(orderOf));
     const dueBefore = renewalDueBefore(store);
-    return snapshots.flatMap(({ sources, publications }) => {
-      const isAvailable = sources.every(ofPart =>
-        ofPart.some(one => one.ts >= dueBefore && keys.has(one.keyId) && !isPurged(facts, one)),
-      );
-      return isAvailable ? [] : publications;
-    });
+    // The user's other devices do not fetch what she has deleted together with the chat.
+    const isAvailable = (one: Source): boolean =>
+      one.ts >= dueBefore &&
+      keys.has(one.keyId) &&
+      atNode.has(orderOf(one)) &&
+      !isPurged(facts, one) &&
+      !isDeleted(chat, one);
+    return snapshots.flatMap(({ sources, publications }) =>
+      sources.every(ofPart => ofPart.some(isAvailable)) ? [] : publications,
+    );
+  }
+
+  /** The user's blocks are private, and must not take an event from the group. */
+  private async factsOf(id: ChatId): Promise<ChatFacts> {
+    return { ...(await this.context.messages.loadFacts(id)), blocked: () => false };
   }
 
   /** Whether no message since a time has expired before this device could fetch it. It might have been a delete. */
@@ -143,11 +178,11 @@ export class Publisher {
   /** Returns the ids of those chat keys of the sources that every current member has, or may request. */
   private async keysOfAllMembers(
     chat: ChatId,
-    snapshots: readonly Snapshot[],
+    sources: readonly Source[],
     audience: Audience,
   ): Promise<Set<string | undefined>> {
     const { chatKeys } = this.context;
-    const used = new Set(snapshots.flatMap(({ sources }) => sources.flat()).map(({ keyId }) => keyId));
+    const used = new Set(sources.map(({ keyId }) => keyId));
     const ids = new Set<string>();
     for (const key of [...(await chatKeys.of(chat)).values()].filter(({ id }) => used.has(id))) {
       const isForAll = key.shared ? audience.history : isCurrentKey(key, audience);
@@ -160,8 +195,8 @@ export class Publisher {
   /** Chooses the stand-ins again whose publications a new op may have authorized or invalidated. */
   private async reauthorize(id: ChatId): Promise<void> {
     const { messages } = this.context;
-    const [chat, facts] = [this.tables.chat.peekRequired(id), await messages.loadFacts(id)];
-    const hidden = this.stored.inChat(id).filter(one => one.publication && !isVisible(chat, facts, one));
+    const [chat, facts] = [this.tables.chat.peekRequired(id), await this.factsOf(id)];
+    const hidden = this.stored.inChat(id).filter(one => one.publication && !isInSchedule(chat, facts, one));
     const ids = [...(chat.unauthorizedPublications ?? []), ...hidden.map(one => one.id)];
     if (ids.length > 0) await messages.applyPublications(id, ids);
   }

@@ -1,8 +1,8 @@
 /** The part of an event's current state that the user may publish, and the records that already contain it. All pure. */
 import type { Time } from '../../../model';
-import { hex } from '../../base/bytes';
 import { required } from '../../base/errors';
 import { append } from '../../base/lists';
+import { HOUR } from '../../base/time';
 import { contentIn, type Publication, PUBLICATION, TEXT } from '../../protocol/content';
 import { type ChatFacts, mayAmend, mayRespond, NOW } from '../../protocol/conversation/chat-facts';
 import { textPublishedBy } from '../../protocol/conversation/publications';
@@ -16,6 +16,7 @@ import {
 import { encodePublishedResponse, type PublishedResponse, type PublishedText } from '../../protocol/publication';
 import { hlcAt } from '../../protocol/records';
 import type { Message } from '../../store/documents';
+import { mayLackResponses } from '../../store/messages/stand-in';
 import { postedOf, viewOf } from '../../store/messages/stored';
 import { decodeResponse, encodeAnswerCounts, eventFormat, latestEdits } from './format';
 import { isOver, occurrencesOf } from './occurrences';
@@ -24,7 +25,7 @@ import { isOver, occurrencesOf } from './occurrences';
 const MAX_RESPONSE_BYTES = 39_000;
 
 /** A record that contains a part of an event's state: the original, or a publication. */
-export type Source = Pick<Message, 'id' | 'author' | 'ts' | 'keyId'>;
+export type Source = Pick<Message, 'id' | 'author' | 'ts' | 'hlc' | 'keyId'>;
 
 export interface Snapshot {
   /** More than one only if the state exceeds the size of a message. */
@@ -43,55 +44,74 @@ export interface Snapshot {
 export function snapshotOf(message: Message, facts: ChatFacts, now: Time, countsId: string): Snapshot | undefined {
   const { content, question, disappearsAt } = viewOf(message, facts, now);
   const event = content?.type === TEXT ? eventFormat.decode(content) : undefined;
-  if (!event?.isPublishable || !question || disappearsAt || message.ts > now || !mayRespond(facts, facts.self, NOW))
-    return undefined;
+  if (!event?.isPublishable || !question || disappearsAt || !mayRespond(facts, facts.self, NOW)) return undefined;
   const [text, changes] = [postedOf(message), message.changes ?? []];
   const valid = validResponses(text, question, changes, facts).filter(({ ts }) => ts <= now);
   const counted = valid.map(one => ({ ...countedResponseOf(one, facts), published: asPublished(one) }));
-  const occurrences = occurrencesOf(event, counted, !!message.publication);
+  const occurrences = occurrencesOf(event, counted, mayLackResponses(message, facts));
   const coming = new Set(occurrences.flatMap(one => (isOver(one, now) ? [] : one.index)));
   if (coming.size === 0) return undefined;
 
   const original = mayAmend(facts, { author: facts.self, hlc: NOW }, text) ? originalOf(message) : undefined;
   const amendments = new Set(original && [...occurrences.flatMap(one => one.changes), ...latestEdits(counted)]);
-  const responses = counted.flatMap(one => {
-    const answer = one.own ? decodeResponse(event, one) : undefined;
-    return amendments.has(one) || (answer?.type === 'rsvp' && coming.has(answer.index)) ? one.published : [];
+  const answers = counted.filter(one => {
+    const answer = decodeResponse(event, one);
+    return answer?.type === 'rsvp' && answer.choice && coming.has(answer.index);
   });
+  const responses = [...counted.filter(one => amendments.has(one)), ...answers.filter(({ own }) => own)].map(
+    one => one.published,
+  );
   if (!original && responses.length === 0) return undefined;
 
-  const sourcesByResponse = new Map<string, Source[]>();
-  const ids = new Set(responses.map(({ id }) => id));
-  for (const one of responsesAndCopies(text, changes, facts))
-    if (ids.has(one.id) && one.content.hash === question.hash)
-      append(sourcesByResponse, fingerprintOf(asPublished(one)), one.publication ?? one);
-  const textSources = [
-    ...(message.publication ? [] : [message]),
-    ...changes.filter(one => textPublishedBy(one, facts)?.text === message.text),
-  ];
-  const counts = occurrences.map(
-    ({ answers, missingAnswers }) => Object.values(answers).flat().length + missingAnswers,
+  const sourcesOf = indexSources(
+    responsesAndCopies(text, changes, facts).filter(one => one.content.hash === question.hash),
   );
-  const answerCounts = { id: countsId, author: facts.self, ts: now, hlc: hlcAt(now), ...encodeAnswerCounts(counts) };
+  const sources = responses.map(sourcesOf);
+  const byOrganizers = changes.filter(one => textPublishedBy(one, facts));
+  if (original) {
+    sources.push(sourcesOfText(message, original, facts, now));
+    // A member who cannot read an answer needs a later count, to know that it is missing.
+    for (const { published, time } of answers)
+      sources.push([...sourcesOf(published), ...byOrganizers.filter(({ ts }) => ts >= time)]);
+    const counts = occurrences.map(one => Object.values(one.answers).flat().length + one.missingAnswers);
+    responses.push({ id: countsId, author: facts.self, ts: now, hlc: hlcAt(now), ...encodeAnswerCounts(counts) });
+  }
+  const header = { type: PUBLICATION, target: message.id, original, hash: question.hash } as const;
   return {
-    publications: splitBySize(original ? [...responses, answerCounts] : responses).map(some => ({
-      type: PUBLICATION,
-      target: message.id,
-      original,
-      hash: question.hash,
-      responses: some,
-    })),
-    sources: [
-      ...(original ? [textSources] : []),
-      ...responses.map(one => required(sourcesByResponse.get(fingerprintOf(one)), 'source')),
-    ],
-    lastPosted: Math.max(message.ts, ...textSources.map(({ ts }) => ts)),
+    publications: splitBySize(responses).map(some => ({ ...header, responses: some })),
+    sources,
+    lastPosted: Math.max(message.ts, ...byOrganizers.map(({ ts }) => ts)),
   };
+}
+
+/** Returns a lookup of the records that contain a response. It ignores the HLC timestamp, which a re-upload can change. */
+function indexSources(all: readonly PostedResponse[]): (response: PublishedResponse) => Source[] {
+  const keyOf = ({ id, author, ts, kind, subKey, payload, text }: PublishedResponse): string =>
+    [id, author, ts, kind, subKey, payload, text].join();
+  const sources = new Map<string, Source[]>();
+  for (const one of all) append(sources, keyOf(asPublished(one)), one.publication ?? one);
+  return response => required(sources.get(keyOf(response)), 'source');
+}
+
+/**
+ * Returns the records with an event's text. A newcomer shows the latest publication, so one with other words outdates the
+ * earlier records. It does so only after an hour, or two devices that disagree would publish without end.
+ */
+function sourcesOfText(message: Message, original: PublishedText, facts: ChatFacts, now: Time): Source[] {
+  const sources: Source[] = message.publication ? [] : [message];
+  let lastFalse = 0;
+  for (const change of message.changes ?? []) {
+    const published = textPublishedBy(change, facts);
+    if (published?.text === original.text && published.extensions === original.extensions) sources.push(change);
+    else if (published) lastFalse = Math.max(lastFalse, change.ts);
+  }
+  return sources.filter(({ ts }) => ts > Math.min(lastFalse, now - HOUR));
 }
 
 /** Returns an event as it was first posted, without the message that it has replied to. */
 function originalOf(message: Message): PublishedText | undefined {
-  const content = contentIn(message);
+  const content = message.changes?.find(({ id }) => id === message.publication?.id)?.content ?? contentIn(message);
+  if (content?.type === PUBLICATION) return content.original && { ...content.original, extensions: message.control };
   if (content?.type !== TEXT) return undefined;
   const { digest, ts } = stableIdOf(message) === message.id ? message : required(content.repeats, 'attempt');
   const event = eventFormat.encode(required(eventFormat.decode(content), 'event'));
@@ -102,9 +122,6 @@ function asPublished({ id, author, ts, hlc, content }: PostedResponse): Publishe
   const { kind, subKey, payload, text } = content;
   return { id, author, ts, hlc, kind, subKey, payload, text };
 }
-
-/** Omits the HLC timestamp, which a re-upload can change. */
-const fingerprintOf = (response: PublishedResponse): string => hex(encodePublishedResponse({ ...response, hlc: '0' }));
 
 function splitBySize(responses: readonly PublishedResponse[]): PublishedResponse[][] {
   const parts: PublishedResponse[][] = [];

@@ -2,7 +2,9 @@ import { signal } from '@preact/signals';
 import type { ChatId, MessageId } from '../../../model';
 import { chunks } from '../../base/lists';
 import { contentIn, TEXT } from '../../protocol/content';
-import type { Message } from '../../store/documents';
+import type { ChatFacts } from '../../protocol/conversation/chat-facts';
+import { isVisible } from '../../store/chat-state';
+import type { Chat, Message } from '../../store/documents';
 import { candidatesIn, messagesAt } from '../../store/search/candidates';
 import { EXTENSIONS_FRAGMENT } from '../../store/search/filter';
 import type { Store } from '../../store/store';
@@ -14,6 +16,10 @@ function isEvent(message: Message): boolean {
   const content = message.closed ? undefined : contentIn(message);
   return content?.type === TEXT && eventFormat.decode(content) !== undefined;
 }
+
+/** Whether the user sees a stored event. One that belongs to its group outlasts the deletion of the chat. */
+export const isInSchedule = (chat: Chat, facts: ChatFacts, message: Message): boolean =>
+  isVisible(message.digest && chat.role ? {} : chat, facts, message);
 
 /** Finds the events of a stored chat with the search index, in pages. */
 async function* eventsIn({ db, tables }: Store, chat: ChatId): AsyncGenerator<Message[]> {

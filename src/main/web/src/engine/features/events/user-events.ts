@@ -8,9 +8,9 @@ import { isMember, mayAmend, mayRespond, NOW, personOf } from '../../protocol/co
 import { stableIdOf } from '../../protocol/conversation/repeats';
 import { membersOf } from '../../protocol/group';
 import { timeOf } from '../../protocol/records';
-import { isVisible } from '../../store/chat-state';
 import type { Message, Outgoing } from '../../store/documents';
 import { newOutgoing } from '../../store/messages/outgoing';
+import { mayLackResponses } from '../../store/messages/stand-in';
 import { acceptDialog } from '../actions/accept';
 import type { UserContext } from '../feature';
 import type { Attendance, Attendee, EventDate, Events, EventView } from './api';
@@ -22,13 +22,15 @@ import {
   encodeEdit,
   encodeLink,
   encodeRsvp,
+  endBoundOf,
   type EventChange,
   type EventEdit,
   eventFormat,
   latestEdits,
 } from './format';
-import { byStart, endBoundOf, type GivenAnswer, type Occurrence, occurrencesOf } from './occurrences';
-import { StoredEvents } from './stored-events';
+import { copyOf } from './forward';
+import { byStart, type GivenAnswer, isOpen, type Occurrence, occurrencesOf } from './occurrences';
+import { isInSchedule, StoredEvents } from './stored-events';
 
 const REMINDER_INTERVAL_MS = HOUR;
 const WEEK = 7 * DAY;
@@ -56,9 +58,11 @@ export class UserEvents implements Events {
       .filter(id => this.endBound(id).value > session.env.now())
       .map(id => this.storedView(id).value);
     const unsent = this.tables.outgoing.ids.value.map(id => this.unsentView(id));
-    return [...sent, ...unsent]
+    const all = [...sent, ...unsent]
       .flatMap(view => view ?? [])
       .filter(({ chat }) => isAccepted(chat.id) && (chat.peer ? !chat.peer.blocked : chat.role));
+    const copies = all.filter(({ event }) => event.continues);
+    return all.filter(view => !copies.some(copy => this.replaces(copy, view)));
   });
 
   constructor(private readonly context: UserContext) {
@@ -108,6 +112,31 @@ export class UserEvents implements Events {
     for (const { chat } of this.stored.byId.peek().values()) await this.context.messages.loadFacts(chat);
   }
 
+  async copyAll(from: ChatId, to: ChatId): Promise<void> {
+    const { env } = this.context.session;
+    await this.load([from]);
+    const { timer } = this.context.conversationOf(to);
+    const entries = this.stored.inChat(from).flatMap(message => {
+      const { event, occurrences = [] } = this.storedView(message.id).peek() ?? {};
+      if (!event?.isPublishable || message.until || !occurrences.some(one => isOpen(one, env.now()))) return [];
+      const { responses, ...text } = copyOf({ ...event, continues: stableIdOf(message) }, occurrences, env.now());
+      const copy = newOutgoing(env, to, { type: TEXT, ...text, forwarded: true, timer });
+      return [copy, ...responses.map(one => newOutgoing(env, to, { ...one, type: RESPONSE, target: copy.id }))];
+    });
+    if (entries.length > 0) await this.enqueue(entries);
+  }
+
+  /** Whether a copy in a recreated group replaces an event. Any member's does so only if the old group has no admin. */
+  private replaces(copy: EventView, { chat, id }: EventView): boolean {
+    const { messages, people, session } = this.context;
+    const source = this.rowOf(id).value?.message;
+    if (!source || copy.event.continues !== stableIdOf(source)) return false;
+    const facts = messages.facts(chat.id);
+    const { author, hlc } = this.rowOf(copy.id).value?.message ?? { author: session.self, hlc: NOW };
+    const isOrphaned = facts.group?.admins.every(admin => people.at(admin).value.outside) ?? false;
+    return isOrphaned ? facts.group?.byUser.has(author) === true : mayAmend(facts, { author, hlc }, source);
+  }
+
   isNewcomer(): boolean {
     const { env, self } = this.context.session;
     return this.tables.chat.all().some(({ role, joined = '0', addedBy }) => {
@@ -136,7 +165,7 @@ export class UserEvents implements Events {
     const { contents, messages, conversationOf, isAccepted } = this.context;
     const facts = messages.facts(chatId);
     const isSent = 'author' in message;
-    if (isSent && !isVisible(this.tables.chat.getRequired(chatId), facts, message)) return undefined;
+    if (isSent && !isInSchedule(this.tables.chat.getRequired(chatId), facts, message)) return undefined;
     const { content, responses, question } = isSent ? contents.view(chatId, message) : contents.viewOfOutgoing(message);
     const event = content?.type === TEXT && eventFormat.decode(content);
     if (!event) return undefined;
@@ -147,7 +176,7 @@ export class UserEvents implements Events {
       id: message.id,
       event,
       hash: required(question, 'question').hash,
-      occurrences: occurrencesOf(event, responses, isSent && !!message.publication),
+      occurrences: occurrencesOf(event, responses, isSent && mayLackResponses(message, facts)),
       isSent,
       hasUnsent: !isSent || this.hasUnsentResponse(message.id).value,
       mayAnswer: isActive && mayRespond(facts, facts.self, NOW),

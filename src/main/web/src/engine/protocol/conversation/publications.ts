@@ -24,7 +24,6 @@ export function mayPublish(
   const purges = facts.roster?.purgesOf(publication) ?? [];
   return (
     facts.group !== undefined &&
-    text.ts <= publication.ts &&
     mayAmend(facts, publication, { author: text.author, hlc: hlcAt(text.ts) }) &&
     !isAfterRetirement(facts, publication) &&
     purges.every(({ by }) => by === personOf(facts, publication.author))

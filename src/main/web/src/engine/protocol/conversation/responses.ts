@@ -1,5 +1,5 @@
 /** The responses to one text: a last-write-wins register for each person, kind and sub-key. */
-import type { Address, CountedResponse, MessageId } from '../../../model';
+import type { Address, CountedResponse, MessageId, Time } from '../../../model';
 import { append } from '../../base/lists';
 import { type Content, type Publication, PUBLICATION, type Response, RESPONSE, targetsOf } from '../content';
 import { type Question, responseKind } from '../extensions';
@@ -48,6 +48,8 @@ export function withinResponseLimit<T extends Posted>(changes: readonly T[]): re
 export interface PostedResponse extends Posted {
   readonly content: Response;
   readonly publication?: Posted;
+  /** See {@link CountedResponse.firstTime}. */
+  readonly firstTime?: Time | undefined;
 }
 
 /** Returns the responses to a text, followed by the copies that their publishers were authorized to make. */
@@ -89,12 +91,15 @@ export function validResponses(
 ): PostedResponse[] {
   const originals = new Set(changes.map(({ id }) => id));
   const latest = new Map<string, PostedResponse>();
+  const firstTimes = new Map<string, Time>();
   for (const response of responsesAndCopies(text, changes, facts)) {
-    if (response.publication && originals.has(response.id)) continue;
     const key = `${personOf(facts, response.author)} ${slotOf(response.id, response.content)}`;
+    if (response.publication) firstTimes.set(key, Math.min(response.ts, firstTimes.get(key) ?? Infinity));
+    if (response.publication && originals.has(response.id)) continue;
     if (supersedes(facts, response, latest.get(key))) latest.set(key, response);
   }
-  return [...latest.values()].sort(bySignedTime).filter(response => {
+  const winners = [...latest].map(([key, response]) => ({ ...response, firstTime: firstTimes.get(key) }));
+  return winners.sort(bySignedTime).filter(response => {
     const { content } = response;
     const isAuthorized = isAmendment(content) ? mayAmend(facts, response, text) : isCounted(facts, response);
     // Check the content hash too: with a false repeat, an author can make the target's id refer to another text.
@@ -104,11 +109,21 @@ export function validResponses(
 
 /** Attributes a response to the person whose signature this device has verified. */
 export function countedResponseOf(response: PostedResponse, facts: ChatFacts): CountedResponse {
-  const { content, publication, ts: time } = response;
+  const { content, publication, ts: time, firstTime = time } = response;
   const { kind, subKey, payload, text } = content;
   const author = personOf(facts, (publication ?? response).author);
   const own = author === facts.self;
-  return { kind, subKey, payload, ...(text && { text }), author, own, time, ...(publication && { isCopy: true }) };
+  return {
+    kind,
+    subKey,
+    payload,
+    ...(text && { text }),
+    author,
+    own,
+    time,
+    ...(firstTime < time && { firstTime }),
+    ...(publication && { isCopy: true }),
+  };
 }
 
 /** Whether a response is tallied. That of a former member is not, or one who returns with a new key would vote twice. */

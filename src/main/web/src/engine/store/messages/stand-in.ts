@@ -5,9 +5,9 @@ import type { ChatFacts } from '../../protocol/conversation/chat-facts';
 import { bySignedTime } from '../../protocol/conversation/posted';
 import { textPublishedBy } from '../../protocol/conversation/publications';
 import { knownExtensions } from '../../protocol/extensions';
+import { memberSince, roleOf } from '../../protocol/group';
 import { hlcAt } from '../../protocol/records';
-import { isDeleted } from '../chat-state';
-import type { Change, Chat, Message } from '../documents';
+import type { Change, Message } from '../documents';
 
 /** Whether a row gives way to the decrypted message. */
 export const isProvisional = ({ closed, publication }: Message): boolean => Boolean(closed ?? publication);
@@ -15,19 +15,22 @@ export const isProvisional = ({ closed, publication }: Message): boolean => Bool
 /** Returns whose signature this device has verified for a text's words, and therefore whose name it shows. */
 export const signerOf = ({ author, publication }: Message): Address => publication?.author ?? author;
 
+/** Whether a text may have responses that this device gets only from their authors' publications. */
+export function mayLackResponses({ publication, digest, shared, hlc }: Message, { group, self }: ChatFacts): boolean {
+  if (publication) return true;
+  if (!digest || !group || !roleOf(group, self) || (shared && group.history)) return false;
+  return memberSince(group, self) > BigInt(hlc);
+}
+
 /** Builds a text from the latest valid publication among its changes. */
-export function standInFor(
-  id: MessageId,
-  changes: readonly Change[],
-  chat: Chat,
-  facts: ChatFacts,
-): Message | undefined {
+export function standInFor(id: MessageId, changes: readonly Change[], facts: ChatFacts): Message | undefined {
   const latest = [...changes].sort(bySignedTime).findLast(one => textPublishedBy(one, facts));
   const original = latest && textPublishedBy(latest, facts);
   if (!original) return undefined;
-  const { author, ts, digest, text } = original;
-  // A user who has cleared the chat still gets what is published afterwards.
-  const hlc = isDeleted(chat, { author, hlc: hlcAt(ts) }) ? latest.hlc : hlcAt(ts);
+  const { author, digest, text } = original;
+  // A first attempt can be dated in the future, since no node needs to have accepted it.
+  const ts = Math.min(original.ts, latest.ts);
+  const hlc = hlcAt(ts);
   const publication = { id: latest.id, author: latest.author, ts: latest.ts, hlc: latest.hlc };
   const control = knownExtensions(original) ?? '';
   return { id, author, ts, hlc, type: TEXT, text, control, encrypted: true, shared: true, digest, publication };

@@ -25,7 +25,7 @@ import { formatLabel, knownExtensions } from '../../protocol/extensions';
 import { slotOf, withinResponseLimit } from '../../protocol/conversation/responses';
 import { attachmentOf, type FileItem } from '../../protocol/files/item';
 import { clean } from '../../protocol/names';
-import { compareHlc, hlcAt } from '../../protocol/records';
+import { compareHlc } from '../../protocol/records';
 import type { Preview } from '../chat/summary';
 import type { Change, Message } from '../documents';
 import { signerOf } from './stand-in';
@@ -72,8 +72,6 @@ export const isPrefetched = (file: FileItem): boolean =>
 
 export const postedOf = (message: Message): Posted => ({
   ...message,
-  // The rules need a stand-in's original time, wherever it is sorted.
-  ...(message.publication && { hlc: hlcAt(message.ts) }),
   content: message.closed || message.erased ? undefined : contentIn(message),
 });
 

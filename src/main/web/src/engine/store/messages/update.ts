@@ -174,7 +174,7 @@ export class Update {
       const [known, waiting] = [await this.rows.get(id), await this.rows.waiting(id)];
       const isMissing = known ? isProvisional(known) : !waiting.storedAs;
       const changes = isMissing ? (known?.changes ?? waiting.changes) : [];
-      const standIn = standInFor(id, changes, this.chat, this.facts);
+      const standIn = standInFor(id, changes, this.facts);
       this.note('unauthorizedPublications', id, !standIn && changes.some(repeatsText));
       if (!standIn || standIn.publication?.id === known?.publication?.id) continue;
       await this.rows.putWaiting({ target: id, changes: [] });
@@ -191,13 +191,16 @@ export class Update {
     this.chat = { ...this.chat, hasAmendable: true, [list]: next };
   }
 
-  /** Whether a change would show a deleted text to the members who have joined since its delete. */
-  private revives(change: Change, text: Message): boolean {
-    if (!textPublishedBy(change, this.facts)) return false;
+  /** Whether new changes reveal a publication that shows a deleted text to those who have joined since its delete. */
+  private isPublishedAfterDelete(text: Message, incoming: readonly Change[]): boolean {
+    if (!incoming.some(one => isDelete(one) || repeatsText(one))) return false;
+    const changes = [...(text.changes ?? []), ...incoming];
+    const publications = changes.filter(one => textPublishedBy(one, this.facts));
+    if (publications.length === 0) return false;
     // A tombstone lacks the time of its delete, and a first download gets the older publications after it.
     if (text.erased) return !text.erased.hasDisappeared && this.syncedAt > 0;
-    const deletes = deletesOf(postedOf(text), text.changes ?? [], this.facts);
-    return deletes.length > 0 && deletes.every(({ hlc }) => compareHlc(hlc, change.hlc) < 0);
+    const deletes = deletesOf(postedOf(text), changes, this.facts);
+    return deletes.length > 0 && publications.some(({ hlc }) => deletes.every(one => compareHlc(one.hlc, hlc) < 0));
   }
 
   /** Removes an undecrypted message that turns out to need no row of its own. */
@@ -328,7 +331,7 @@ export class Update {
 
   private async addChanges(target: MessageId, incoming: readonly Change[]): Promise<void> {
     const message = await this.rows.get(target);
-    if (message && incoming.some(one => this.revives(one, message))) this.note('publishedAfterDelete', target, true);
+    if (message && this.isPublishedAfterDelete(message, incoming)) this.note('publishedAfterDelete', target, true);
     if (message?.erased)
       return eraseSigned(
         this.rows.write,
