@@ -99,6 +99,10 @@ test('readers answer without opening the chat, and only those without an answer 
     messages.value.flatMap(({ content }) => (content.type === 'text' && decodeLink(content)) || []);
   await until(() => reminders().length > 0, 'the reminder');
   assert.deepEqual(reminders(), [{ chat: id, event: view.id, index: 0 }]);
+
+  const move = { type: 'move', index: 0, andFollowing: false, start: TRAINING.start + DAY, minutes: 0 } as const;
+  await events.change(view, [move], 'Moved');
+  assert.equal(namesOf(events.attendance(view, (await eventAt(ada)).first).remindable), 'Ben,Cem,Dan');
 });
 
 test('a past series is not expanded for the upcoming events, unless a date is moved into the future', async () => {

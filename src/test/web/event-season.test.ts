@@ -53,6 +53,7 @@ const relocate = (device: Device, place: string, index = 0) =>
 /** Lets somebody join the club's group by its link. */
 async function join({ world, a, club }: Cast, name: string, node = a): Promise<Device> {
   const device = (await userActions.newcomer(world, name, 'page', node, club))!;
+  await onceCaughtUp(world, async () => assert.equal(pageOf(device).connection.value.catchingUp, false));
   await world.settle(MINUTE);
   return device;
 }
@@ -67,7 +68,7 @@ async function passDays(world: World, days: number): Promise<void> {
   await world.settle(MINUTE);
 }
 
-/** Devices publish nothing while their node catches up after a partition, which takes real time. */
+/** Devices publish nothing while their node catches up with a peer, which takes real time. */
 const onceCaughtUp = (world: World, check: () => Promise<void>) =>
   eventually(async () => {
     await world.settle();

@@ -65,6 +65,8 @@ for (const kind of ['closed', 'listed']) {
       await idle(device);
       assert.equal((await messageIn(chat, 'Goodbye')).author.name, `Coach ${kind}`);
       await gone(chat, 'Rude');
+      const { content } = chat.messages.value.at(-1)!;
+      if (kind === 'closed') assert.deepEqual(content, { type: 'member', change: 'lost_access' });
       await eventually(async () =>
         assert.deepEqual(
           (await eventIn(device, id)).occurrences.map(({ place }) => place),

@@ -213,3 +213,13 @@ test('an organizer who has the event publishes it again after a false publicatio
 
   assert.deepEqual(snapshotOf(row, { ...FACTS, self: ADA }, DAY, idOf(1))?.sources, [[]]);
 });
+
+test('a stand-in keeps its publisher while the words are the same, and prefers the author', async () => {
+  const [byBen, byAda] = [publication(BEN, 200), publication(ADA, 300)];
+
+  for (const messages of [
+    [byBen, byAda],
+    [byAda, publication(BEN, 400)],
+  ])
+    assert.equal((await rowAfter(messages))?.publication?.author, BEN);
+});

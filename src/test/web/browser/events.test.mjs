@@ -89,6 +89,8 @@ test('a club plans its weekly training in two time zones', async () => {
   await press(ada, 'Change and tell everybody');
   const question = ken.getByRole('group', { name: /Are you coming.*Regatta/ });
   await button(question, 'Yes').click();
+  await press(ken, 'Undo');
+  await button(question, 'Yes').click();
   await question.waitFor({ state: 'hidden' });
   await press(ada, 'Answer for children or guests');
   await ada.getByLabel('Names').fill('Mia, Tom');

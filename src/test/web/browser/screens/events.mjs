@@ -8,6 +8,7 @@ const TRAINING = {
   place: 'At the boathouse',
   description: 'Bring a towel and water.\nWe meet at the gate ten minutes before.',
   count: 8,
+  isPublishable: true,
   zone: 'Europe/Berlin',
 };
 
@@ -26,7 +27,7 @@ const arriving =
     );
 
 const club = chat('Rowing club');
-const training = steps(club, arriving(TRAINING), see('View event'));
+export const training = steps(club, arriving(TRAINING), see('View event'));
 const details = steps(training, press('View event'), see('Add to calendar'));
 const fill = (label, text) => page => page.getByLabel(label).fill(text);
 const repeat = page => page.getByRole('switch', { name: 'Repeat every week' }).check();

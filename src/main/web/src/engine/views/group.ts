@@ -13,6 +13,7 @@ import {
   memberSince,
   membersOf,
   type Op,
+  removedAt,
 } from '../protocol/group';
 import { descriptionIn, pinsIn } from '../protocol/group-info';
 import { clean } from '../protocol/names';
@@ -160,7 +161,20 @@ export class GroupView {
     const [stored, state] = [this.stored.value, this.state.value];
     if (!stored || !state) return [];
     const admissions = admissionsOf(stored, state, this.roster.value?.log?.access ?? []);
-    return [...(stored.log?.access ?? []), ...admissions].filter(({ user }) => !isOwn(this.session, user));
+    return [...(stored.log?.access ?? []), ...admissions, ...this.departures.value].filter(
+      ({ user }) => !isOwn(this.session, user),
+    );
+  });
+
+  /** A closed group has no op for a member's leave of the network, so its notice comes from the roster. */
+  private readonly departures = computed<readonly AccessChange[]>(() => {
+    const roster = resolved(this.roster.value?.ops ?? []);
+    if (!roster || this.state.value?.listed) return [];
+    const joined = timeOf(this.session.store.tables.chat.at(this.chat).peek()?.joined ?? '0');
+    return this.departed.value.flatMap(({ person: { address: user } }) => {
+      const time = Math.min(timeOf(String(removedAt(roster, user))), this.session.env.now());
+      return time > joined ? { user, hasAccess: false, received: time, shown: time } : [];
+    });
   });
 
   constructor(

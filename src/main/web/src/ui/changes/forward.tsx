@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Chat, Message } from '../../model';
+import { UI_FEATURES } from '../../registry/ui';
 import { Button } from '../components/button';
 import { Sheet } from '../components/sheet';
 import { CheckRow } from '../components/switch';
@@ -36,7 +37,11 @@ export function Forward({
     );
   };
   return (
-    <Sheet title={t('forward.title')} onClose={onClose}>
+    <Sheet
+      title={t('forward.title')}
+      text={UI_FEATURES.map(one => one.forwardNotice?.(message)).find(Boolean)}
+      onClose={onClose}
+    >
       <Recipients
         row={one => (
           <CheckRow

@@ -41,6 +41,8 @@ export interface UiFeature {
   readonly messageLine?: MessageLine;
   /** An entry in the menu of a message. */
   messageAction?(context: FeatureContext, message: Message): MenuItem | undefined;
+  /** What the user should know before forwarding one of the feature's messages. */
+  forwardNotice?(message: Message): string | undefined;
   readonly attachEntries?: readonly AttachEntry[];
   /** Buttons in the header of a chat. Reactive. */
   headerActions?(context: FeatureContext): readonly MenuItem[];

@@ -4,6 +4,7 @@ import { useMemo } from 'preact/hooks';
 import { type CalendarEvent, encodeRsvp, type EventLink } from '../../engine/features/events/format';
 import { byStart, isOpen, nextOf, occurrencesOf } from '../../engine/features/events/occurrences';
 import { clean } from '../../engine/protocol/names';
+import type { Person } from '../../model';
 import type { BodyProps } from '../chat/feature';
 import { canReact } from '../chat/read-only';
 import { Button } from '../components/button';
@@ -19,6 +20,8 @@ interface Props extends Omit<BodyProps, 'searched'> {
   event: CalendarEvent;
 }
 
+const currentKeyOf = ({ address, current = address }: Person): string => current;
+
 /** The next occurrence of an event. If that is cancelled, the next one that takes place follows. */
 export function EventCard({ context, message, event, isTabbable }: Props): JSX.Element {
   const { chat } = context;
@@ -33,7 +36,7 @@ export function EventCard({ context, message, event, isTabbable }: Props): JSX.E
       <small>
         <Icon name="calendar" inline /> {event.count > 1 && last ? weeklyUntil(last.start) : t('event')}
       </small>
-      {originalAuthor && originalAuthor.address !== message.author.address && (
+      {originalAuthor && currentKeyOf(originalAuthor) !== currentKeyOf(message.author) && (
         <small>{t('event.passedOn', { name: nameOf(originalAuthor) })}</small>
       )}
       {event.description && (

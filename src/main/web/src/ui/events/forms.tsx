@@ -74,7 +74,7 @@ export function NewEventForm({ onSend, onClose }: FormProps): JSX.Element {
   return (
     <Sheet
       title={t('event.new')}
-      text={t(timer ? 'event.new.disappears' : peer ? 'event.new.inDialog' : 'event.new.text')}
+      text={t(timer ? 'event.new.disappears' : peer ? 'event.new.text' : 'event.forLaterMembers')}
       onClose={onClose}
     >
       <Form action={t('event.send')} disabled={!clean(title) || !schedule || hasWrongCount} onSubmit={send}>

@@ -35,6 +35,10 @@ export const events: UiFeature = {
       </>
     );
   },
+  forwardNotice({ content }) {
+    const event = content.type === 'text' ? eventFormat.decode(content) : undefined;
+    return event && (event.isPublishable ? `${t('event.forward')} ${t('event.forLaterMembers')}` : t('event.forward'));
+  },
   attachEntries: [{ icon: 'calendar', label: 'event', Form: lazy(async () => (await import('./forms')).NewEventForm) }],
   AccountDeletionNotice: lazy(async () => (await import('./own-events')).OwnEvents),
   ListRow: () => (useParley().features.hasEvents.value ? <NextDateRow /> : null),

@@ -22,10 +22,11 @@ function Question({ events, view, occurrence }: Selection): JSX.Element {
   // The second tap of a double tap must not answer for the date that comes next.
   const isClickable = useClickGuard();
   const [title, time] = [clean(view.event.title), nearTime(occurrence.start)];
+  const undo = (): void => void events.answer(view, occurrence, undefined).catch(reportUnsentAnswer);
   const answer = (choice: 'yes' | 'no'): void =>
     void events
       .answer(view, occurrence, choice)
-      .then(() => showToast(`${t(`event.people.${choice}`)} · ${title} · ${time}`), reportUnsentAnswer);
+      .then(() => showToast(`${t(`event.people.${choice}`)} · ${title}`, { undo }), reportUnsentAnswer);
   return (
     <div class="event-question" role="group" aria-label={t('event.reminder', { title })}>
       <button type="button" aria-haspopup="dialog" onClick={() => showDetails(view.chat.id, view.id, occurrence.index)}>

@@ -35,6 +35,7 @@ export interface Occurrence extends Schedule {
   readonly isMoved: boolean;
   /** The changes that determine the time, the place and the status, oldest first. */
   readonly changes: readonly CountedResponse[];
+  /** When people were last reminded of the current time. */
   readonly remindedAt: Time | undefined;
   readonly answers: Readonly<Record<Choice, readonly GivenAnswer[]>>;
   /** How many answers the latest publisher has counted that this device may lack. */
@@ -111,7 +112,7 @@ function occurrenceOf(event: CalendarEvent, index: number, registers: Registers,
     reason: (cancel?.isCancelled && cancel.reason) || '',
     isMoved: move?.index === index || relocate?.index === index,
     changes: [move, cancel, relocate].flatMap(one => one?.response ?? []).sort((a, b) => a.time - b.time),
-    remindedAt: remind?.response.time,
+    remindedAt: remind && remind.response.time > (move?.response.time ?? 0) ? remind.response.time : undefined,
     answers,
     missingAnswers: Math.max(0, published.count - earlier.length),
     ownChoice: own?.choice,

@@ -1,13 +1,13 @@
 /**
- * Keeps one invariant in each group: every part of an unfinished event's state is in a recent record that the nodes have,
- * and that every member can decrypt. A join, a purge, a lost record or the retention breaks it, and a publication restores it. The job
- * stores no progress, so it can be interrupted at any point.
+ * Keeps one invariant in each group: every part of an unfinished event's state is in a recent record that the nodes
+ * have, and that every member can decrypt. A join, a purge, a lost record or the retention breaks it, and a publication
+ * restores it. The job stores no progress, so it can be interrupted at any point.
  */
 import type { ChatId, Time } from '../../../model';
 import { byteAt, hex } from '../../base/bytes';
 import { computedList } from '../../base/signals';
 import { HOUR } from '../../base/time';
-import { type Content, DELETE, type Publication, PUBLICATION } from '../../protocol/content';
+import { type Content, DELETE, type Publication } from '../../protocol/content';
 import { type ChatFacts, isPurged, mayAmend, NOW, personOf } from '../../protocol/conversation/chat-facts';
 import { orderOf } from '../../protocol/cursors';
 import type { Audience } from '../../protocol/e2ee/audience';
@@ -21,6 +21,7 @@ import { newOutgoing } from '../../store/messages/outgoing';
 import { attemptsOf, viewOf } from '../../store/messages/stored';
 import { ChatJobs } from '../../sync/chat-jobs';
 import { cutoffOf } from '../../sync/history-state';
+import { changesOf } from '../../sync/outbox';
 import type { JobContext } from '../feature';
 import { isGroupInSync, renewalDueBefore } from '../renewal';
 import { snapshotOf, type Source } from './snapshot';
@@ -102,13 +103,9 @@ export class Publisher {
       return this.pause(id, DELAY_MS * (1 + byteAt(env.random(1), 0) / 256));
     // The event stream may not have delivered a delete yet, or another organizer's publication.
     if (hasEvent) await history.resync(id);
-    const unsent = new Set(
-      this.tables.outgoing.peekAll().map(({ content }) => content.type === PUBLICATION && content.target),
-    );
-    await this.enqueue(
-      id,
-      (hasEvent ? await this.dueIn(id) : due).filter(({ target }) => !unsent.has(target)),
-    );
+    const stillDue = hasEvent ? await this.dueIn(id) : due;
+    const unqueued = stillDue.filter(({ target }) => changesOf(session, target).length === 0);
+    await this.enqueue(id, unqueued);
     return this.pause(id, backoff ? Math.min(HOUR, 2 * backoff.ms) : FIRST_BACKOFF_MS);
   }
 
@@ -209,8 +206,8 @@ export class Publisher {
       const text = await session.store.db.message(this.tables.chat.requiredNumber(id), target);
       const view = text && viewOf(text, facts, session.env.now());
       // The author's own delete would be final, although an admin's can be undone.
-      const isDeleted = view && view.state !== 'shown' && !(view.admin && personOf(facts, text.author) === facts.self);
-      if (isDeleted && mayAmend(facts, { author: facts.self, hlc: NOW }, text))
+      const mayRepeat = view && view.state !== 'shown' && !(view.admin && personOf(facts, text.author) === facts.self);
+      if (mayRepeat && mayAmend(facts, { author: facts.self, hlc: NOW }, text))
         await this.enqueue(id, [{ type: DELETE, targets: attemptsOf(text), isCopy: true }]);
       await this.tables.chat.change(
         id,

@@ -1,7 +1,7 @@
 /** A stand-in is the row of a text that this device has only from a publication. The text itself replaces it. */
 import type { Address, MessageId } from '../../../model';
 import { TEXT } from '../../protocol/content';
-import type { ChatFacts } from '../../protocol/conversation/chat-facts';
+import { type ChatFacts, personOf } from '../../protocol/conversation/chat-facts';
 import { bySignedTime } from '../../protocol/conversation/posted';
 import { textPublishedBy } from '../../protocol/conversation/publications';
 import { knownExtensions } from '../../protocol/extensions';
@@ -22,16 +22,24 @@ export function mayLackResponses({ publication, digest, shared, hlc }: Message, 
   return memberSince(group, self) > BigInt(hlc);
 }
 
-/** Builds a text from the latest valid publication among its changes. */
+/** Builds a text with the words of its latest valid publication. Of their publishers, it names the author or else the first. */
 export function standInFor(id: MessageId, changes: readonly Change[], facts: ChatFacts): Message | undefined {
-  const latest = [...changes].sort(bySignedTime).findLast(one => textPublishedBy(one, facts));
-  const original = latest && textPublishedBy(latest, facts);
-  if (!original) return undefined;
+  const valid = [...changes].sort(bySignedTime).flatMap(change => {
+    const original = textPublishedBy(change, facts);
+    return original ? { ...change, original } : [];
+  });
+  const original = valid.at(-1)?.original;
+  const agreeing = valid.filter(
+    one => one.original.text === original?.text && one.original.extensions === original.extensions,
+  );
+  const source =
+    agreeing.findLast(one => personOf(facts, one.author) === personOf(facts, one.original.author)) ?? agreeing[0];
+  if (!original || !source) return undefined;
   const { author, digest, text } = original;
   // A first attempt can be dated in the future, since no node needs to have accepted it.
-  const ts = Math.min(original.ts, latest.ts);
+  const ts = Math.min(original.ts, source.ts);
   const hlc = hlcAt(ts);
-  const publication = { id: latest.id, author: latest.author, ts: latest.ts, hlc: latest.hlc };
+  const publication = { id: source.id, author: source.author, ts: source.ts, hlc: source.hlc };
   const control = knownExtensions(original) ?? '';
   return { id, author, ts, hlc, type: TEXT, text, control, encrypted: true, shared: true, digest, publication };
 }
