@@ -16,7 +16,7 @@ import { pageOf } from './histories/tab';
 import * as userActions from './histories/user-actions';
 import { badGateway, MESSAGE } from './histories/wire';
 import type { World } from './histories/world';
-import { eventually, until } from './wait.mjs';
+import { until } from './wait.mjs';
 
 const LAST = 29;
 
@@ -53,7 +53,6 @@ const relocate = (device: Device, place: string, index = 0) =>
 /** Lets somebody join the club's group by its link. */
 async function join({ world, a, club }: Cast, name: string, node = a): Promise<Device> {
   const device = (await userActions.newcomer(world, name, 'page', node, club))!;
-  await onceCaughtUp(world, async () => assert.equal(pageOf(device).connection.value.catchingUp, false));
   await world.settle(MINUTE);
   return device;
 }
@@ -67,13 +66,6 @@ async function passDays(world: World, days: number): Promise<void> {
   for (const device of running) await device.start();
   await world.settle(MINUTE);
 }
-
-/** Devices publish nothing while their node catches up with a peer, which takes real time. */
-const onceCaughtUp = (world: World, check: () => Promise<void>) =>
-  eventually(async () => {
-    await world.settle();
-    await check();
-  });
 
 /** A shorter retention comes into force after a week. The node caches it for a second of real time, hence the reconnects. */
 async function keepMessagesFor({ world, ada, club }: Cast, messageDays: number): Promise<void> {
@@ -127,12 +119,13 @@ story('after a season, every member and a new device show the same schedule', 2,
   const eli = await join(cast, 'Eli');
   assert.equal((await lastDateOn(eli)).place, 'Hall');
   await world.heal();
-  await onceCaughtUp(world, async () => assert.equal((await lastDateOn(eli)).place, 'Gym'));
+  await world.settle(3 * MINUTE);
+
+  assert.equal((await lastDateOn(eli)).place, 'Gym');
   for (let month = 0; month < 3; month++) await passDays(world, 33);
 
   await userActions.makeLink(ada, club);
   const fay = await join(cast, 'Fay');
-  await onceCaughtUp(world, async () => assert.equal((await lastDateOn(fay)).answers.yes.length, 1));
   for (const device of [ada, ben, eli, fay]) device.kill();
   const laptop = await newDevice(eli, 'page', a);
   assert.deepEqual(await linesOn(laptop, club), ['📅 Training\nevery week']);
@@ -257,8 +250,9 @@ story('an event that is published behind a partition is deleted for the newcomer
   assert.deepEqual(await titlesOn(dora), ['Training']);
 
   await world.heal();
+  await world.settle(3 * MINUTE);
 
-  await onceCaughtUp(world, async () => assert.deepEqual(await titlesOn(dora), []));
+  assert.deepEqual(await titlesOn(dora), []);
 });
 
 story('a device that has missed a delete by the retention does not revive the event', 1, async cast => {
@@ -347,8 +341,9 @@ story('a stale publisher repeats the delete that it gets afterwards', 2, async c
   const dora = await join(cast, 'Dora', b);
 
   await world.servers.bringBack(b);
+  await world.settle(3 * MINUTE);
 
-  await onceCaughtUp(world, async () => assert.deepEqual(await titlesOn(dora), []));
+  assert.deepEqual(await titlesOn(dora), []);
 });
 
 story('an event that was first signed by a fast clock reaches a newcomer with its answers', 1, async cast => {

@@ -71,6 +71,11 @@ export abstract class App {
 
   constructor(readonly device: Device) {}
 
+  /** Whether it says that its node is catching up with a peer. */
+  get isCatchingUp(): boolean {
+    return false;
+  }
+
   abstract get connection(): string;
   /** The node that it uses, if that may be another than its device's own. */
   abstract get nodeUrl(): string | undefined;

@@ -203,6 +203,12 @@ export class Servers {
     for (const command of ['confirm', 'expire']) await Promise.all(nodes.map(node => node.ask(command)));
   }
 
+  mayHaveFutureRecords(nodes = this.nodes): boolean {
+    return (
+      this.world.clock.now() < this.furthestTime + LIVE_EDGE_MS || nodes.some(node => this.clockErrorOf(node) !== 0)
+    );
+  }
+
   /** Waits until the nodes that reach each other hold the same records, and have updated their listed groups. */
   async converge(): Promise<void> {
     const { clock } = this.world;
@@ -211,8 +217,7 @@ export class Servers {
       const askAll = (command: string) => Promise.all(linked.map(node => node.ask(command)));
       if ((await askAll('upkeep')).some(tasks => tasks !== '0')) return false;
       // Nodes refuse records from the future, except for ops.
-      const hasFuture =
-        clock.now() < this.furthestTime + LIVE_EDGE_MS || linked.some(node => this.clockErrorOf(node) !== 0);
+      const hasFuture = this.mayHaveFutureRecords(linked);
       const digests = (await askAll('digest')).map(roots => (hasFuture ? roots.split(', ')[OPS_DOMAIN] : roots));
       if (new Set(digests).size <= 1) return true;
       if (clock.now() - this.lastWrite < LIVE_EDGE_MS) await clock.skip(LIVE_EDGE_MS);

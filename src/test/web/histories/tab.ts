@@ -21,6 +21,10 @@ export class Tab extends App {
   private readonly onOnline: (() => void)[] = [];
   private readonly channels = new Set<{ name: string; onmessage?: (event: object) => void }>();
 
+  override get isCatchingUp() {
+    return this.parley.connection.value.catchingUp;
+  }
+
   get connection() {
     return this.parley.connection.value.state;
   }

@@ -1,4 +1,5 @@
 /** Nodes, people and their devices, with one clock and one story. */
+import { until } from '../wait.mjs';
 import { Clock, SECOND } from './clock';
 import type { Device } from './device';
 import { Jvm } from './jvm';
@@ -19,6 +20,8 @@ export interface About {
 const STEP_MS = 30 * SECOND;
 /** Then `settle` gives up, and the verdict says what is wrong. */
 const MAX_STEPS = 20;
+/** The real time for which a node may catch up with its peers. */
+const CATCH_UP_MS = 15_000;
 
 export class World {
   readonly record = new HistoryLog();
@@ -111,14 +114,28 @@ export class World {
   async settle(calmMs = STEP_MS): Promise<void> {
     const isWaiting = (device: Device) =>
       device.isRunning && device.isOnline && isColleague(device.person) && (!device.isLive || device.app.isFetching);
-    const began = this.clock.now();
+    let began = this.clock.now();
     await this.rest();
     for (let steps = 0; steps < MAX_STEPS + calmMs / STEP_MS; steps++) {
       await this.clock.skip(STEP_MS);
       await this.rest();
       const isCalm = this.clock.now() - Math.max(began, this.servers.lastWrite) >= calmMs;
-      if (isCalm && !this.devices.some(isWaiting)) return;
+      if (!isCalm || this.devices.some(isWaiting)) continue;
+      if (!(await this.awaitCaughtUp())) return;
+      began = this.clock.now();
     }
+  }
+
+  /**
+   * Pages share no keys and publish no events while their node catches up with a peer, and the node reports the end of that
+   * in real time. Returns whether it has waited for that report. A stream that a fault has silenced never gets it.
+   */
+  private async awaitCaughtUp(): Promise<boolean> {
+    const isCatchingUp = () => this.devices.some(device => device.isLive && device.app.isCatchingUp);
+    if (!isCatchingUp() || this.servers.mayHaveFutureRecords()) return false;
+    const deadline = performance.now() + CATCH_UP_MS;
+    await until(() => !isCatchingUp() || performance.now() > deadline, 'the end of the catch-up');
+    return !isCatchingUp();
   }
 
   async end(): Promise<void> {
