@@ -2,6 +2,7 @@ import { test } from 'node:test';
 import { expect } from '../expect.mjs';
 import { admin } from '../screens/admin.mjs';
 import { ask, comings, hasPoster, listed, losesAdmin } from '../screens/club.mjs';
+import { training } from '../screens/events.mjs';
 import { emptyGroup, groupLinks, privateServer } from '../screens/links.mjs';
 import { chat, details, goTo, inNetwork, press, see } from '../screens/steps.mjs';
 import { newGroup } from '../user.mjs';
@@ -127,13 +128,18 @@ test('the creator of a group is not warned about her own lost account', () =>
     await warning.waitFor({ state: 'detached' });
   }));
 
-test('leaving the club names the groups that would have no admin', () =>
+test('leaving the club names the groups that would have no admin, and the events that it would delete', () =>
   visit('', {}, async page => {
-    await inNetwork()(page);
+    await training(page);
+    await inNetwork({ role: 'admin' })(page);
     await goTo({ at: 'settings' })(page);
     await press(/^Leave/)(page);
 
-    await expect(page.getByRole('dialog')).toContainText(/only admin of .?Committee and Family/);
+    const dialog = page.getByRole('dialog');
+    await expect(dialog).toContainText(/only admin.*Committee.*Juniors/);
+    await expect(dialog).not.toContainText('Training');
+    await page.getByLabel('Delete everything').check();
+    await expect(dialog).toContainText(/deleted for everybody too.*Training/);
   }));
 
 test('the list offers to browse groups only while one is left to join', () =>
