@@ -9,7 +9,7 @@ import { MINUTE } from './histories/clock';
 import type { Device } from './histories/device';
 import { answerEvent, editTitle, planEvent } from './histories/event-actions';
 import { runOracle, runOracleAfterRestart } from './histories/oracle';
-import { enterInPage, purge } from './histories/page-actions';
+import { enterInPage, purge, restoreText } from './histories/page-actions';
 import type { Room } from './histories/record';
 import { type Cast, erase, linesOn, newDevice, say, setRole, story } from './histories/story';
 import { pageOf } from './histories/tab';
@@ -55,6 +55,11 @@ async function join({ world, a, club }: Cast, name: string, node = a): Promise<D
   const device = (await userActions.newcomer(world, name, 'page', node, club))!;
   await world.settle(MINUTE);
   return device;
+}
+
+async function clear(device: Device, room: Room): Promise<void> {
+  await device.world.clock.finish(pageOf(device).chats.delete(room.id).commit());
+  await device.world.settle(MINUTE);
 }
 
 /** Lets days pass in which all devices are off. Those that were running start again. */
@@ -386,13 +391,12 @@ story('an admin publishes a change that a restored node has lost', 1, async ({ w
 });
 
 story('an organizer who clears the chat keeps its unfinished events, on all her devices', 1, async cast => {
-  const { world, ada, ben, club } = cast;
+  const { ada, ben, club } = cast;
   const laptop = await newDevice(ada);
   await plan(ada, club);
   await relocate(ada, 'Hall');
 
-  await world.clock.finish(pageOf(ada).chats.delete(club.id).commit());
-  await world.settle(MINUTE);
+  await clear(ada, club);
   ada.kill();
   await ada.start();
   const text = await say(ben, club);
@@ -426,4 +430,128 @@ story('of several organizers, only the one who has added the newcomer publishes'
   ben.trap(MESSAGE, Infinity, (_, pass) => (posts++, pass()));
 
   assert.deepEqual([await titlesOn(await join(cast, 'Dora')), posts], [['Training'], 0]);
+});
+
+story('a restored event stays when the admin whose phone has deleted it returns after a week', 1, async cast => {
+  const { world, ada, ben, cem, club } = cast;
+  await setRole(cast, ben, 'admin');
+  const event = await plan(cem, club);
+  await erase(ben, event);
+  await accountActions.lockOut(ben);
+  await world.settle();
+  assert.ok(await restoreText(ada, event));
+  await world.settle();
+  await passDays(world, 8);
+
+  await accountActions.makeReplacementLink(ada, ben.person);
+  await accountActions.replaceKey(ben, ben.person.replacementLink!);
+  await world.settle(MINUTE);
+  await userActions.makeLink(ada, club);
+  const dora = await join(cast, 'Dora');
+
+  for (const device of [ada, ben, cem, dora]) assert.deepEqual(await titlesOn(device), ['Training'], device.name);
+});
+
+story('an admin who has missed a restore by the retention does not repeat the delete', 1, async cast => {
+  const { world, ada, ben, cem, club } = cast;
+  await keepMessagesFor(cast, 30);
+  await setRole(cast, ben, 'admin');
+  const event = await plan(cem, club);
+  await erase(ben, event);
+  ben.kill();
+  await setRole(cast, ben, 'member');
+  assert.ok(await restoreText(ada, event));
+  await world.settle();
+  await setRole(cast, ben, 'admin');
+  for (let weeks = 0; weeks < 2; weeks++) await passDays(world, 20);
+
+  await ben.start();
+  await world.settle(MINUTE);
+  await userActions.makeLink(ada, club);
+  await join(cast, 'Dora');
+
+  assert.deepEqual(await titlesOn(ada), ['Training']);
+});
+
+story('an organizer publishes in a chat that she has cleared, before anybody writes there', 1, async cast => {
+  const { world, ada, club } = cast;
+  await plan(ada, club);
+
+  await clear(ada, club);
+
+  assert.deepEqual([await titlesOn(ada), await titlesOn(await join(cast, 'Dora'))], [['Training'], ['Training']]);
+  assert.deepEqual(world.errors, []);
+});
+
+story('a member who clears the chat has the schedule on a new device, and misses no late change', 2, async cast => {
+  const { world, b, ada, ben, cem, club } = cast;
+  await plan(ben, club);
+  await world.servers.isolate(b);
+  await change(ben, { type: 'cancel', index: LAST, andFollowing: false, isCancelled: true });
+  await world.settle(2 * MINUTE);
+  await say(ada, club);
+  await world.settle(2 * MINUTE);
+
+  await clear(cem, club);
+  await world.heal();
+  await world.settle(3 * MINUTE);
+
+  for (const device of [cem, await newDevice(cem)]) assert.ok((await lastDateOn(device)).isCancelled, device.name);
+});
+
+story('a member who has left and deleted the chat gets the event when she returns', 1, async cast => {
+  const { world, ada, cem, club } = cast;
+  await plan(ada, club);
+  await userActions.leave(cem, club);
+  await world.settle();
+  await clear(cem, club);
+
+  await userActions.add(ada, club, cem.person);
+  await world.settle(MINUTE);
+
+  assert.deepEqual(await titlesOn(cem), ['Training']);
+});
+
+story('a member who returns learns that an answer was withdrawn meanwhile', 1, async cast => {
+  const { world, ada, ben, cem, club } = cast;
+  await answerEvent(ben, await plan(ada, club));
+  await world.settle();
+  await userActions.leave(cem, club);
+  await world.settle();
+  await act(ben, (events, view) => events.answer(view, view.occurrences[LAST]!, undefined));
+
+  await userActions.add(ada, club, cem.person);
+  await world.settle(MINUTE);
+
+  const { answers, missingAnswers } = await lastDateOn(cem);
+  assert.deepEqual([answers.yes, missingAnswers], [[], 0]);
+});
+
+story('a tally is complete once the member with the missing answer is removed', 1, async cast => {
+  const { world, ada, ben, club } = cast;
+  await answerEvent(ben, await plan(ada, club));
+  await world.settle();
+  ben.kill();
+  const dora = await join(cast, 'Dora');
+  assert.equal((await lastDateOn(dora)).missingAnswers, 1);
+
+  await userActions.remove(ada, club, ben.person);
+  await world.settle(MINUTE);
+
+  assert.equal((await lastDateOn(dora)).missingAnswers, 0);
+});
+
+story('somebody who is added to the club again gets the changes of her absence at once', 1, async cast => {
+  const { world, ada, cem, club } = cast;
+  await plan(ada, club);
+  await accountActions.leaveClub(cem, { deletesData: false });
+  await world.settle(MINUTE);
+  await relocate(ada, 'Hall');
+  await world.settle(MINUTE);
+
+  await world.clock.finish((await pageOf(ada).admin()).add([cem.person.address]));
+  await world.settle(MINUTE);
+
+  cem.kill();
+  assert.equal((await lastDateOn(await newDevice(cem))).place, 'Hall');
 });

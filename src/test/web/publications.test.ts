@@ -176,6 +176,31 @@ test('a copy does not count if it is another person’s answer, a member’s cha
   assert.deepEqual([place, answers.yes.map(({ author }) => author)], ['Pier', [CEM]]);
 });
 
+test('a false copy with the id of an amendment means the same to members and to newcomers', async () => {
+  const cancel = (isCancelled: boolean) => encodeChange({ type: 'cancel', index: 0, andFollowing: false, isCancelled });
+  const cancellation = messageOf(ADA, 200, {
+    type: RESPONSE,
+    target: ID,
+    hash: hashOfEvent(TRAINING),
+    ...cancel(true),
+  });
+  const trueCopy = { ...copyOf(ADA, 200, cancel(true)), id: cancellation.id };
+  const stateAfter = async (messages: Message[]) => {
+    const { isCancelled, place } = datesOf(await rowAfter(messages))[0]!;
+    return { isCancelled, place };
+  };
+
+  for (const falseCopy of [
+    { ...trueCopy, ts: 201, ...relocate('Dark alley') },
+    { ...trueCopy, ...cancel(false) },
+  ]) {
+    const publications = [publication(BEN, 400, [falseCopy]), publication(ADA, 500, [trueCopy])];
+    const ofNewcomer = await stateAfter(publications);
+    assert.deepEqual(ofNewcomer, await stateAfter([posted(), cancellation, ...publications]));
+    assert.ok(ofNewcomer.isCancelled);
+  }
+});
+
 test('a flood of publications is bounded, and a truncated one is malformed', async () => {
   const flood = Array.from({ length: 12 }, (_, i) => publication(CEM, 300 + i));
   const fields = encodeContent({ type: PUBLICATION, target: ID, hash: ID, responses: [copyOf(CEM, 1, YES)] });

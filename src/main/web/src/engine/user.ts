@@ -66,7 +66,7 @@ export class User extends Replica {
   /** For an admin of the network: those who wait for approval. */
   readonly waiting = computed(() => this.session.store.tables.network.get('current')?.roster?.waiting ?? []);
   /** Whether a chat is in the user's main list rather than among the requests. Reactive. */
-  readonly isAccepted = (id: ChatId): boolean => this.conversations.listOf(id).value === 'accepted';
+  readonly isAccepted = (id: ChatId): boolean => this.conversations.isAccepted(id).value;
   /** Returns a chat's view model. Reactive. */
   readonly conversationOf = (id: ChatId): Conversation => this.conversations.at(id).value;
   readonly presign = (outgoing: Outgoing): Promise<() => void> => this.outbox.presign(outgoing);

@@ -2,7 +2,9 @@
 import type { ChatId, MessageId, Time } from '../../model';
 import type { Cancel } from '../base/environment';
 import { tolerate } from '../base/errors';
+import { isPurged } from '../protocol/conversation/chat-facts';
 import type { Messages } from '../store/messages/messages';
+import { viewOf } from '../store/messages/stored';
 import type { Groups } from '../sync/groups';
 import type { History } from '../sync/history';
 import { hasCode } from '../sync/node/api';
@@ -75,9 +77,19 @@ export class Eraser {
       await this.groups.current(chat);
       await this.history.resync(chat);
     } catch (e) {
-      // A former member learns nothing more about the group.
       if (!hasCode(e, 'not_member') && !hasCode(e, 'not_invited')) throw e;
+      // A former member would miss a restore, and may return.
+      return void (await this.messages.review(chat, await this.unrestorableAmong(chat, ids), true));
     }
     await this.messages.review(chat, ids, true);
+  }
+
+  private async unrestorableAmong(chat: ChatId, ids: readonly MessageId[]): Promise<MessageId[]> {
+    const { api, store } = this.session;
+    const facts = await this.messages.loadFacts(chat);
+    const texts = await Promise.all(ids.map(id => store.db.message(store.tables.chat.requiredNumber(chat), id)));
+    return texts.flatMap(text =>
+      text && (isPurged(facts, text) || !viewOf(text, facts, api.confirmedNow()).admin) ? text.id : [],
+    );
   }
 }

@@ -43,6 +43,11 @@ export class Conversations {
   /** The view of a conversation, whose document must exist. */
   readonly at = computedFor(id => this.show(this.chats.getRequired(id)));
   readonly listOf = computedFor(id => this.chooseList(this.chats.getRequired(id)));
+  /** A group that the user stays in remains accepted when she deletes its chat, although no list has it then. */
+  readonly isAccepted = computedFor(id => {
+    const chat = this.chats.getRequired(id);
+    return (chat.role ? this.listByOrigin(chat) : this.listOf(id).value) === 'accepted';
+  });
 
   /** Conversations that the user takes part in or that come from contacts or colleagues, the latest first. */
   readonly accepted = computed(() => this.sorted('accepted'));
@@ -116,7 +121,8 @@ export class Conversations {
       .sort((a, b) => b.time - a.time);
   }
 
-  private chooseList({ id, peer, addedBy, accepted, unlisted, last, role, draft }: Chat): List | undefined {
+  private chooseList(chat: Chat): List | undefined {
+    const { id, peer, accepted, unlisted, last, role, draft } = chat;
     if (unlisted || this.deletions.beginning.value.includes(id)) return undefined;
     if (this.successors.continuedIn(id).value) return undefined;
     const hasMessages = last || this.earlierOf(id).some(one => one.last);
@@ -126,6 +132,10 @@ export class Conversations {
     // The device map outlasts the messages and the name of a deleted account.
     if (peer && isEmpty && this.isForgotten(peer)) return undefined;
     if (!accepted && !hasMessages && !role) return undefined;
+    return this.listByOrigin(chat);
+  }
+
+  private listByOrigin({ peer, addedBy, accepted }: Chat): List | undefined {
     const from = peer ?? (accepted ? undefined : addedBy);
     const person = from ? this.session.store.tables.person.get(from) : undefined;
     if (person?.blocked) return peer ? undefined : 'hidden';

@@ -86,7 +86,10 @@ export interface EventEdit {
   readonly text: string;
 }
 
-/** How many people had answered for each occurrence. A publication has it, so that its reader can miss their answers. */
+/**
+ * How many people had answered, or withdrawn an answer, for each occurrence. It tells the reader of a publication that
+ * answers are missing.
+ */
 export interface AnswerCounts {
   readonly type: 'answerCounts';
   readonly counts: readonly number[];

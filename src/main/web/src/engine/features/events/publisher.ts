@@ -1,10 +1,12 @@
 /**
  * Keeps one invariant in each group: every part of an unfinished event's state is in a recent record that the nodes
- * have, and that every member can decrypt. A join, a purge, a lost record or the retention breaks it, and a publication
- * restores it. The job stores no progress, so it can be interrupted at any point.
+ * have, and that every member can decrypt. A join, a purge, a lost record, a deleted chat or the retention breaks it,
+ * and a publication restores it. The job stores no progress, so it can be interrupted at any point.
  */
+import { computed } from '@preact/signals';
 import type { ChatId, Time } from '../../../model';
 import { byteAt, hex } from '../../base/bytes';
+import { required } from '../../base/errors';
 import { computedList } from '../../base/signals';
 import { HOUR } from '../../base/time';
 import { type Content, DELETE, type Publication } from '../../protocol/content';
@@ -12,6 +14,7 @@ import { type ChatFacts, isPurged, mayAmend, NOW, personOf } from '../../protoco
 import { orderOf } from '../../protocol/cursors';
 import type { Audience } from '../../protocol/e2ee/audience';
 import { isCurrentKey } from '../../protocol/e2ee/key-rules';
+import { type GroupState, memberSince, membershipsOf, membersOf } from '../../protocol/group';
 import { timeOf } from '../../protocol/records';
 import { isDeleted } from '../../store/chat-state';
 import { coveredPeriods } from '../../store/coverage';
@@ -43,6 +46,15 @@ interface Backoff {
   readonly ops: number | undefined;
 }
 
+/** The HLC timestamp at which a former member has last come back. She may have deleted the chat meanwhile. */
+function lastReturnTo(group: GroupState): bigint {
+  const returns = [...membersOf(group).keys()].flatMap(user => {
+    const since = memberSince(group, user);
+    return membershipsOf(group, user).some(({ from }) => from < since) ? since : [];
+  });
+  return returns.reduce((a, b) => (b > a ? b : a), 0n);
+}
+
 export class Publisher {
   private readonly stored: StoredEvents;
   /** The groups in which a publication was due at the last check. */
@@ -71,8 +83,14 @@ export class Publisher {
         .map(({ id, derivedFrom, publishedAfterDelete }) => [id, derivedFrom?.all, publishedAfterDelete].join(' ')),
     );
     const checkAll = (): void => versions.peek().forEach(version => jobs.run(version.replace(/ .*/, '')));
+    const rosterOps = computed(() => {
+      const roster = this.tables.network.get('current')?.roster?.id;
+      return roster && this.tables.group.get(roster)?.ops;
+    });
     const stops = [
-      ...[versions, store.purges, store.personMap, store.messageDays].map(input => input.subscribe(checkAll)),
+      ...[versions, rosterOps, store.purges, store.personMap, store.messageDays].map(input =>
+        input.subscribe(checkAll),
+      ),
       store.onMessages(({ chat, added, changed }) => {
         if ([...added, ...changed].some(({ digest }) => digest)) jobs.run(chat);
       }),
@@ -147,16 +165,20 @@ export class Publisher {
     const keys = await this.keysOfAllMembers(id, all, await audiences.of(chat));
     const atNode = await knownAmong(store.db, this.tables.chat.requiredNumber(id), all.map(orderOf));
     const dueBefore = renewalDueBefore(store);
+    const lastReturn = lastReturnTo(required(facts.group, 'group'));
     // The user's other devices do not fetch what she has deleted together with the chat.
+    const isDeletedByUser = (one: Source): boolean => isDeleted(chat, one);
     const isAvailable = (one: Source): boolean =>
       one.ts >= dueBefore &&
+      BigInt(one.hlc) >= lastReturn &&
       keys.has(one.keyId) &&
       atNode.has(orderOf(one)) &&
       !isPurged(facts, one) &&
-      !isDeleted(chat, one);
-    return snapshots.flatMap(({ sources, publications }) =>
-      sources.every(ofPart => ofPart.some(isAvailable)) ? [] : publications,
-    );
+      !isDeletedByUser(one);
+    return snapshots.flatMap(({ sources, publications, request }) => [
+      ...(sources.every(ofPart => ofPart.some(isAvailable)) ? [] : publications),
+      ...(request?.sources.every(isDeletedByUser) ? [request.publication] : []),
+    ]);
   }
 
   /** The user's blocks are private, and must not take an event from the group. */
@@ -164,7 +186,7 @@ export class Publisher {
     return { ...(await this.context.messages.loadFacts(id)), blocked: () => false };
   }
 
-  /** Whether no message since a time has expired before this device could fetch it. It might have been a delete. */
+  /** Whether no message since a time, such as a delete or a restore, has expired before this device could fetch it. */
   private hasAllSince({ joined = '0' }: Chat, time: Time): boolean {
     const { session } = this.context;
     const cutoff = cutoffOf(session);
@@ -201,12 +223,15 @@ export class Publisher {
   /** Deletes an event again that a stale device has published, since a later member does not get the first delete. */
   private async repeatDeletes(id: ChatId): Promise<void> {
     const { session, messages } = this.context;
-    const facts = await messages.loadFacts(id);
-    for (const target of this.tables.chat.peekRequired(id).publishedAfterDelete ?? []) {
+    const [chat, facts] = [this.tables.chat.peekRequired(id), await messages.loadFacts(id)];
+    for (const target of chat.publishedAfterDelete ?? []) {
       const text = await session.store.db.message(this.tables.chat.requiredNumber(id), target);
       const view = text && viewOf(text, facts, session.env.now());
-      // The author's own delete would be final, although an admin's can be undone.
-      const mayRepeat = view && view.state !== 'shown' && !(view.admin && personOf(facts, text.author) === facts.self);
+      // An admin's delete can be undone. The author's copy would be final, and any copy would override a missed restore.
+      const mayRepeat =
+        view &&
+        view.state !== 'shown' &&
+        (!view.admin || (personOf(facts, text.author) !== facts.self && this.hasAllSince(chat, text.ts)));
       if (mayRepeat && mayAmend(facts, { author: facts.self, hlc: NOW }, text))
         await this.enqueue(id, [{ type: DELETE, targets: attemptsOf(text), isCopy: true }]);
       await this.tables.chat.change(

@@ -1,24 +1,25 @@
 /** The part of an event's current state that the user may publish, and the records that already contain it. All pure. */
-import type { Time } from '../../../model';
+import type { Answer, Time } from '../../../model';
 import { required } from '../../base/errors';
 import { append } from '../../base/lists';
 import { HOUR } from '../../base/time';
 import { contentIn, type Publication, PUBLICATION, TEXT } from '../../protocol/content';
-import { type ChatFacts, mayAmend, mayRespond, NOW } from '../../protocol/conversation/chat-facts';
+import { type ChatFacts, isMember, mayAmend, mayRespond, NOW } from '../../protocol/conversation/chat-facts';
 import { textPublishedBy } from '../../protocol/conversation/publications';
 import { stableIdOf } from '../../protocol/conversation/repeats';
 import {
   countedResponseOf,
+  identityOf,
   type PostedResponse,
   responsesAndCopies,
   validResponses,
 } from '../../protocol/conversation/responses';
 import { encodePublishedResponse, type PublishedResponse, type PublishedText } from '../../protocol/publication';
-import { hlcAt } from '../../protocol/records';
-import type { Message } from '../../store/documents';
+import { compareHlc, hlcAt } from '../../protocol/records';
+import type { Change, Message } from '../../store/documents';
 import { mayLackResponses } from '../../store/messages/stand-in';
 import { postedOf, viewOf } from '../../store/messages/stored';
-import { decodeResponse, encodeAnswerCounts, eventFormat, latestEdits } from './format';
+import { type CalendarEvent, decodeResponse, encodeAnswerCounts, eventFormat, latestEdits } from './format';
 import { isOver, occurrencesOf } from './occurrences';
 
 /** The room for responses in one message, beside the longest event. */
@@ -32,13 +33,15 @@ export interface Snapshot {
   readonly publications: readonly Publication[];
   /** The sources of each part of the state. */
   readonly sources: readonly (readonly Source[])[];
+  /** Only for a member who cannot publish the event: her request for it, and the records that make that needless. */
+  readonly request?: { readonly publication: Publication; readonly sources: readonly Source[] } | undefined;
   /** When the newest record with the event's text was signed. A delete of the event would be newer. */
   readonly lastPosted: Time;
 }
 
 /**
  * Takes the event and its effective amendments if the user organizes it, and the user's answers for the coming dates.
- * Returns undefined if there is nothing to publish. What is dated after `now` must wait, since readers would ignore it.
+ * Returns undefined if the event is not published. What is dated after `now` must wait, since readers would ignore it.
  * @param countsId a random id for the counts of the answers
  */
 export function snapshotOf(message: Message, facts: ChatFacts, now: Time, countsId: string): Snapshot | undefined {
@@ -54,43 +57,61 @@ export function snapshotOf(message: Message, facts: ChatFacts, now: Time, counts
 
   const original = mayAmend(facts, { author: facts.self, hlc: NOW }, text) ? originalOf(message) : undefined;
   const amendments = new Set(original && [...occurrences.flatMap(one => one.changes), ...latestEdits(counted)]);
-  const answers = counted.filter(one => {
+  // These include the withdrawn answers, since a member who was away may have the earlier ones.
+  const answers = counted.flatMap(one => {
     const answer = decodeResponse(event, one);
-    return answer?.type === 'rsvp' && answer.choice && coming.has(answer.index);
+    return answer?.type === 'rsvp' && coming.has(answer.index) ? { ...one, index: answer.index } : [];
   });
   const responses = [...counted.filter(one => amendments.has(one)), ...answers.filter(({ own }) => own)].map(
     one => one.published,
   );
-  if (!original && responses.length === 0) return undefined;
 
-  const sourcesOf = indexSources(
-    responsesAndCopies(text, changes, facts).filter(one => one.content.hash === question.hash),
-  );
+  const sourcesOf = indexSources(responsesAndCopies(text, changes, facts), question.hash);
   const sources = responses.map(sourcesOf);
   const byOrganizers = changes.filter(one => textPublishedBy(one, facts));
+  const requests = changes.filter(one => isRequest(one) && isMember(facts, one.author));
   if (original) {
     sources.push(sourcesOfText(message, original, facts, now));
     // A member who cannot read an answer needs a later count, to know that it is missing.
     for (const { published, time } of answers)
       sources.push([...sourcesOf(published), ...byOrganizers.filter(({ ts }) => ts >= time)]);
-    const counts = occurrences.map(one => Object.values(one.answers).flat().length + one.missingAnswers);
+    const counts = occurrences.map(
+      ({ index, missingAnswers }) => answers.filter(one => one.index === index).length + missingAnswers,
+    );
+    // A count that has dropped has no source, since it would report an answer as missing for good.
+    const lastCounts = lastCountsOf(event, counted);
+    if ([...coming].some(index => (lastCounts[index] ?? 0) > required(counts[index], 'count'))) sources.push([]);
     responses.push({ id: countsId, author: facts.self, ts: now, hlc: hlcAt(now), ...encodeAnswerCounts(counts) });
   }
   const header = { type: PUBLICATION, target: message.id, original, hash: question.hash } as const;
+  const ownRequests = requests.filter(({ author }) => author === facts.self);
   return {
     publications: splitBySize(responses).map(some => ({ ...header, responses: some })),
-    sources,
+    sources: original ? sources.map(ofPart => ofPart.filter(one => isAfterAll(requests, one))) : sources,
+    request: original
+      ? undefined
+      : { publication: { ...header, responses: [] }, sources: [message, ...byOrganizers, ...ownRequests] },
     lastPosted: Math.max(message.ts, ...byOrganizers.map(({ ts }) => ts)),
   };
 }
 
-/** Returns a lookup of the records that contain a response. It ignores the HLC timestamp, which a re-upload can change. */
-function indexSources(all: readonly PostedResponse[]): (response: PublishedResponse) => Source[] {
-  const keyOf = ({ id, author, ts, kind, subKey, payload, text }: PublishedResponse): string =>
-    [id, author, ts, kind, subKey, payload, text].join();
+/** An empty publication asks the organizers to publish the event. */
+const isRequest = ({ content }: Change): boolean =>
+  content.type === PUBLICATION && !content.original && content.responses.length === 0;
+
+const isAfterAll = (others: readonly Source[], { hlc }: Source): boolean =>
+  others.every(other => compareHlc(hlc, other.hlc) > 0);
+
+function lastCountsOf(event: CalendarEvent, responses: readonly Answer[]): readonly number[] {
+  const all = responses.map(one => decodeResponse(event, one));
+  return all.findLast(one => one?.type === 'answerCounts')?.counts ?? [];
+}
+
+/** Returns a lookup of the records that contain a response. */
+function indexSources(all: readonly PostedResponse[], hash: string): (response: PublishedResponse) => Source[] {
   const sources = new Map<string, Source[]>();
-  for (const one of all) append(sources, keyOf(asPublished(one)), one.publication ?? one);
-  return response => required(sources.get(keyOf(response)), 'source');
+  for (const one of all) append(sources, identityOf(one, one.content), one.publication ?? one);
+  return response => required(sources.get(identityOf(response, { ...response, hash })), 'source');
 }
 
 /**

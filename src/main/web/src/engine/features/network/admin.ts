@@ -432,11 +432,7 @@ export class AdminActions implements Admin {
    */
   private administeredGroups(): Chat[] {
     const { chat } = this.session.store.tables;
-    return chat
-      .peekAll()
-      .filter(
-        ({ id, role, listed, accepted }) => role === 'admin' && !listed && (accepted || this.parts.isAccepted(id)),
-      );
+    return chat.peekAll().filter(({ id, role, listed }) => role === 'admin' && !listed && this.parts.isAccepted(id));
   }
 
   /** Removes people from the groups that the user administers. Returns the titles of the groups in which any remain. */

@@ -15,7 +15,7 @@ import {
   personOf,
   supersedes,
 } from './chat-facts';
-import { bySignedTime, mayChange, type Posted } from './posted';
+import { bySignedTime, compareIds, mayChange, type Posted } from './posted';
 
 /** The maximum number of responses per author and target. Weekly responses reach it after more than nine years. */
 export const MAX_RESPONSES = 512;
@@ -51,6 +51,19 @@ export interface PostedResponse extends Posted {
   /** See {@link CountedResponse.firstTime}. */
   readonly firstTime?: Time | undefined;
 }
+
+/**
+ * Is equal for a response and its true copies. The id alone is only the publisher's claim, and a re-upload can change
+ * the HLC timestamp.
+ */
+export const identityOf = (
+  { id, author, ts }: Pick<Posted, 'id' | 'author' | 'ts'>,
+  { hash, kind, subKey, payload, text = '' }: Omit<Response, 'type' | 'target'>,
+): string => [id, author, ts, hash, kind, subKey, payload, text].join();
+
+/** The last-write-wins order. Only a false copy has the time and the id of another response. */
+const byTimeAndContent = (a: PostedResponse, b: PostedResponse): number =>
+  bySignedTime(a, b) || compareIds(identityOf(a, a.content), identityOf(b, b.content));
 
 /** Returns the responses to a text, followed by the copies that their publishers were authorized to make. */
 export function responsesAndCopies(text: Posted, changes: readonly Posted[], facts: ChatFacts): PostedResponse[] {
@@ -89,17 +102,21 @@ export function validResponses(
   changes: readonly Posted[],
   facts: ChatFacts,
 ): PostedResponse[] {
-  const originals = new Set(changes.map(({ id }) => id));
+  const all = responsesAndCopies(text, changes, facts);
+  const hasCopies = all.some(one => one.publication);
+  const originals = new Set(hasCopies ? all.flatMap(one => (one.publication ? [] : identityOf(one, one.content))) : []);
   const latest = new Map<string, PostedResponse>();
   const firstTimes = new Map<string, Time>();
-  for (const response of responsesAndCopies(text, changes, facts)) {
-    const key = `${personOf(facts, response.author)} ${slotOf(response.id, response.content)}`;
-    if (response.publication) firstTimes.set(key, Math.min(response.ts, firstTimes.get(key) ?? Infinity));
-    if (response.publication && originals.has(response.id)) continue;
+  for (const response of all) {
+    const { id, author, hlc, content, publication } = response;
+    const identity = publication ? identityOf(response, content) : id;
+    const key = `${personOf(facts, author)} ${slotOf(`${identity} ${hlc}`, content)}`;
+    if (publication) firstTimes.set(key, Math.min(response.ts, firstTimes.get(key) ?? Infinity));
+    if (publication && originals.has(identity)) continue;
     if (supersedes(facts, response, latest.get(key))) latest.set(key, response);
   }
   const winners = [...latest].map(([key, response]) => ({ ...response, firstTime: firstTimes.get(key) }));
-  return winners.sort(bySignedTime).filter(response => {
+  return winners.sort(byTimeAndContent).filter(response => {
     const { content } = response;
     const isAuthorized = isAmendment(content) ? mayAmend(facts, response, text) : isCounted(facts, response);
     // Check the content hash too: with a false repeat, an author can make the target's id refer to another text.
