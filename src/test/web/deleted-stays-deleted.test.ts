@@ -5,7 +5,7 @@ import * as accountActions from './histories/account-actions';
 import { MINUTE } from './histories/clock';
 import type { Device } from './histories/device';
 import { endRound, runOracle } from './histories/oracle';
-import { restoreText } from './histories/page-actions';
+import { purge, restoreText } from './histories/page-actions';
 import type { Room, Text } from './histories/record';
 import {
   type Cast,
@@ -359,4 +359,22 @@ story('an admin re-uploads the lost restore of one who has left', 1, async cast 
   await world.settle(3 * MINUTE);
 
   assert.deepEqual(await linesOn(await newDevice(cem), club), [text.name]);
+});
+
+story('a deleted text is not unread, unless it is restored', 1, async cast => {
+  const { world, ada, ben, cem, club } = cast;
+  await setRole(cast, ben, 'admin');
+  const [byAuthor, byAdmin, purged] = [await say(ben, club), await say(ada, club), await say(ben, club)];
+  assert.equal(cem.rowOf(club)?.unread, 3);
+
+  await erase(ben, byAuthor);
+  await erase(ben, byAdmin);
+  assert.ok(await purge(ada, purged));
+  await world.settle();
+  for (const device of [cem, await newDevice(cem)]) assert.equal(device.rowOf(club)?.unread, 0, device.name);
+
+  await setRole(cast, ben, 'member');
+  assert.ok(await restoreText(ada, byAdmin));
+  await world.settle();
+  assert.equal(cem.rowOf(club)?.unread, 1);
 });

@@ -147,7 +147,7 @@ test('two attempts of a text are one message, and a change of either applies to 
   assert.deepEqual(await outcomesOf(context, [first, repeat, reaction, edit]), ['pay 60 1; unread 1']);
   for (const { id } of [first, repeat]) {
     const deletion = message(BEN, { type: DELETE, targets: [id] });
-    assert.deepEqual(await outcomesOf(context, [first, repeat, deletion]), ['deleted 0; unread 1']);
+    assert.deepEqual(await outcomesOf(context, [first, repeat, deletion]), ['deleted 0; unread 0']);
   }
 });
 

@@ -146,12 +146,21 @@ export const withRecheck = (chat: Chat): Chat => ({ ...chat, rechecks: (chat.rec
 export const mutedUntil = ({ muted }: Chat): Time => (muted === true ? Infinity : muted || 0);
 
 /**
- * Relists a deleted chat after a new message, and unarchives it unless it is muted.
- * @param fetched the HLC timestamp of a message that may be new only to this device
+ * Whether a message leaves an archived chat in the archive, although it may be new to this device. The user's own
+ * reminder is later than the archiving of its empty dialog.
  */
-export const backInList = (chat: Chat, now: Time, fetched?: string): Chat => ({
-  ...chat,
-  unlisted: false,
-  archived:
-    chat.archived && (mutedUntil(chat) > now || (!!fetched && compareHlc(fetched, chat.archivedUpTo ?? '0') <= 0)),
-});
+export const keepsArchived = ({ peer }: Chat, archivedUpTo: string, { author, hlc }: Timestamped): boolean =>
+  compareHlc(hlc, archivedUpTo) <= 0 || (archivedUpTo === '0' && peer !== undefined && author !== peer);
+
+/**
+ * Relists a deleted chat after a new message, and unarchives it unless it is muted.
+ * @param fetched a message that may be new only to this device
+ */
+export function backInList(chat: Chat, now: Time, fetched?: Timestamped): Chat {
+  const { archivedUpTo } = chat;
+  const archived =
+    chat.archived && (mutedUntil(chat) > now || (!!fetched && keepsArchived(chat, archivedUpTo ?? '0', fetched)));
+  // Otherwise the user's next message would keep the dialog in the archive of a new device.
+  const isObsolete = chat.archived && !archived && archivedUpTo === '0';
+  return { ...chat, unlisted: false, archived, ...(isObsolete && { archivedUpTo: undefined }) };
+}

@@ -4,7 +4,7 @@
 import type { Address, ChatId, Settings, Time } from '../../../model';
 import { byteAt, fromUtf8, hex, Malformed, Reader, uint, unhex, utf8 } from '../../base/bytes';
 import { required } from '../../base/errors';
-import { hlcOfDeletionKey, isDeleted, mutedUntil } from '../../store/chat-state';
+import { hlcOfDeletionKey, isDeleted, keepsArchived, mutedUntil } from '../../store/chat-state';
 import { TIMER } from '../../protocol/content';
 import { latestTimer } from '../../protocol/conversation/chat-timer';
 import { bySignedTime } from '../../protocol/conversation/posted';
@@ -140,7 +140,7 @@ export const CHAT_FIELDS: readonly Field<Chat>[] = [
     read: ({ archivedUpTo }) => optional(archivedUpTo),
     write(chat, entry, now) {
       const archivedUpTo = parse(entry, readHlc);
-      const stays = (hlc: string) => mutedUntil(chat) > now || compareHlc(chat.last?.hlc ?? '0', hlc) <= 0;
+      const stays = (hlc: string) => mutedUntil(chat) > now || !chat.last || keepsArchived(chat, hlc, chat.last);
       const archived = archivedUpTo !== undefined && chat.pinned === undefined && stays(archivedUpTo);
       return { ...chat, archivedUpTo, archived };
     },

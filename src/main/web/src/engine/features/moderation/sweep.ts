@@ -1,6 +1,6 @@
 /**
  * Re-evaluates the stored messages of new and cancelled purges. Views hide them without this; the sweep schedules their
- * erasure, and updates previews and notifications. It is idempotent, and resumes after a crash.
+ * erasure, and updates previews, unread counts and notifications. It is idempotent, and resumes after a crash.
  */
 import type { ChatId, MessageId } from '../../../model';
 import { PurgeIndex } from '../../protocol/rules/purges';
@@ -25,8 +25,13 @@ export async function sweep({ session: { store }, messages }: SweepParts): Promi
   const activeIds = new Set(active.map(({ id }) => id));
   const hasCancelled = unswept.some(({ id }) => !activeIds.has(id));
   for (const group of chat.ids.peek().filter(id => !chat.peekRequired(id).peer)) {
-    for await (const ids of coveredMessages(store, group, changed))
-      if (ids.length > 0) await messages.reevaluate(group, ids);
+    let isAffected = false;
+    for await (const ids of coveredMessages(store, group, changed)) {
+      if (ids.length === 0) continue;
+      await messages.reevaluate(group, ids);
+      isAffected = true;
+    }
+    if (isAffected) await messages.rederive(group);
     // The node restores records that this device may never have had.
     if (hasCancelled) await chat.change(group, old => old && withRecheck(old));
   }

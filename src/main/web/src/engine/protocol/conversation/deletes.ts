@@ -20,6 +20,16 @@ export function deletesOf(text: Deletable, changes: readonly Posted[], facts: Ch
   });
 }
 
+/** Whether a delete or a purge of a text is in force. */
+export function isDeletedOrPurged(
+  text: Deletable & Pick<Posted, 'ts'>,
+  changes: readonly Posted[],
+  facts: ChatFacts,
+): boolean {
+  const unretired = changes.filter(one => !isAfterRetirement(facts, one));
+  return isPurged(facts, text) || (unretired.length > 0 && deletesOf(text, unretired, facts).length > 0);
+}
+
 /** Whether a delete is by the key that has written the text, or by one of its successors. */
 const isByAuthor = ({ roster }: ChatFacts, { author }: Posted, text: Deletable): boolean =>
   author === text.author || (roster?.people.chain(text.author).includes(author) ?? false);

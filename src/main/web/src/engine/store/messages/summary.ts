@@ -7,6 +7,7 @@ import { required } from '../../base/errors';
 import { TEXT, TIMER } from '../../protocol/content';
 import type { ChatFacts } from '../../protocol/conversation/chat-facts';
 import { latestTimer } from '../../protocol/conversation/chat-timer';
+import { isDeletedOrPurged } from '../../protocol/conversation/deletes';
 import type { MessageView } from '../../protocol/conversation/message-view';
 import { bySignedTime } from '../../protocol/conversation/posted';
 import { orderAfter, orderOf } from '../../protocol/cursors';
@@ -64,9 +65,14 @@ export class Summary {
     return isVisible(this.chat, this.facts, message);
   }
 
+  /** Whether a message has something to read. Unlike its view, this does not change when its timer expires. */
+  private isReadable(message: Message): boolean {
+    return this.isVisible(message) && !message.erased && !isDeletedOrPurged(message, message.changes ?? [], this.facts);
+  }
+
   private isUnread(message: Message | undefined): boolean {
     if (!message || this.facts.wasSelf?.(message.author)) return false;
-    return isUnread(this.chat, message, this.facts.self) && this.isVisible(message);
+    return isUnread(this.chat, message, this.facts.self) && this.isReadable(message);
   }
 
   private noteNew(message: Message): void {
@@ -85,23 +91,23 @@ export class Summary {
     const isNewest = compareHlc(hlc, last?.hlc ?? '0') > 0;
     if (isBeforeJoining(this.chat, message) || !(isNewest || message.late || this.isUnread(message))) return;
     // The user's own message does not unarchive a chat, which may have been archived while it was in the outbox.
-    this.change(local ? { unlisted: false } : backInList(this.chat, this.now, message.late ? undefined : hlc));
+    this.change(local ? { unlisted: false } : backInList(this.chat, this.now, message.late ? undefined : message));
   }
 
   private count({ before, after }: Saved): void {
     const { unread, late } = this.chat;
     this.change({ unread: Math.max(0, unread + Number(this.isUnread(after)) - Number(this.isUnread(before))) });
-    if (late?.some(({ id }) => id === after.id) && (after.erased || !this.isVisible(after)))
+    if (late?.some(({ id }) => id === after.id) && !this.isReadable(after))
       this.change({ late: late.filter(({ id }) => id !== after.id) });
   }
 
   /** A text that the user has read past while it was waiting for its key becomes unread. */
   private noteDecrypted({ after }: Saved): void {
-    const { id, hlc, closed, erased } = after;
+    const { id, hlc, closed } = after;
     const { skipped, late = [] } = this.chat;
     if (closed === 'waiting' || !skipped?.some(one => one.id === id)) return;
     this.change({ skipped: skipped.filter(one => one.id !== id) });
-    if (closed || erased || !this.isVisible(after)) return;
+    if (closed || !this.isReadable(after)) return;
     this.change({
       ...backInList(this.chat, this.now),
       late: [...late.filter(one => one.id !== id), { id, hlc }].slice(-KEPT_LATE),
@@ -113,7 +119,7 @@ export class Summary {
     this.change({ unread: newer.filter(message => this.isUnread(message)).length });
     for (const { id } of this.chat.late ?? []) {
       const message = await this.rows.get(id);
-      if (!message || !this.isVisible(message))
+      if (!message || !this.isReadable(message))
         this.change({ late: required(this.chat.late, 'late').filter(one => one.id !== id) });
     }
   }
