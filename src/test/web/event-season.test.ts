@@ -555,3 +555,35 @@ story('somebody who is added to the club again gets the changes of her absence a
   cem.kill();
   assert.equal((await lastDateOn(await newDevice(cem))).place, 'Hall');
 });
+
+story('a copy in a recreated group is found from the event that it replaces', 1, async cast => {
+  const { world, ada, ben, cem: coach } = cast;
+  const team = (await userActions.createGroup(coach, 'Team', [ada.person, ben.person], false))!;
+  await plan(coach, team);
+  const { events, views } = await eventsOn(ada);
+  const copy = await world.clock.finish(events.continuationOf(team.id, views[0]!.id));
+  assert.equal(copy.value?.chat.id, undefined);
+  await accountActions.leaveClub(coach, { deletesData: false });
+  await world.settle(MINUTE);
+
+  const next = await world.clock.finish(pageOf(ben).groups.recreate(team.id, []));
+  await world.settle(MINUTE);
+
+  assert.equal(copy.value?.chat.id, next);
+});
+
+story('the dialogs of reminders stay in the archive on a new device, until somebody replies', 1, async cast => {
+  const { world, ada, ben, club } = cast;
+  await plan(ada, club);
+  await act(ada, (events, view) => events.remind(view, view.occurrences[0]!, 'Coming?'));
+  await world.settle(MINUTE);
+  const archivedOn = (device: Device) => pageOf(device).archived.value.map(({ peer }) => peer!.name);
+
+  const laptop = await newDevice(ada);
+  assert.deepEqual(archivedOn(laptop).sort(), ['Ben', 'Cem']);
+
+  const dialog = await userActions.dialogOf(ben.person, ada.person);
+  for (const device of [ben, ada]) await say(device, dialog);
+  await world.settle(MINUTE);
+  for (const device of [ada, laptop, await newDevice(ada)]) assert.deepEqual(archivedOn(device), ['Cem'], device.name);
+});

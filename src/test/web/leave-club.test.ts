@@ -66,7 +66,7 @@ for (const kind of ['closed', 'listed']) {
       assert.equal((await messageIn(chat, 'Goodbye')).author.name, `Coach ${kind}`);
       await gone(chat, 'Rude');
       const { content } = chat.messages.value.at(-1)!;
-      if (kind === 'closed') assert.deepEqual(content, { type: 'member', change: 'lost_access' });
+      if (kind === 'closed') assert.deepEqual(content, { type: 'member', change: 'left' });
       await eventually(async () =>
         assert.deepEqual(
           (await eventIn(device, id)).occurrences.map(({ place }) => place),
@@ -115,6 +115,19 @@ test('the preview names the groups that would have members but no admin, until o
   assert.deepEqual(await vacancies(), []);
   await finn.colleagues.leave({ deletesData: false });
   for (const id of ids) await ben.groups.rename(id, 'His now');
+});
+
+test('a closed group’s successor is an admin of the club, or else its longest-standing member', async () => {
+  const [hal, ivy] = [await member('Hal'), await member('Ivy')];
+  const id = await hal.groups.create('group', 'Juniors', [addressOf(ivy)]);
+  await teamOf(hal, 'listed');
+  const successors = async () =>
+    (await hal.colleagues.previewLeave()).groups.map(one => `${one.title}: ${one.successor?.name}`).sort();
+
+  await hal.groups.add(id, [addressOf(ben)]);
+  await eventually(async () => assert.deepEqual(await successors(), ['Juniors: Ivy', 'listed: undefined']));
+  await hal.groups.add(id, [addressOf(ada)]);
+  assert.deepEqual(await successors(), ['Juniors: Ada', 'listed: undefined']);
 });
 
 test('the club’s only admin is warned, and the one whom she appoints outlasts her', async () => {

@@ -194,6 +194,8 @@ export interface SoleAdminGroup {
   readonly title: string;
   /** The members who could become admins. */
   readonly candidates: readonly Person[];
+  /** Who takes over a closed group unless the user chooses somebody. The network's admins can take over a listed one. */
+  readonly successor?: Person | undefined;
 }
 
 /** What the user should know before leaving the network. */

@@ -375,7 +375,14 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
       previewLeave: async () => {
         const isSoleAdmin = network.peek()?.role === 'admin';
         const candidates = people.slice(1, 5).map(({ person }) => person);
-        const groups = isSoleAdmin ? ['Committee', 'Juniors'].map(title => ({ id: title, title, candidates })) : [];
+        const groups = isSoleAdmin
+          ? ['Committee', 'Juniors'].map((title, i) => ({
+              id: title,
+              title,
+              candidates,
+              successor: i ? candidates[0] : undefined,
+            }))
+          : [];
         return { isSoleAdmin, groups, hasFailedMessages: isSoleAdmin };
       },
       leave: async ({ deletesData }) => called('leaveClub', deletesData),

@@ -95,6 +95,22 @@ test('who carries on a group adds a new account only by ticking it', () =>
     await called(page, `recreate 0 0x${'5a'.repeat(20)}`);
   }));
 
+test('a member of the new group is led there, and is not offered to create a third', () =>
+  visit('', {}, async page => {
+    await inNetwork()(page);
+    await chat('Rowing club')(page);
+    await losesAdmin(page);
+
+    await page.evaluate(() => {
+      const { parley, people } = window;
+      const { id } = parley.opened.value;
+      const next = parley.conversations.value.find(one => one.role && one.id !== id);
+      parley.arrive(people.ken, id, { type: 'moved', to: next.id });
+    });
+
+    await expect(page.locator('.strip', { hasText: 'no admin' }).getByRole('button')).toHaveText(['Open new group']);
+  }));
+
 test('the admin’s page begins with people and groups, and makes a group one for everybody', () =>
   visit('#operator', { phone: true }, async page => {
     await ask('Noor')(page);
@@ -140,6 +156,22 @@ test('leaving the club names the groups that would have no admin, and the events
     await expect(dialog).not.toContainText('Training');
     await page.getByLabel('Delete everything').check();
     await expect(dialog).toContainText(/deleted for everybody too.*Training/);
+  }));
+
+test('leaving the club hands a group over to the successor that the dialog names', () =>
+  visit('', {}, async page => {
+    await inNetwork({ role: 'admin' })(page);
+    await page.evaluate(() => {
+      window.parley.groups.add = async (...args) => void (window.appointed = args);
+    });
+    await goTo({ at: 'settings' })(page);
+    await press(/^Leave/)(page);
+    await expect(page.getByRole('button', { name: /^Juniors/ })).toContainText('becomes its admin');
+
+    await confirm(page, 'Leave');
+
+    await called(page, 'leaveClub false');
+    await expect.poll(() => page.evaluate(() => window.appointed)).toEqual(['Juniors', [expect.any(String)], 'admin']);
   }));
 
 test('the list offers to browse groups only while one is left to join', () =>

@@ -1,7 +1,7 @@
 import { test } from 'node:test';
 import { expect } from '../expect.mjs';
 import { choose, messageMenu } from '../screens/chat.mjs';
-import { training } from '../screens/events.mjs';
+import { replacedTraining, training } from '../screens/events.mjs';
 import { see, steps } from '../screens/steps.mjs';
 import { visit } from './visit.mjs';
 
@@ -18,4 +18,15 @@ test('pinning an event does not claim that later members will miss it', () =>
     // A retrying assertion would pass when the toast has gone.
     const warnings = await page.getByText('People who join later').count();
     expect(warnings).toBe(0);
+  }));
+
+test('an event that continues in a new group shows no date and takes no answer, but leads to its copy', () =>
+  visit('', {}, async page => {
+    await replacedTraining(page);
+    const card = page.locator('.event-card');
+
+    await expect(card.getByRole('button')).toHaveText(['View event']);
+    await expect(card).not.toContainText('boathouse');
+    await card.getByRole('button').click();
+    await expect(page.getByRole('dialog')).toContainText('boathouse');
   }));

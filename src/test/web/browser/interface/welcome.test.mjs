@@ -119,23 +119,25 @@ test('a link that is opened while the page says to ask an admin is shown at once
     await expect(page.getByRole('dialog')).toHaveCount(0);
   }));
 
-test('a slow join leaves the user in a chat that they have opened meanwhile', () =>
-  visit('?welcome#join=group', {}, async page => {
-    await page.evaluate(() => {
-      const { joining } = window.parley;
-      const join = joining.join.bind(joining);
-      joining.join = async (...args) => {
-        await join(...args);
-        await new Promise(resolve => (window.finishJoin = resolve));
-      };
-    });
-    await page.getByLabel('Your name').fill('Cy');
-    await press(/^Join/)(page);
-    await page.waitForFunction(() => window.finishJoin);
-    const chat = await page.evaluate(() => window.parley.conversations.value[0].id);
-    await page.evaluate(chat => window.go({ at: 'chat', chat }), chat);
+for (const at of ['chat', 'begin'])
+  test(`a slow join leaves the user where they have gone meanwhile: ${at}`, () =>
+    visit('?welcome#join=group', {}, async page => {
+      await page.evaluate(() => {
+        const { joining } = window.parley;
+        const join = joining.join.bind(joining);
+        joining.join = async (...args) => {
+          await join(...args);
+          await new Promise(resolve => (window.finishJoin = resolve));
+        };
+      });
+      await page.getByLabel('Your name').fill('Cy');
+      await press(/^Join/)(page);
+      await page.waitForFunction(() => window.finishJoin);
+      const chat = await page.evaluate(() => window.parley.conversations.value[0].id);
+      const route = at === 'chat' ? { at, chat } : { at };
+      await page.evaluate(next => window.go(next), route);
 
-    await page.evaluate(() => new Promise(resolve => setTimeout(resolve, 0, window.finishJoin())));
+      await page.evaluate(() => new Promise(resolve => setTimeout(resolve, 0, window.finishJoin())));
 
-    await expect.poll(() => page.evaluate(() => history.state.route)).toEqual({ at: 'chat', chat });
-  }));
+      await expect.poll(() => page.evaluate(() => history.state.route)).toEqual(route);
+    }));

@@ -199,6 +199,13 @@ export class GroupView {
     return hasDeparted(this.session.store, address);
   }
 
+  /** Tells somebody's own leave of the network from any other loss of access. */
+  private departureOf(user: Address): 'left' | 'lost_access' {
+    const roster = resolved(this.roster.value?.ops ?? []);
+    const ended = roster && membershipsOf(roster, user).find(({ until }) => until === removedAt(roster, user));
+    return ended?.endedBy?.author === user && !this.successors.of(user) ? 'left' : 'lost_access';
+  }
+
   /** Whether a notice is about a deleted account. What that account did to others is still shown. */
   private isAboutDeleted({ author, content }: Message): boolean {
     if (content.type === 'new_account') return !!author.deleted;
@@ -289,7 +296,7 @@ export class GroupView {
     return [
       ...this.opEvents.value.filter(isInWindow).flatMap(event => this.show(event, state)),
       ...this.accessChanges.value.filter(isInWindow).map(({ user, hasAccess, shown }) => {
-        const change = hasAccess ? 'gained_access' : 'lost_access';
+        const change = hasAccess ? 'gained_access' : this.departureOf(user);
         return this.line(`${change}-${user}-${shown}`, user, shown, { type: 'member', change });
       }),
     ].filter(notice => !this.isAboutDeleted(notice));
@@ -329,7 +336,7 @@ export class GroupView {
       return [
         this.line(op.op_id, op.target, shown, {
           type: 'member',
-          change: this.successors.of(op.target) ? 'locked' : 'lost_access',
+          change: this.successors.of(op.target) ? 'locked' : this.departureOf(op.target),
         }),
       ];
     if (op.op === 'configure') return this.configured(event);

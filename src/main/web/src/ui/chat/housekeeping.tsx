@@ -26,7 +26,7 @@ function askToReplace({ groups }: Parley, chat: Chat, text: string): void {
   present(close => (
     <Confirm
       title={t('lost.recreate.title', { title: chat.conversation.value.title })}
-      text={text}
+      text={`${text} ${t('recreate.events')}`}
       action={t('lost.recreate')}
       onConfirm={recreate}
       onClose={close}

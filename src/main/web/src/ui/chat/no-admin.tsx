@@ -26,19 +26,14 @@ export function NoAdminStrip({ chat }: { chat: Chat }): JSX.Element {
   const [offer] = chat.messages.value.flatMap(({ author, own, content }) =>
     content.type === 'moved' && known.has(content.to) ? { author, own, to: content.to } : [],
   );
-  const actions = (
-    <>
-      {!offer?.own && (
-        <Button look="link" onClick={() => present(close => <CarryOn chat={chat} onClose={close} />)}>
-          {t(offer ? 'carryOn.instead' : 'carryOn')}
-        </Button>
-      )}
-      {offer && (
-        <Button look="link" onClick={() => go({ at: 'chat', chat: offer.to })}>
-          {t('log.openGroup')}
-        </Button>
-      )}
-    </>
+  const actions = offer ? (
+    <Button look="link" onClick={() => go({ at: 'chat', chat: offer.to })}>
+      {t('log.openGroup')}
+    </Button>
+  ) : (
+    <Button look="link" onClick={() => present(close => <CarryOn chat={chat} onClose={close} />)}>
+      {t('carryOn')}
+    </Button>
   );
   return (
     <Strip icon="group" actions={actions}>
@@ -55,7 +50,7 @@ function CarryOn({ chat, onClose }: { chat: Chat; onClose: () => void }): JSX.El
   return (
     <Confirm
       title={t('carryOn.title', { title: chat.conversation.value.title })}
-      text={t('carryOn.text')}
+      text={`${t('carryOn.text')} ${t('recreate.events')}`}
       action={t('recreate.action')}
       onConfirm={async () => startOver({ at: 'chat', chat: await groups.recreate(chat.id, [], also) })}
       onClose={onClose}

@@ -20,7 +20,7 @@ export function RecreateGroup({ chat, person, onClose }: Props): JSX.Element {
   return (
     <Confirm
       title={t('recreate.title', { name })}
-      text={t('recreate.text', { name })}
+      text={`${t('recreate.text', { name })} ${t('recreate.events')}`}
       action={t('recreate.action')}
       onConfirm={async () => startOver({ at: 'chat', chat: await groups.recreate(chat.id, [person.address]) })}
       onClose={onClose}

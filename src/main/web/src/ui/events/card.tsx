@@ -4,7 +4,7 @@ import { useMemo } from 'preact/hooks';
 import { type CalendarEvent, encodeRsvp, type EventLink } from '../../engine/features/events/format';
 import { byStart, isOpen, nextOf, occurrencesOf } from '../../engine/features/events/occurrences';
 import { clean } from '../../engine/protocol/names';
-import type { Person } from '../../model';
+import type { ChatId, MessageId, Person } from '../../model';
 import type { BodyProps } from '../chat/feature';
 import { canReact } from '../chat/read-only';
 import { Button } from '../components/button';
@@ -22,8 +22,36 @@ interface Props extends Omit<BodyProps, 'searched'> {
 
 const currentKeyOf = ({ address, current = address }: Person): string => current;
 
+interface ContinuedProps {
+  chat: ChatId;
+  event: MessageId;
+  isTabbable: boolean;
+  children: JSX.Element;
+}
+
+/** Shows its children, unless their event continues in a recreated group. Its dates here would be stale then. */
+function UnlessContinued({ chat, event, isTabbable, children }: ContinuedProps): JSX.Element {
+  const { result: copy } = useEvents(all => all.continuationOf(chat, event));
+  if (!copy) return children;
+  const show = (): void => showDetails(copy.chat.id, copy.id, nextOf(copy.occurrences, Date.now()).index);
+  return (
+    <div class="event-card" role="group" aria-label={copy.event.title}>
+      <small>{t('event.continued')}</small>
+      <Button look="soft" tabIndex={isTabbable ? 0 : -1} aria-haspopup="dialog" onClick={show}>
+        {t('event.details')}
+      </Button>
+    </div>
+  );
+}
+
+export const EventCard = (props: Props): JSX.Element => (
+  <UnlessContinued chat={props.context.chat.id} event={props.message.id} isTabbable={props.isTabbable}>
+    <NextOccurrence {...props} />
+  </UnlessContinued>
+);
+
 /** The next occurrence of an event. If that is cancelled, the next one that takes place follows. */
-export function EventCard({ context, message, event, isTabbable }: Props): JSX.Element {
+function NextOccurrence({ context, message, event, isTabbable }: Props): JSX.Element {
   const { chat } = context;
   const { originalAuthor, responses, mayLackResponses } = message;
   const occurrences = useMemo(() => occurrencesOf(event, responses, mayLackResponses).sort(byStart), [message]);
@@ -71,8 +99,14 @@ interface LinkProps {
   isTabbable: boolean;
 }
 
+export const LinkCard = (props: LinkProps): JSX.Element => (
+  <UnlessContinued chat={props.link.chat} event={props.link.event} isTabbable={props.isTabbable}>
+    <LinkedOccurrence {...props} />
+  </UnlessContinued>
+);
+
 /** The occurrence that a notice or a reminder is about. A reminder can be answered right there. */
-export function LinkCard({ link: { chat, event, index }, reminder, isTabbable }: LinkProps): JSX.Element {
+function LinkedOccurrence({ link: { chat, event, index }, reminder, isTabbable }: LinkProps): JSX.Element {
   const { events, result: view } = useEvents(all => all.watch(chat, event));
   const occurrence = view?.occurrences[index];
   const tabIndex = isTabbable ? 0 : -1;

@@ -46,8 +46,8 @@ export function JoinForm({ link, preview }: { link: OpenedLink; preview: LinkPre
         replaces: preview.replaces?.address,
       });
       closeLink(parley);
-      // The chats appear before a slow join has finished, and the user may have opened one.
-      if (route.peek() !== from && route.peek().at === 'chat') return;
+      // The chats appear before a slow join has finished, and the user may have gone on from there.
+      if (route.peek() !== from && route.peek().at !== 'list') return;
       if (preview.leadsTo === 'replacement' && parley.me.value?.lockOut)
         return startOver({ at: 'settings', page: 'lost' });
       startOver(chat ? { at: 'chat', chat } : { at: 'list' });

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Address } from '../../model';
+import type { Address, ChatId, Person } from '../../model';
 import type { SoleAdminGroup } from '../../network';
 import { UI_FEATURES } from '../../registry/ui';
 import { Button } from '../components/button';
@@ -14,6 +14,7 @@ import { completedLeave } from '../network/membership';
 import { ErrorMessage, useAction } from '../shared/action';
 import { useParley } from '../shared/context';
 import { PeoplePicker } from '../shared/people-picker';
+import { nameOf } from '../shared/person';
 import { t } from '../shared/texts';
 import { useLoad } from '../shared/use-load';
 
@@ -28,11 +29,24 @@ export function LeaveClubCard(): JSX.Element | null {
 
 /** Leaves the private network, and deletes the user's data on this device. Deleting it on the nodes is optional. */
 function LeaveClub({ onClose }: { onClose: () => void }): JSX.Element {
-  const { account, colleagues, networkName, unsent } = useParley();
+  const { account, colleagues, connection, groups, networkName, unsent } = useParley();
   const [deletesData, setDeletesData] = useState(false);
   const isSending = unsent.value !== undefined;
   const { value: preview, problem, reload } = useLoad(() => colleagues.previewLeave(), [isSending]);
+  /** The groups that have refused their successor. They must not keep the user from leaving. */
+  const [refusing, setRefusing] = useState<readonly ChatId[]>([]);
+  const successorIn = (group?: SoleAdminGroup) => (group && !refusing.includes(group.id) ? group.successor : undefined);
+  const handOver = async (group: SoleAdminGroup): Promise<void> => {
+    const successor = successorIn(group);
+    try {
+      if (successor) await groups.add(group.id, [successor.address], 'admin');
+    } catch (e) {
+      if (connection.peek().state === 'live') setRefusing([...refusing, group.id]);
+      throw e;
+    }
+  };
   const leave = async (): Promise<void> => {
+    for (const group of preview?.groups ?? []) await handOver(group);
     await colleagues.leave({ deletesData });
     completedLeave.value = { deletesData };
     await account.remove();
@@ -42,7 +56,7 @@ function LeaveClub({ onClose }: { onClose: () => void }): JSX.Element {
       key={group?.id}
       icon={group ? 'group' : 'globe'}
       label={<bdi>{title}</bdi>}
-      detail={t(group ? 'leaveClub.appoint' : 'leaveClub.appoint.club')}
+      detail={describeVacancy(group, successorIn(group))}
       arrow
       onClick={() => present(close => <AppointAdmin title={title} group={group} onDone={reload} onClose={close} />)}
     />
@@ -76,6 +90,11 @@ function LeaveClub({ onClose }: { onClose: () => void }): JSX.Element {
       <ErrorMessage of={problem} />
     </Confirm>
   );
+}
+
+function describeVacancy(group: SoleAdminGroup | undefined, successor: Person | undefined): string {
+  if (successor) return t('leaveClub.successor', { name: nameOf(successor) });
+  return t(group ? 'leaveClub.appoint' : 'leaveClub.appoint.club');
 }
 
 interface AppointProps {

@@ -52,18 +52,19 @@ export class UserEvents implements Events {
     const event = content?.type === TEXT && eventFormat.decode(content);
     return event ? endBoundOf(event, responses) : 0;
   });
-  private readonly unfinished = computed(() => {
+  /** Includes those that a copy replaces. */
+  private readonly allUnfinished = computed(() => {
     const { isAccepted, session } = this.context;
     const sent = [...this.stored.byId.value.keys()]
       .filter(id => this.endBound(id).value > session.env.now())
       .map(id => this.storedView(id).value);
     const unsent = this.tables.outgoing.ids.value.map(id => this.unsentView(id));
-    const all = [...sent, ...unsent]
+    return [...sent, ...unsent]
       .flatMap(view => view ?? [])
       .filter(({ chat }) => isAccepted(chat.id) && (chat.peer ? !chat.peer.blocked : chat.role));
-    const copies = all.filter(({ event }) => event.continues);
-    return all.filter(view => !copies.some(copy => this.replaces(copy, view)));
   });
+  private readonly copies = computed(() => this.allUnfinished.value.filter(({ event }) => event.continues));
+  private readonly unfinished = computed(() => this.allUnfinished.value.filter(view => !this.copyReplacing(view)));
 
   constructor(private readonly context: UserContext) {
     this.stored = new StoredEvents(context.session.store);
@@ -91,7 +92,7 @@ export class UserEvents implements Events {
 
   async nextUnanswered(): Promise<ReadonlySignal<EventDate | undefined>> {
     const { session, clock } = this.context;
-    await this.load(this.tables.chat.peekAll().flatMap(({ id, hasAmendable }) => (hasAmendable ? id : [])));
+    await this.loadAmendable();
     return computed(() => {
       const now = session.env.now();
       const [next] = this.unfinished.value
@@ -105,6 +106,19 @@ export class UserEvents implements Events {
       clock.watch(isDue ? start : start - WEEK);
       return isDue ? next : undefined;
     });
+  }
+
+  async continuationOf(chat: ChatId, id: MessageId): Promise<ReadonlySignal<EventView | undefined>> {
+    await this.loadAmendable();
+    return computed(() => {
+      const message = this.copies.value.length > 0 ? this.stored.find(chat, id) : undefined;
+      const view = message && this.storedView(message.id).value;
+      return view && this.copyReplacing(view);
+    });
+  }
+
+  private loadAmendable(): Promise<void> {
+    return this.load(this.tables.chat.peekAll().flatMap(({ id, hasAmendable }) => (hasAmendable ? id : [])));
   }
 
   private async load(chats: readonly ChatId[]): Promise<void> {
@@ -124,6 +138,10 @@ export class UserEvents implements Events {
       return [copy, ...responses.map(one => newOutgoing(env, to, { ...one, type: RESPONSE, target: copy.id }))];
     });
     if (entries.length > 0) await this.enqueue(entries);
+  }
+
+  private copyReplacing(view: EventView): EventView | undefined {
+    return this.copies.value.find(copy => this.replaces(copy, view));
   }
 
   /** Whether a copy in a recreated group replaces an event. Any member's does so only if the old group has no admin. */

@@ -2,7 +2,7 @@
 import type { Address, ChatId, Role } from '../../../model';
 import type { LeaveOptions, LeavePreview, SoleAdminGroup } from '../../../network';
 import { required } from '../../base/errors';
-import { MAX_HEADS, membersOf } from '../../protocol/group';
+import { MAX_HEADS, memberSince, membersOf } from '../../protocol/group';
 import { type TermValues, writeTerms } from '../../protocol/terms';
 import type { Groups } from '../../sync/groups';
 import type { NetworkState } from '../../sync/network';
@@ -45,25 +45,29 @@ export async function sendLeave(
 export async function previewLeave({ session, roster, groups, people, isAccepted }: LeaveParts): Promise<LeavePreview> {
   const { chat, outgoing } = session.store.tables;
   const verified = await roster.verify();
-  /** Returns the people who would remain in a group, unless one of them is an admin. */
+  const rosterId = required(roster.id, 'roster');
+  const networkAdmins = (await groups.state(rosterId))?.admins ?? [];
+  /** Returns the people who would remain in a group, unless one of them is an admin. The longest-standing come first. */
   const leftWithoutAdmin = async (id: ChatId): Promise<Address[]> => {
     const state = await groups.state(id);
     if (!state?.admins.includes(session.self)) return [];
     // The root key and the node of a listed group are admins, but no people.
-    const server = id === roster.id || state.listed ? state.create.author : undefined;
+    const server = id === rosterId || state.listed ? state.create.author : undefined;
     const remains = (key: Address): boolean => key !== session.self && key !== server && verified.isMember(key);
-    return state.admins.some(remains) ? [] : [...membersOf(state).keys()].filter(remains);
+    const members = state.admins.some(remains) ? [] : [...membersOf(state).keys()].filter(remains);
+    return members.sort((a, b) => Number(memberSince(state, a) - memberSince(state, b)));
   };
   const found: SoleAdminGroup[] = [];
-  for (const { id, title, role, accepted } of chat.peekAll()) {
-    if (role !== 'admin' || !(accepted || isAccepted(id))) continue;
+  for (const { id, title, role, listed } of chat.peekAll()) {
+    if (role !== 'admin' || !isAccepted(id)) continue;
     const members = await leftWithoutAdmin(id);
     await people.askAll(members);
     const candidates = members.map(key => people.at(key).peek()).filter(({ bot }) => !bot);
-    if (candidates.length > 0) found.push({ id, title, candidates });
+    const successor = candidates.find(({ address }) => networkAdmins.includes(address)) ?? candidates[0];
+    if (successor) found.push({ id, title, candidates, ...(!listed && { successor }) });
   }
   return {
-    isSoleAdmin: (await leftWithoutAdmin(required(roster.id, 'roster'))).length > 0,
+    isSoleAdmin: (await leftWithoutAdmin(rosterId)).length > 0,
     groups: found,
     hasFailedMessages: outgoing.peekAll().some(({ problem }) => problem),
   };
