@@ -41,8 +41,8 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>There are 1 000 listeners. The test first measures the capacity of the nodes, and then sends a
  * third of that for an hour, or {@code -Dparley.minutes}. It prints 30 rows, and fails if memory,
- * open files, threads or the CPU time per message have grown. Latency is only printed, because it
- * depends on what else the host is doing.
+ * open files, threads or the CPU time per message have grown. Latency depends on what else the host
+ * is doing, so its limit only detects a stall.
  */
 @Tag("release")
 @NeedsLinux
@@ -52,6 +52,9 @@ class EnduranceIT {
   private static final int LISTENERS = 1_000;
   private static final int ROWS = 30;
   private static final Duration PATIENCE = Duration.ofMinutes(5);
+
+  /** The limit for the slowest response and the slowest delivery. */
+  private static final double STALL_MS = 30_000;
 
   /** Java compiles for some minutes before a node is as fast as it can be. */
   private static final int FULL_SPEED_MINUTES = Math.max(1, Math.min(6, MINUTES / 2));
@@ -80,7 +83,7 @@ class EnduranceIT {
 
   private final Vertx vertx = Vertx.vertx();
   private final List<JarNode> nodes = new ArrayList<>();
-  private final List<String> grown = new ArrayList<>();
+  private final List<String> exceeded = new ArrayList<>();
   private Chatter chatter;
 
   @AfterEach
@@ -96,7 +99,10 @@ class EnduranceIT {
     startNetwork();
     await().atMost(PATIENCE).until(chatter::allListen);
 
-    judge(run(capacity(FULL_SPEED_MINUTES) / 3).subList(ROWS / 3, ROWS));
+    List<Row> rows = run(capacity(FULL_SPEED_MINUTES) / 3).subList(ROWS / 3, ROWS);
+    judge(rows);
+    limit("slowest response in ms:", most(rows, row -> ms(row.answer(), 100)), STALL_MS);
+    limit("slowest delivery in ms:", most(rows, row -> ms(row.delivery(), 100)), STALL_MS);
     // This shows whether the nodes had reached their full speed at the start.
     capacity(1);
 
@@ -120,7 +126,7 @@ class EnduranceIT {
     for (JarNode node : nodes) {
       await().atMost(PATIENCE).until(() -> node.messages() == chatter.sent());
     }
-    assertThat(grown).isEmpty();
+    assertThat(exceeded).isEmpty();
   }
 
   private void startNetwork() throws Exception {
@@ -306,9 +312,9 @@ class EnduranceIT {
 
   private void limit(String what, double value, double limit) {
     String line = String.format(Locale.ROOT, "%s %.1f, limit %.1f", what, value, limit);
-    System.out.println((value <= limit ? "ok    " : "GROWS ") + line);
+    System.out.println((value <= limit ? "ok    " : "OVER  ") + line);
     if (value > limit) {
-      grown.add(line);
+      exceeded.add(line);
     }
   }
 
@@ -316,7 +322,7 @@ class EnduranceIT {
     return rows.stream().mapToDouble(value).sorted().toArray()[rows.size() / 2];
   }
 
-  private static double most(List<Vitals> rows, ToDoubleFunction<Vitals> value) {
+  private static <T> double most(List<T> rows, ToDoubleFunction<T> value) {
     return rows.stream().mapToDouble(value).max().orElseThrow();
   }
 

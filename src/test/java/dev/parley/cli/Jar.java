@@ -44,15 +44,24 @@ public final class Jar {
   }
 
   /**
-   * A process with the shipped launcher and its JVM flags. An inherited {@code JAVA_OPTS} overrides
-   * {@code javaOptions}.
+   * A process with the shipped launcher and its JVM flags, on the Java that releases bundle. An
+   * inherited {@code JAVA_OPTS} overrides {@code javaOptions}.
    */
   static ProcessBuilder launcher(
       String javaOptions, Path workingDirectory, Map<String, String> environment, String... args) {
+    return launcher(ReleaseJava.home(), javaOptions, workingDirectory, environment, args);
+  }
+
+  static ProcessBuilder launcher(
+      Path javaHome,
+      String javaOptions,
+      Path workingDirectory,
+      Map<String, String> environment,
+      String... args) {
     List<String> command = new ArrayList<>(List.of(args));
     command.add(0, FILE.toAbsolutePath().resolveSibling("parley").toString());
     ProcessBuilder builder = builder(workingDirectory, environment, command);
-    builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    builder.environment().put("JAVA_HOME", javaHome.toString());
     builder
         .environment()
         .merge("JAVA_OPTS", javaOptions, (inherited, own) -> own + " " + inherited);
