@@ -22,8 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.IntFunction;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
@@ -41,15 +40,13 @@ final class WaitReplicatedBenchmark {
   private static final List<Integer> AT_ONCE = List.of(1, WRITERS);
 
   private final Recipient peer = new Recipient.Peer(SigningKey.random().address());
+  private final AtomicInteger sent = new AtomicInteger();
   private final AtomicInteger unconfirmed = new AtomicInteger();
-
-  /** Each writer has its own client, since a client has only four requests under way. */
-  private final List<ParleyClient> clients;
-
+  private final ParleyClient client;
   private final NetSocket echo;
 
-  private WaitReplicatedBenchmark(List<ParleyClient> clients, NetSocket echo) {
-    this.clients = clients;
+  private WaitReplicatedBenchmark(ParleyClient client, NetSocket echo) {
+    this.client = client;
     this.echo = echo;
   }
 
@@ -73,12 +70,9 @@ final class WaitReplicatedBenchmark {
       NetClient dialer = vertx.createNetClient();
       WaitReplicatedBenchmark benchmark =
           new WaitReplicatedBenchmark(
-              Stream.generate(SigningKey::random)
-                  .limit(WRITERS)
-                  .map(key -> ParleyClient.create(vertx, ClientOptions.of(first, key)))
-                  .toList(),
+              ParleyClient.create(vertx, ClientOptions.of(first, SigningKey.random())),
               await(dialer.connect(cable.port(), "127.0.0.1")));
-      await().until(() -> await(benchmark.send(0, WriteConcern.REPLICATED)).isReplicated());
+      await().until(() -> await(benchmark.send(WriteConcern.REPLICATED)).isReplicated());
       System.out.println("warm-up: " + benchmark.measure(WRITERS));
       for (int millis : ONE_WAY_MILLIS) {
         network.delay(millis);
@@ -105,12 +99,9 @@ final class WaitReplicatedBenchmark {
     Histogram replicated = new ConcurrentHistogram(3);
     unconfirmed.set(0);
     for (int turn = 0; turn < TURNS; turn++) {
-      time(1, writer -> ping(), roundTrip);
-      time(atOnce, writer -> send(writer, WriteConcern.COMMITTED), committed);
-      time(
-          atOnce,
-          writer -> send(writer, WriteConcern.REPLICATED).onSuccess(this::count),
-          replicated);
+      time(1, this::ping, roundTrip);
+      time(atOnce, () -> send(WriteConcern.COMMITTED), committed);
+      time(atOnce, () -> send(WriteConcern.REPLICATED).onSuccess(this::count), replicated);
     }
     return String.format(
         Locale.ROOT,
@@ -125,13 +116,13 @@ final class WaitReplicatedBenchmark {
     return micros.getValueAtPercentile(50) / 1e3;
   }
 
-  private static void time(int atOnce, IntFunction<Future<?>> action, Histogram micros)
+  private static void time(int atOnce, Supplier<Future<?>> action, Histogram micros)
       throws Exception {
     List<Future<?>> running = new ArrayList<>();
     for (int i = 0; i < atOnce; i++) {
       long start = System.nanoTime();
       running.add(
-          action.apply(i).andThen(done -> micros.recordValue((System.nanoTime() - start) / 1_000)));
+          action.get().andThen(done -> micros.recordValue((System.nanoTime() - start) / 1_000)));
     }
     await(Future.all(running));
   }
@@ -142,8 +133,8 @@ final class WaitReplicatedBenchmark {
     return back.future();
   }
 
-  private Future<Receipt> send(int writer, WriteConcern concern) {
-    return clients.get(writer).send(peer, Draft.text("hello"), concern);
+  private Future<Receipt> send(WriteConcern concern) {
+    return client.send(peer, Draft.text("hello " + sent.incrementAndGet()), concern);
   }
 
   private void count(Receipt receipt) {

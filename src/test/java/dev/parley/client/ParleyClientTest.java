@@ -21,11 +21,17 @@ import dev.parley.protocol.records.Message;
 import dev.parley.protocol.records.SigningString;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.json.JsonObject;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -71,6 +77,22 @@ class ParleyClientTest {
   void the_client_learns_the_id_of_its_node() {
     assertThat(await(alice.node()).peerId()).isEqualTo(node.peerId());
     assertThat(await(alice.node()).limits()).containsEntry("text_bytes", 65_536L);
+  }
+
+  @Test
+  void a_burst_of_requests_does_not_wait_for_earlier_responses() {
+    int burst = 30;
+    List<HttpServerRequest> held = new CopyOnWriteArrayList<>();
+    HttpServer slowNode =
+        await(vertx.createHttpServer().requestHandler(held::add).listen(0, "127.0.0.1"));
+    URI url = URI.create("http://127.0.0.1:" + slowNode.actualPort());
+    ParleyClient bot = ParleyClient.create(vertx, ClientOptions.of(url, SigningKey.random()));
+
+    List<Future<JsonObject>> responses = Stream.generate(bot::status).limit(burst).toList();
+
+    await().atMost(Duration.ofSeconds(20)).until(held::size, size -> size == burst);
+    held.forEach(request -> request.response().end("{}"));
+    await(Future.all(responses));
   }
 
   @Test

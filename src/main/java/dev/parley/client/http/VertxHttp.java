@@ -33,7 +33,12 @@ import org.jspecify.annotations.Nullable;
 /** Sends requests concurrently with the Vert.x HTTP client. */
 public final class VertxHttp implements HttpTransport.Http {
 
-  private static final int MAX_CONNECTIONS = 4;
+  /**
+   * Each connection carries one request at a time. So many are needed for a user's default rate
+   * limit, 200 requests a second, at a round trip of 150 ms. They are opened on demand.
+   */
+  private static final int MAX_CONNECTIONS = 32;
+
   private static final int MAX_WAITING = 4_096;
   private static final int MAX_STREAMS = 64;
 
