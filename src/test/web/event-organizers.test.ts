@@ -101,6 +101,26 @@ test('a change that waits in the outbox at a lock-out is sent with its notice', 
   await until(() => texts(chat).join().includes('To Gym'), 'the notice');
 });
 
+test('a change that is refused because the lock-out has left its group is sent with the new key', async context => {
+  const { coach, id } = await movedToHall('Cyd');
+  const hasLeft = () => !rowOf(coach, id)?.role;
+  let isRefused = false;
+  intercept(context, addressOf(coach), async ({ method, path }, send) => {
+    if (method !== 'POST') return send();
+    if (path.includes('/messages')) {
+      await until(hasLeft, 'the leave of the group');
+      return send().finally(() => (isRefused = true));
+    }
+    if (path.includes('/ops') && hasLeft()) await until(() => isRefused, 'the refusal');
+    return send();
+  });
+  await relocate(coach, id, 'Gym');
+
+  await changeKey(coach, admin);
+
+  await shows(admin, id, 'Gym,Gym');
+});
+
 test('a change supersedes that of an admin whose clock is ahead', async () => {
   const { id } = await movedToHall('Dan', 20_000);
 

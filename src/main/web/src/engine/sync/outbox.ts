@@ -107,13 +107,17 @@ export class Outbox {
 
   /** The ids of the messages that can be sent now. It is reactive. */
   private get ready(): string[] {
-    const { chat } = this.session.store.tables;
+    const { account, chat } = this.session.store.tables;
     if (!announcedSecret(this.session)) return [];
+    // The old key can no longer write in the groups that its lock-out leaves, so their messages wait for the new one.
+    const plan = account.get('me')?.lockOut;
+    const left = plan && (!plan.byLink || plan.isLocked) ? plan.groups : {};
     // A message waits for its uploads, and its replies and changes wait for it. Other messages overtake it.
     const waiting = new Set<string>();
     return this.table.ids.value.filter(id => {
       const one = this.table.getRequired(id);
-      if (one.problem || isHeld(chat.get(one.chat), one) || chat.get(one.chat)?.joinLost) return false;
+      if (one.problem || isHeld(chat.get(one.chat), one) || chat.get(one.chat)?.joinLost || left[one.chat])
+        return false;
       if (needsUpload(one) || referencesOf(one).some(other => waiting.has(other))) waiting.add(id);
       return !waiting.has(id);
     });
@@ -180,7 +184,7 @@ export class Outbox {
       this.listener.unreachable();
       return BACKOFF_MS;
     }
-    // The message waits until this device has the user's new secret, or the node has the user's join again.
+    // The message waits until this device has the user's new secret or key, or the node has the user's join again.
     if (!this.ready.includes(outgoing.id)) return reportIfUnexpected(env, e);
     if (isPreconditionFailure(e)) {
       this.board.report('outbox', { code: 'busy', until: env.now() + BACKOFF_MS });
