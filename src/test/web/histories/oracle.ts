@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { MINUTE } from './clock';
 import { ENGINE } from './engine';
 import { type Finding, type Verdict, verdictOn } from './verdict';
+import type { View } from './view';
 import { World } from './world';
 
 /** The delays after which the oracle checks again. They are longer than any backoff of the engine. */
@@ -66,7 +67,10 @@ export async function endRound(world: World): Promise<Verdict> {
   const verdict = await runOracle(world);
   const { members, views } = verdict;
   world.tell('all devices show what they should');
-  for (const { device, room } of views.filter(({ row }) => row?.unread)) await device.app.markRead(room.id);
+  // A deleted text is not unread, but would be after a restore.
+  const hasNews = ({ row, messages, device }: View) =>
+    row && (row.unread > 0 || messages.some(({ id, content }) => content.type === 'deleted' && !device.read.has(id)));
+  for (const { device, room } of views.filter(hasNews)) await device.app.markRead(room.id);
   for (const { device, messages } of views) for (const { id } of messages) device.read.add(id);
   await world.rest();
   world.record.round++;
