@@ -100,7 +100,7 @@ record VerifiedGroup(GroupState state, History history, ResolvedOps resolved) {
    * @param reads the members' read positions, which are not part of the ops
    */
   List<Member> members(Map<Address, @Nullable ReadPosition> reads, KeyChanges keyChanges) {
-    SortedSet<Address> members = members();
+    Set<Address> members = members();
     keyChanges.obsoleteAmong(members).forEach(members::remove);
     List<Address> admins =
         members.stream()
