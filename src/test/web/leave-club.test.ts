@@ -5,7 +5,7 @@ import { MINUTE } from 'engine/base/time';
 import { eventFormat, withText } from 'engine/features/events/format';
 import type { Chat, ChatId, Parley } from 'model';
 import { ada, admin, gone, inGeneral, member, messageIn, node } from './club';
-import { addressOf, closeAll, connected, environmentOf, openGroup, restored, say } from './people';
+import { addressOf, closeAll, connected, dialog, environmentOf, openGroup, restored, say } from './people';
 import { eventually, idle, until } from './wait.mjs';
 
 after(closeAll);
@@ -78,6 +78,25 @@ for (const kind of ['closed', 'listed']) {
     }
   });
 }
+
+test('a leaver’s group and dialog do not turn into message requests for those who have not opened them', async () => {
+  const [coach, jan] = [await member('Coach Kim'), await member('Jan')];
+  const id = await coach.groups.create('group', 'Unopened', [addressOf(jan)]);
+  const team = await openGroup(coach, id);
+  await team.send(eventFormat.encode(TRAINING));
+  await say(await dialog(coach, jan));
+  await eventIn(jan, id);
+  const left = addressOf(coach);
+
+  await coach.colleagues.leave({ deletesData: false });
+
+  for (const device of [jan, await newDeviceOf(jan)]) {
+    await until(async () => (await device.people.lookUp(left)).outside, 'that Jan knows');
+    await idle(device);
+    assert.deepEqual(device.requests.value, []);
+    await eventIn(device, id);
+  }
+});
 
 test('a deleted account leaves no notice about itself, and returns with the undo and an add', async () => {
   const [dora, eva] = [await member('Dora'), await member('Eva')];

@@ -23,6 +23,7 @@ import {
   unreadAfter,
   unreadOf,
 } from '../store/chat-state';
+import { hasDeparted } from '../store/departures';
 import type { Chat, Outgoing } from '../store/documents';
 import { timerOf } from '../store/messages/outgoing';
 import { MAX_UNREAD } from '../store/messages/summary';
@@ -139,9 +140,9 @@ export class Conversations {
     const from = peer ?? (accepted ? undefined : addedBy);
     const person = from ? this.session.store.tables.person.get(from) : undefined;
     if (person?.blocked) return peer ? undefined : 'hidden';
-    // A colleague's chat does not turn into a request when that colleague's key is retired.
-    if (person?.succession) return 'accepted';
-    return accepted || (from && (this.people.isColleague(from) || this.contacts.has(from))) ? 'accepted' : 'requests';
+    if (accepted || (from && (this.people.isColleague(from) || this.contacts.has(from)))) return 'accepted';
+    // A colleague's chat does not turn into a request when that colleague leaves or changes keys.
+    return person?.succession || (from && hasDeparted(this.session.store, from)) ? 'accepted' : 'requests';
   }
 
   private isForgotten(peer: Address): boolean {

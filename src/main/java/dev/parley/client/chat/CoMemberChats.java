@@ -54,10 +54,10 @@ record CoMemberChats(EncryptedClient client) {
     if (!strangers.isEmpty()) {
       strangers.removeAll(
           await(NetworkClient.of(client.plain()).peopleAmong(Set.copyOf(strangers))));
-      // Treats retired keys of the network as co-members, so that a chat stays accepted after the
-      // user who started it changes keys.
+      // Former members count too, so that a chat stays accepted when the person who has started it
+      // leaves or changes keys.
       KeyChanges changes = await(client.keyChanges());
-      strangers.removeIf(key -> changes.wasIn(key) && changes.isRetired(key));
+      strangers.removeIf(key -> changes.wasIn(key) && !changes.isStranger(key));
     }
     starters
         .entrySet()

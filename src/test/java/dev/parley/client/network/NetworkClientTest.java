@@ -13,6 +13,7 @@ import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.Signatures;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.records.MemberOp;
@@ -65,6 +66,17 @@ class NetworkClientTest {
     assertThat(await(ada.fromCoMembers(List.of(colleague, outsider)))).containsOnly(colleague);
     assertThat(await(ada.fromCoMembers(List.of(colleague)))).containsOnly(colleague);
     assertThat(await(ada.fromCoMembers(List.of(outsider)))).isEmpty();
+  }
+
+  @Test
+  void a_group_of_a_former_colleague_is_no_request() {
+    Hash team = await(ben.groups().create(ChatKind.GROUP, "Team")).chat();
+    await(ben.groups().add(team, ada.address(), Role.MEMBER));
+
+    await(admin.remove(ben.address()));
+
+    Recipient chat = new Recipient.Group(team);
+    assertThat(await(ada.fromCoMembers(List.of(chat)))).containsOnly(chat);
   }
 
   @Test

@@ -6,7 +6,6 @@ import dev.parley.node.store.rows.GroupKeys;
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.node.store.rows.Keys;
 import dev.parley.node.store.rows.MemberRow;
-import dev.parley.node.store.rows.RetiredKeys;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -50,18 +49,15 @@ public final class CoMembers {
       return found;
     }
     NavigableSet<Address> sorted = new TreeSet<>(candidates);
+    Hash network = database.options().network();
+    if (network != null && groups.member(network, user).isMember()) {
+      // Former members count too: a chat must not become a message request when the person who has
+      // started it leaves or changes keys.
+      sorted.stream()
+          .filter(key -> !groups.member(network, key).equals(MemberRow.STRANGER))
+          .forEach(found::add);
+    }
     try (RocksIterator rows = database.within(Column.MEMBERS)) {
-      Hash network = database.options().network();
-      if (network != null && groups.member(network, user).isMember()) {
-        addMembers(rows, network, sorted, found);
-        // A chat that a co-member started must not become a message request when that user changes
-        // keys.
-        RetiredKeys retired = new RetiredKeys(database);
-        sorted.stream()
-            .filter(
-                key -> !found.contains(key) && retired.contains(key) && groups.hasAdd(network, key))
-            .forEach(found::add);
-      }
       for (Hash chat : chats.acceptedGroups(user, MAX_GROUPS)) {
         if (counts(chat, user)) {
           addMembers(rows, chat, sorted, found);

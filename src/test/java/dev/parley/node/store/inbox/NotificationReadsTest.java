@@ -84,6 +84,20 @@ class NotificationReadsTest {
   }
 
   @Test
+  void a_group_still_notifies_after_the_person_who_added_the_user_has_left_the_network(
+      @TempDir Path directory) {
+    Address root = user(4);
+    try (Inboxes club = new Inboxes(directory, root)) {
+      Hash network = club.create(ChatKind.NETWORK, root, alice, bob, carol);
+      Hash team = club.group(bob, alice, carol);
+
+      club.remove(bob, network, bob);
+
+      assertThat(club.notifies(alice, club.writesIn(carol, team))).isTrue();
+    }
+  }
+
+  @Test
   void a_group_to_which_a_co_member_added_the_user_notifies() {
     inboxes.group(alice, bob);
     Hash group = inboxes.group(bob, alice, carol);
