@@ -42,27 +42,29 @@ final class Benchmarks {
   }
 
   /** Makes the nodes serve HTTPS without rate limits, from their next start. */
-  static void serveTls(JarNetwork network, Path directory) throws Exception {
-    trustedCertificate(directory).nodeSettings().forEach(network::set);
+  static void serveTls(JarNetwork network, TemporaryCertificate certificate) {
+    certificate.nodeSettings().forEach(network::set);
     LoadReport.LIMITS_OFF.forEach(network::set);
   }
 
   /** The load of {@code parley bench http --binary --plain}, signed for {@code node}. */
   static LoadRun load(LoadPlan.Mode mode, URI url, JarNode node) throws Exception {
+    return load(mode, WriteConcern.ACCEPTED, 32, url, node);
+  }
+
+  /** Sends over TLS, with 128 requests in flight at most. */
+  static LoadRun sends(WriteConcern concern, JarNode node) throws Exception {
+    return load(LoadPlan.Mode.WRITES, concern, 128, node.httpsUrl(), node);
+  }
+
+  static LoadRun load(
+      LoadPlan.Mode mode, WriteConcern concern, int connections, URI url, JarNode node)
+      throws Exception {
     LoadPlan plan =
         new LoadPlan(
-            mode,
-            WriteConcern.ACCEPTED,
-            32,
-            1_000,
-            CHATS,
-            256,
-            true,
-            true,
-            CHATS * LoadPlan.PAGE,
-            1);
+            mode, concern, connections, 1_000, CHATS, 256, true, true, CHATS * LoadPlan.PAGE, 1);
     LoadTarget target =
-        new LoadTarget(url, node.id(), SSLContext.getDefault(), OptionalLong.empty());
+        new LoadTarget(url, node.id(), SSLContext.getDefault(), OptionalLong.of(node.pid()));
     return new LoadRun(plan, target, new PrintWriter(Writer.nullWriter()));
   }
 

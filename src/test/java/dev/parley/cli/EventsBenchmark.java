@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.cli.load.TemporaryCertificate;
 import dev.parley.client.ClientOptions;
+import dev.parley.client.LiveEvent;
 import dev.parley.client.LiveEvent.NewMessage;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
@@ -15,6 +16,8 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -155,39 +158,53 @@ final class EventsBenchmark {
     }
   }
 
-  /** From the sender's request to the event, on the same node and on another. */
+  /**
+   * From the sender's request to the event, on the same node and on another. This JVM warms up
+   * against nodes that are then discarded, so that the later rounds measure only the nodes.
+   */
   private void latency(int rate) throws Exception {
-    try (JarNetwork network = new JarNetwork(vertx, directory, 2)) {
-      Benchmarks.serveTls(network, directory);
+    TemporaryCertificate certificate = Benchmarks.trustedCertificate(directory);
+    latency(rate, certificate, "discarded", List.of("cold generator"));
+    latency(rate, certificate, "measured", List.of("cold nodes", "warm nodes"));
+  }
+
+  private void latency(int rate, TemporaryCertificate certificate, String name, List<String> rounds)
+      throws Exception {
+    try (JarNetwork network = new JarNetwork(vertx, directory.resolve(name), 2)) {
+      Benchmarks.serveTls(network, certificate);
+      network.bypassCables();
       network.startAll();
-      Thread.sleep(5_000);
+      network.awaitPeers();
       SigningKey bob = SigningKey.random();
       ParleyClient writer =
           ParleyClient.create(
               vertx, ClientOptions.of(network.node(0).httpsUrl(), SigningKey.random()));
       Map<String, Long> sent = new ConcurrentHashMap<>();
       List<ConcurrentHistogram> late = new ArrayList<>();
+      List<ParleyClient> readers = new ArrayList<>();
       for (int node = 0; node < 2; node++) {
         late.add(new ConcurrentHistogram(60_000_000, 3));
-        ParleyClient reader =
-            ParleyClient.create(vertx, ClientOptions.of(network.node(node).httpsUrl(), bob));
-        listen(reader, sent, late.get(node));
+        readers.add(
+            ParleyClient.create(vertx, ClientOptions.of(network.node(node).httpsUrl(), bob)));
+        await(listen(readers.get(node), sent, late.get(node)));
       }
-      for (String round : List.of("warming up", "measured")) {
-
+      for (String round : rounds) {
         sent.clear();
         late.forEach(ConcurrentHistogram::reset);
         write(writer, new Recipient.Peer(bob.address()), sent, rate, round);
-        // A backlog of the warm-up must not delay the measured round.
+        // A backlog must not delay the next round.
         await().until(() -> late.stream().allMatch(one -> one.getTotalCount() == sent.size()));
         print(round + ", same node", late.get(0));
         print(round + ", other node", late.get(1));
       }
+      await(Future.all(readers.stream().map(ParleyClient::close).toList()));
     }
   }
 
-  private static void listen(
+  /** Completes when the stream is open. */
+  private static Future<Void> listen(
       ParleyClient reader, Map<String, Long> sent, ConcurrentHistogram late) {
+    Promise<Void> ready = Promise.promise();
     reader
         .events()
         .handler(
@@ -195,8 +212,11 @@ final class EventsBenchmark {
               if (event instanceof NewMessage message) {
                 long sentAt = sent.get(message.message().text());
                 late.recordValue((System.nanoTime() - sentAt) / 1_000);
+              } else if (event instanceof LiveEvent.Ready) {
+                ready.tryComplete();
               }
             });
+    return ready.future();
   }
 
   private static void print(String what, ConcurrentHistogram late) {

@@ -49,6 +49,7 @@ final class JarNetwork implements AutoCloseable {
   private final List<Place> places = new ArrayList<>();
   private final Map<String, String> settings = new HashMap<>(JarNode.UNLIMITED);
   private boolean hidden;
+  private boolean bypassesCables;
 
   JarNetwork(Vertx vertx, Path directory, int count) throws Exception {
     this.vertx = vertx;
@@ -97,8 +98,10 @@ final class JarNetwork implements AutoCloseable {
   private Map<String, String> environment(Place place) {
     List<String> bootstrap = new ArrayList<>();
     place.cables.forEach(
-        (to, cable) ->
-            bootstrap.add("/ip4/127.0.0.1/tcp/" + cable.port() + "/p2p/" + places.get(to).peerId));
+        (to, cable) -> {
+          int port = bypassesCables ? places.get(to).port : cable.port();
+          bootstrap.add("/ip4/127.0.0.1/tcp/" + port + "/p2p/" + places.get(to).peerId);
+        });
     Map<String, String> environment = new HashMap<>(settings);
     environment.put("PARLEY_P2P_LISTEN", "/ip4/127.0.0.1/tcp/" + place.port);
     environment.put("PARLEY_P2P_BOOTSTRAP", String.join(",", bootstrap));
@@ -129,6 +132,16 @@ final class JarNetwork implements AutoCloseable {
   /** The opposite. */
   void show() {
     hidden = false;
+  }
+
+  /** From their next start on, the nodes connect directly, so that this JVM adds no latency. */
+  void bypassCables() {
+    bypassesCables = true;
+  }
+
+  /** Waits until each process is connected to all others. */
+  void awaitPeers() {
+    places.forEach(place -> place.node.awaitPeers(places.size() - 1));
   }
 
   void startAll() throws IOException {

@@ -4,6 +4,7 @@ import static dev.parley.Wait.await;
 
 import dev.parley.FreePort;
 import dev.parley.LoggedErrors;
+import dev.parley.Wait;
 import dev.parley.protocol.NodeId;
 import java.io.IOException;
 import java.net.URI;
@@ -31,7 +32,7 @@ public final class JarNode implements AutoCloseable {
   private final Process process;
   private final Path out;
   private final Path err;
-  private final String metricsListen = "127.0.0.1:" + FreePort.next();
+  private final String metricsListen;
 
   /** Starts a node and waits until it is ready. */
   JarNode(ProcessBuilder starting) throws IOException {
@@ -41,7 +42,10 @@ public final class JarNode implements AutoCloseable {
   private JarNode(ProcessBuilder starting, boolean waits) throws IOException {
     out = Files.createTempFile("node", ".out");
     err = Files.createTempFile("node", ".err");
-    starting.environment().put("PARLEY_HTTP_METRICS_LISTEN", metricsListen);
+    metricsListen =
+        starting
+            .environment()
+            .computeIfAbsent("PARLEY_HTTP_METRICS_LISTEN", name -> "127.0.0.1:" + FreePort.next());
     process = starting.redirectOutput(out.toFile()).redirectError(err.toFile()).start();
     try {
       if (waits) {
@@ -185,6 +189,14 @@ public final class JarNode implements AutoCloseable {
         .filter(line -> line.startsWith(name))
         .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
         .sum();
+  }
+
+  /** Waits until the node is connected to so many peers. */
+  void awaitPeers(int count) {
+    await()
+        .atMost(Wait.LONG)
+        .pollInterval(Duration.ofSeconds(1))
+        .until(() -> (int) metric("parley_network_peers{"), peers -> peers == count);
   }
 
   /** How many messages it holds, by its metrics. */

@@ -1,26 +1,15 @@
 package dev.parley.cli;
 
-import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.NeedsLinux;
+import dev.parley.cli.load.LoadPlan;
+import dev.parley.cli.load.LoadRun;
 import dev.parley.cli.load.ProcessUsage;
-import dev.parley.client.ClientOptions;
-import dev.parley.client.MessageFilter;
-import dev.parley.client.ParleyClient;
-import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
-import dev.parley.client.content.Draft;
-import dev.parley.crypto.SigningKey;
-import io.vertx.core.Future;
-import io.vertx.core.Vertx;
-import java.net.URI;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Locale;
-import java.util.function.Function;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,8 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class MemoryIT {
 
   private static final int ROUNDS = 6;
-  private static final int CLIENTS = 64;
-  private static final int SENDS = 5_000;
+  private static final int CONNECTIONS = 64;
   private static final int READS = 4_000;
   private static final int STREAMS = 500;
 
@@ -43,13 +31,6 @@ class MemoryIT {
   private static final double MAX_HEAP_MIB = 130;
 
   @TempDir private Path directory;
-
-  private final Vertx vertx = Vertx.vertx();
-
-  @AfterEach
-  void stop() {
-    await(vertx.close());
-  }
 
   @Test
   void the_heap_stays_small_on_the_java_that_releases_bundle() throws Exception {
@@ -66,29 +47,19 @@ class MemoryIT {
    * last.
    */
   private double heapAfterLoad(Path java) throws Exception {
-    ProcessBuilder launcher =
-        Jar.launcher(
-            java,
-            MACHINE,
-            directory,
-            EventListeners.settingsFor(2 * STREAMS),
-            "node",
-            "--http=127.0.0.1:0",
-            "--data=node");
-    try (JarNode node = new JarNode(launcher)) {
-      URI url = node.url();
-      List<ParleyClient> clients =
-          Stream.generate(
-                  () -> ParleyClient.create(vertx, ClientOptions.of(url, SigningKey.random())))
-              .limit(CLIENTS)
-              .toList();
-      Recipient peer = new Recipient.Peer(SigningKey.random().address());
+    Map<String, String> settings = EventListeners.settingsFor(2 * STREAMS);
+    String[] command = {"node", "--http=127.0.0.1:0", "--data=node"};
+    try (JarNode node = new JarNode(Jar.launcher(java, MACHINE, directory, settings, command))) {
+      LoadRun load =
+          Benchmarks.load(
+              LoadPlan.Mode.READS, WriteConcern.ACCEPTED, CONNECTIONS, node.url(), node);
       for (int round = 1; round <= ROUNDS; round++) {
-        request(
-            clients,
-            SENDS,
-            client -> client.send(peer, Draft.text("x".repeat(256)), WriteConcern.COMMITTED));
-        request(clients, READS, client -> client.messages(peer, MessageFilter.latest(10)));
+        // This sends 5 000 messages.
+        load.prefill();
+        long reads = 0;
+        while (reads < READS) {
+          reads += Benchmarks.requests(load, 0, 1);
+        }
         try (EventListeners listeners = new EventListeners(STREAMS)) {
           listeners.connect(node);
         }
@@ -102,13 +73,6 @@ class MemoryIT {
             residentMib);
       }
       return heapMib(node);
-    }
-  }
-
-  private static void request(
-      List<ParleyClient> clients, int count, Function<ParleyClient, Future<?>> request) {
-    for (int done = 0; done < count; done += clients.size()) {
-      await(Future.all(clients.stream().map(request).toList()));
     }
   }
 

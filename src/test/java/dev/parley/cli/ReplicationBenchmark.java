@@ -7,6 +7,7 @@ import dev.parley.Wait;
 import dev.parley.cli.load.LoadPlan;
 import dev.parley.cli.load.LoadReport;
 import dev.parley.cli.load.LoadRun;
+import dev.parley.cli.load.ProcessUsage;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
@@ -188,7 +189,7 @@ final class ReplicationBenchmark {
    */
   private void cost(int nodes) throws Exception {
     try (JarNetwork network = new JarNetwork(vertx, directory, nodes)) {
-      Benchmarks.serveTls(network, directory);
+      Benchmarks.serveTls(network, Benchmarks.trustedCertificate(directory));
       network.hide();
       network.startAll();
       List<ParleyClient> writers = new ArrayList<>();
@@ -238,7 +239,7 @@ final class ReplicationBenchmark {
   private void scaling(int rate) throws Exception {
     Jar.useLauncher(CpuCosts.JAVA_OPTIONS);
     try (JarNetwork network = new JarNetwork(vertx, directory, 3)) {
-      Benchmarks.serveTls(network, directory);
+      Benchmarks.serveTls(network, Benchmarks.trustedCertificate(directory));
       network.makeSiblings();
       network.startAll();
       JarNode first = network.node(0);
@@ -357,13 +358,15 @@ final class ReplicationBenchmark {
     long end = System.nanoTime();
     System.out.printf(
         Locale.ROOT,
-        "messages=%d start=%d ms until first=%d ms all=%.2f s messages/s=%d cpu of both=%.1f s%n",
+        "messages=%d start=%d ms until first=%d ms all=%.2f s messages/s=%d cpu of both=%.1f s"
+            + " resident=%d MiB%n",
         count,
         (start - launched) / 1_000_000,
         (first - start) / 1_000_000,
         (end - start) / 1e9,
         Math.round(count / ((end - start) / 1e9)),
-        cpuSeconds(network, 2));
+        cpuSeconds(network, 2),
+        new ProcessUsage(network.node(node).pid()).residentKib().orElseThrow() >> 10);
     System.out.println(network.node(node).log());
   }
 

@@ -11,7 +11,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongFunction;
 
 /** Load on one node: prefill, warm-up, and any number of measurements. */
 public final class LoadRun {
@@ -21,12 +20,18 @@ public final class LoadRun {
   private static final int LEAD_IN_SECONDS = 2;
   private static final int TOO_MANY_REQUESTS = 429;
 
+  /** About how much faster a closed loop gets once the generator no longer signs during the run. */
+  private static final double GAIN_BY_SIGNING_AHEAD = 1.4;
+
   private final LoadPlan plan;
   private final PrintWriter progress;
   private final LoadTarget target;
   private final LoadUsers users;
   private final RequestBytes requests;
   private int leadInSeconds;
+
+  /** The expected requests per second in a closed loop; 0 if no warm-up has shown that. */
+  private int expectedRate;
 
   public LoadRun(LoadPlan plan, LoadTarget target, PrintWriter progress) {
     this.plan = plan;
@@ -58,23 +63,31 @@ public final class LoadRun {
     if (seconds > leadInSeconds) {
       progress.printf(Locale.ROOT, "warming up for %d s…%n", seconds);
       progress.flush();
-      run(rate, 0, seconds - leadInSeconds);
+      try (RequestSupply supply = supply(Long.MAX_VALUE, this::request)) {
+        LoadReport report = run(supply, rate, 0, seconds - leadInSeconds);
+        expectedRate = (int) (report.throughput().max() * GAIN_BY_SIGNING_AHEAD);
+      }
     }
   }
 
   /**
-   * Runs one measurement.
+   * Runs one measurement, with requests that are signed before it begins.
    *
    * @param rate requests per second (open loop), or 0 to send as fast as responses arrive (closed
    *     loop)
    */
   public LoadReport measure(int rate, int seconds) throws IOException {
-    progress.printf(Locale.ROOT, "measuring for %d s…%n", seconds);
+    progress.printf(Locale.ROOT, "signing, then measuring for %d s…%n", seconds);
     progress.flush();
-    return run(rate, leadInSeconds, seconds);
+    try (RequestSupply supply = supply(Long.MAX_VALUE, this::request)) {
+      long maxBytes = Runtime.getRuntime().maxMemory() / 4;
+      supply.signAhead(rate == 0 ? expectedRate : rate, leadInSeconds + seconds, maxBytes);
+      return run(supply, rate, leadInSeconds, seconds);
+    }
   }
 
-  private LoadReport run(int rate, int leadIn, int seconds) throws IOException {
+  private LoadReport run(RequestSupply supply, int rate, int leadIn, int seconds)
+      throws IOException {
     LatencyRecorder recorder = new LatencyRecorder();
     CpuWindow node = new CpuWindow(target.pid().stream().mapToObj(ProcessUsage::new).findFirst());
     CpuWindow self = new CpuWindow(Optional.of(new ProcessUsage(ProcessHandle.current().pid())));
@@ -83,8 +96,7 @@ public final class LoadRun {
           node.sample(recorder.inWindow());
           self.sample(recorder.inWindow());
         };
-    try (RequestSupply supply = supply(Long.MAX_VALUE, this::request);
-        LoadLoop loop = new LoadLoop(target, plan.connections(), 1, supply, recorder)) {
+    try (LoadLoop loop = new LoadLoop(target, plan.connections(), 1, supply, recorder)) {
       long start = System.nanoTime();
       long from = start + TimeUnit.SECONDS.toNanos(leadIn);
       long to = from + TimeUnit.SECONDS.toNanos(seconds);
@@ -96,7 +108,7 @@ public final class LoadRun {
   }
 
   /** Sends {@code count} messages through the API and waits until the last is committed. */
-  private void fill(String what, long count, LongFunction<byte[]> maker)
+  private void fill(String what, long count, RequestSupply.Signer signer)
       throws IOException, InterruptedException {
     long done = 0;
     long began = System.nanoTime();
@@ -104,7 +116,8 @@ public final class LoadRun {
       long missing = count - done;
       long offset = done;
       LatencyRecorder recorder = new LatencyRecorder();
-      try (RequestSupply supply = supply(missing, i -> maker.apply(offset + i));
+      try (RequestSupply supply =
+              supply(missing, (index, timestamp) -> signer.sign(offset + index, timestamp));
           LoadLoop loop =
               new LoadLoop(target, plan.connections(), PREFILL_DEPTH, supply, recorder)) {
         loop.run(
@@ -132,7 +145,8 @@ public final class LoadRun {
    */
   private void commit() throws IOException {
     LatencyRecorder recorder = new LatencyRecorder();
-    RequestSupply one = supply(1, i -> randomMessage(i, WriteConcern.COMMITTED));
+    RequestSupply one =
+        supply(1, (index, timestamp) -> randomMessage(index, WriteConcern.COMMITTED, timestamp));
     try (one;
         LoadLoop loop = new LoadLoop(target, 1, 1, one, recorder)) {
       loop.run(System.nanoTime(), Long.MAX_VALUE, 0, () -> {});
@@ -148,47 +162,52 @@ public final class LoadRun {
     progress.flush();
   }
 
-  private static RequestSupply supply(long total, LongFunction<byte[]> signer) {
+  private static RequestSupply supply(long total, RequestSupply.Signer signer) {
     return new RequestSupply(total, signer, InstantSource.system());
   }
 
-  private byte[] request(long index) {
+  private byte[] request(long index, long timestamp) {
     return switch (plan.mode()) {
-      case WRITES -> randomMessage(index, plan.concern());
-      case READS -> read(index);
-      case INBOX -> requests.inbox(users.author((int) (index % INBOX_USERS)));
+      case WRITES -> randomMessage(index, plan.concern(), timestamp);
+      case READS -> read(index, timestamp);
+      case INBOX -> requests.inbox(users.author((int) (index % INBOX_USERS)), timestamp);
       case MIXED ->
           random(index).nextInt(100) < LoadPlan.MIXED_WRITES_PERCENT
-              ? randomMessage(index, plan.concern())
-              : read(index);
+              ? randomMessage(index, plan.concern(), timestamp)
+              : read(index, timestamp);
     };
   }
 
-  private byte[] randomMessage(long index, WriteConcern concern) {
+  private byte[] randomMessage(long index, WriteConcern concern, long timestamp) {
     SplittableRandom random = random(index);
     int from = random.nextInt(users.count());
     int to = (from + 1 + random.nextInt(users.count() - 1)) % users.count();
-    return requests.send(users.author(from), users.address(to), concern, random);
+    return requests.send(users.author(from), users.address(to), concern, random, timestamp);
   }
 
-  private byte[] chatMessage(long index) {
+  private byte[] chatMessage(long index, long timestamp) {
     int chat = (int) (index % plan.chats());
     boolean first = index / plan.chats() % 2 == 0;
     RequestSigner from = users.author(first ? one(chat) : other(chat));
     return requests.send(
-        from, users.address(first ? other(chat) : one(chat)), WriteConcern.ACCEPTED, random(index));
+        from,
+        users.address(first ? other(chat) : one(chat)),
+        WriteConcern.ACCEPTED,
+        random(index),
+        timestamp);
   }
 
-  private byte[] inboxMessage(long index) {
+  private byte[] inboxMessage(long index, long timestamp) {
     int reader = (int) (index / LoadPlan.INBOX_LINES);
     int line = (int) (index % LoadPlan.INBOX_LINES);
     RequestSigner from = users.author((reader + 1 + line) % users.count());
-    return requests.send(from, users.address(reader), WriteConcern.ACCEPTED, random(index));
+    return requests.send(
+        from, users.address(reader), WriteConcern.ACCEPTED, random(index), timestamp);
   }
 
-  private byte[] read(long index) {
+  private byte[] read(long index, long timestamp) {
     int chat = random(index).nextInt(plan.chats());
-    return requests.latest(users.author(one(chat)), users.address(other(chat)));
+    return requests.latest(users.author(one(chat)), users.address(other(chat)), timestamp);
   }
 
   private int one(int chat) {

@@ -37,14 +37,17 @@ final class RequestBytes {
   }
 
   /** Builds a request that sends a message with random content. */
-  byte[] send(RequestSigner from, Address to, WriteConcern concern, SplittableRandom random) {
+  byte[] send(
+      RequestSigner from,
+      Address to,
+      WriteConcern concern,
+      SplittableRandom random,
+      long timestamp) {
     String text = binary ? "" : randomText(random);
     Bytes control = binary ? randomBytes(random) : Bytes.EMPTY;
     int type = binary ? BINARY_TYPE : 0;
     Signed signed =
-        from.record(
-                System.currentTimeMillis(),
-                unsigned -> Message.dialog(to, type, text, control, unsigned))
+        from.record(timestamp, unsigned -> Message.dialog(to, type, text, control, unsigned))
             .signed();
     String path = "/dialogs/" + to + (binary ? "/control" : "/messages");
     String body =
@@ -55,17 +58,16 @@ final class RequestBytes {
   }
 
   /** Builds a request for the latest 50 messages with {@code peer}. */
-  byte[] latest(RequestSigner user, Address peer) {
-    return get(user, "/dialogs/" + peer + "/messages?limit=50");
+  byte[] latest(RequestSigner user, Address peer, long timestamp) {
+    return get(user, "/dialogs/" + peer + "/messages?limit=50", timestamp);
   }
 
-  byte[] inbox(RequestSigner user) {
-    return get(user, "/conversations?limit=" + LoadPlan.INBOX_LINES);
+  byte[] inbox(RequestSigner user, long timestamp) {
+    return get(user, "/conversations?limit=" + LoadPlan.INBOX_LINES, timestamp);
   }
 
-  private byte[] get(RequestSigner user, String path) {
-    return request(
-        "GET", path, user.request("GET", path, System.currentTimeMillis(), NO_BODY), null);
+  private byte[] get(RequestSigner user, String path, long timestamp) {
+    return request("GET", path, user.request("GET", path, timestamp, NO_BODY), null);
   }
 
   private byte[] request(String method, String path, Signed signed, @Nullable String body) {

@@ -2,62 +2,102 @@ package dev.parley.cli.load;
 
 import dev.parley.protocol.Limits;
 import java.time.InstantSource;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Iterator;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Signs requests on background threads, shortly before they are sent. A request that has waited too
- * long is signed again, so none expires, however slowly the node answers. Only one thread may take
- * requests.
+ * Provides signed requests: first those that were {@linkplain #signAhead signed ahead}, and then
+ * those that background threads sign. A request whose timestamp is too far off is signed again, so
+ * none expires, however slowly the node answers. Only one thread may take requests.
  */
 final class RequestSupply implements AutoCloseable {
 
-  private static final long MAX_AGE_MS = Limits.REQUEST_WINDOW_MS / 6;
+  /** Creates the request with an index, on any thread. */
+  interface Signer {
+    byte[] sign(long index, long timestamp);
+  }
+
+  private static final long MAX_DRIFT_MS = Limits.REQUEST_WINDOW_MS * 2 / 3;
   private static final int BATCH_SIZE = 8;
   private static final int BATCHES = 128;
 
-  private record Request(long index, long signedAt, byte[] bytes) {}
+  /** How many requests are signed to estimate the time and the memory for all. */
+  private static final int SAMPLE_SIZE = 2_000;
+
+  private record Request(long index, long timestamp, byte[] bytes) {}
 
   private final long total;
-  private final LongFunction<byte[]> signer;
+  private final Signer signer;
   private final InstantSource clock;
   private final AtomicLong claimed = new AtomicLong();
-  private final BlockingQueue<List<Request>> ready = new ArrayBlockingQueue<>(BATCHES);
+  private final BlockingQueue<List<Request>> batches = new ArrayBlockingQueue<>(BATCHES);
+  private final Queue<Request> ready = new ArrayDeque<>();
   private final List<Thread> threads = new ArrayList<>();
   private volatile @Nullable RuntimeException failure;
-  private Iterator<Request> batch = Collections.emptyIterator();
   private long taken;
 
   /**
    * @param total the number of requests, {@link Long#MAX_VALUE} for no limit
-   * @param signer creates the request with an index, on any thread
    */
-  RequestSupply(long total, LongFunction<byte[]> signer, InstantSource clock) {
+  RequestSupply(long total, Signer signer, InstantSource clock) {
     this.total = total;
     this.signer = signer;
     this.clock = clock;
+  }
+
+  /**
+   * Signs the requests of a run that begins when this returns, so that signing takes no CPU time
+   * from a node on the same machine. Each is dated at the time when it is expected to be sent.
+   *
+   * @param maxBytes the memory for them; later requests are signed during the run
+   */
+  void signAhead(int rate, int seconds, long maxBytes) {
+    long wanted = Math.min(total, (long) rate * seconds);
+    if (wanted == 0) {
+      return;
+    }
+    long began = clock.millis();
+    List<Request> sample = signAll(Math.min(wanted, SAMPLE_SIZE), began, rate);
+    long sampleBytes = sample.stream().mapToLong(request -> request.bytes().length).sum();
+    long count = Math.min(wanted, maxBytes / Math.max(1, sampleBytes / sample.size()));
+    long now = clock.millis();
+    ready.addAll(signAll(count, now + (now - began) * count / sample.size(), rate));
+    claimed.set(count);
+  }
+
+  private List<Request> signAll(long count, long start, int rate) {
+    return LongStream.range(0, count)
+        .parallel()
+        .mapToObj(index -> request(index, start + index * 1_000 / rate))
+        .toList();
+  }
+
+  private Request request(long index, long timestamp) {
+    return new Request(index, timestamp, signer.sign(index, timestamp));
+  }
+
+  private void startThreads() {
     for (int i = 0; i < Math.max(1, Runtime.getRuntime().availableProcessors() / 2); i++) {
-      Thread thread = new Thread(this::sign, "bench-signer-" + i);
+      Thread thread = new Thread(this::signBatches, "bench-signer-" + i);
       thread.setDaemon(true);
       threads.add(thread);
       thread.start();
     }
   }
 
-  private void sign() {
+  private void signBatches() {
     try {
       for (long from = claim(); from < total; from = claim()) {
-        ready.put(
+        batches.put(
             LongStream.range(from, Math.min(from + BATCH_SIZE, total))
-                .mapToObj(index -> new Request(index, clock.millis(), signer.apply(index)))
+                .mapToObj(index -> request(index, clock.millis()))
                 .toList());
       }
     } catch (InterruptedException e) {
@@ -71,22 +111,33 @@ final class RequestSupply implements AutoCloseable {
     return claimed.getAndAdd(BATCH_SIZE);
   }
 
+  /** Returns the next request, or null if none is signed yet. */
   byte @Nullable [] next() {
     if (failure != null) {
       throw failure;
     }
-    if (!batch.hasNext()) {
-      List<Request> following = ready.poll();
-      if (following == null) {
-        return null;
-      }
-      batch = following.iterator();
+    if (ready.isEmpty()) {
+      takeBatch();
+    }
+    Request request = ready.poll();
+    if (request == null) {
+      return null;
     }
     taken++;
-    Request request = batch.next();
-    return clock.millis() - request.signedAt() > MAX_AGE_MS
-        ? signer.apply(request.index())
+    long now = clock.millis();
+    return Math.abs(now - request.timestamp()) > MAX_DRIFT_MS
+        ? signer.sign(request.index(), now)
         : request.bytes();
+  }
+
+  private void takeBatch() {
+    if (threads.isEmpty()) {
+      startThreads();
+    }
+    List<Request> batch = batches.poll();
+    if (batch != null) {
+      ready.addAll(batch);
+    }
   }
 
   boolean exhausted() {
