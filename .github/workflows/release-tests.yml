@@ -50,9 +50,9 @@ jobs:
           distribution: temurin
           java-version: 25
       # Some tests of these parts need root.
-      - if: matrix.part == 'java' || matrix.part == 'large'
+      - if: matrix.part == 'java' || matrix.part == 'large' || matrix.part == 'wide-area'
         run: sudo env CI=true JAVA_HOME="$JAVA_HOME" PATH="$PATH" .ci/release-tests "$PART"
-      - if: matrix.part != 'java' && matrix.part != 'large'
+      - if: matrix.part != 'java' && matrix.part != 'large' && matrix.part != 'wide-area'
         run: .ci/release-tests "$PART"
       - if: ${{ !cancelled() }}
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0

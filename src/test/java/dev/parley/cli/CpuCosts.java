@@ -72,7 +72,7 @@ final class CpuCosts {
    * Returns a node's CPU time without that of the JIT compiler, which stays busy for minutes when
    * several JVMs share few cores.
    */
-  private static long cpuMicros(JarNode node) throws IOException {
+  static long cpuMicros(JarNode node) throws IOException {
     Path process = Path.of("/proc/" + node.pid());
     long micros = statMicros(Files.readString(process.resolve("stat")));
     for (File thread : process.resolve("task").toFile().listFiles()) {
