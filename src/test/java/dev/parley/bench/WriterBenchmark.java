@@ -5,7 +5,6 @@ import static dev.parley.Wait.await;
 import dev.parley.Copy;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.BusCodec;
-import dev.parley.node.bus.Outcomes;
 import dev.parley.node.bus.Submission;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.store.Store;
@@ -20,7 +19,6 @@ import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -46,17 +44,21 @@ import org.openjdk.jmh.annotations.Warmup;
 @Fork(1)
 public class WriterBenchmark {
 
-  private static final int BATCH = 512;
+  private static final int RECORDS = 512;
 
-  @Param({"ALWAYS", "NEVER"})
+  @Param("ALWAYS")
   private Durability durability;
+
+  /** How many records share one write and one fsync. */
+  @Param({"1", "8", "64", "512"})
+  private int batch;
 
   private final SampleMessages samples = new SampleMessages();
   private Path directory;
   private Vertx vertx;
   private Store store;
   private Addresses addresses;
-  private Submission submission;
+  private List<Submission> submissions;
 
   @Setup(Level.Iteration)
   public void open() throws IOException {
@@ -71,9 +73,13 @@ public class WriterBenchmark {
 
   @Setup(Level.Invocation)
   public void fill() {
+    submissions = Stream.generate(this::submission).limit(RECORDS / batch).toList();
+  }
+
+  private Submission submission() {
     List<SignedRecord> records =
-        IntStream.range(0, BATCH).<SignedRecord>mapToObj(i -> samples.unstamped()).toList();
-    submission = new Submission(records, Source.LOCAL, true);
+        Stream.<SignedRecord>generate(samples::unstamped).limit(batch).toList();
+    return new Submission(records, Source.LOCAL, true);
   }
 
   @TearDown(Level.Iteration)
@@ -87,8 +93,10 @@ public class WriterBenchmark {
   }
 
   @Benchmark
-  @OperationsPerInvocation(BATCH)
-  public Outcomes write() {
-    return await(vertx.eventBus().<Outcomes>request(addresses.writer(), submission)).body();
+  @OperationsPerInvocation(RECORDS)
+  public void write() {
+    for (Submission submission : submissions) {
+      await(vertx.eventBus().request(addresses.writer(), submission));
+    }
   }
 }
