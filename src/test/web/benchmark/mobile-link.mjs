@@ -1,6 +1,7 @@
 // A proxy with HTTP/2 that logs each request. It behaves like a mobile network, with long round trips and little
 // bandwidth. Or it counts round trips: then it holds all requests, and lets them pass together when it is told to.
 import { execFileSync } from 'node:child_process';
+import { createHash, createPublicKey } from 'node:crypto';
 import { once } from 'node:events';
 import { request } from 'node:http';
 import { createSecureServer } from 'node:http2';
@@ -34,11 +35,18 @@ function selfSigned() {
   return { key: pem, cert: pem };
 }
 
+const CERTIFICATE = selfSigned();
+
+/** Chromium caches nothing from a server whose certificate error it merely ignores, so it must trust this key. */
+export const KEY_HASH = createHash('sha256')
+  .update(createPublicKey(CERTIFICATE.key).export({ type: 'spki', format: 'der' }))
+  .digest('base64');
+
 export class MobileLink {
   url = '';
   /** Each has `line`, `began`, `ended` (for a stream: its headers) and `chunks` with `time`, `bytes` and `isUp`. */
   #requests = [];
-  #server = createSecureServer(selfSigned(), (incoming, answer) => this.#take(incoming, answer));
+  #server = createSecureServer(CERTIFICATE, (incoming, answer) => this.#take(incoming, answer));
   #up = direction(UP_BYTES_PER_MS);
   #down = direction(DOWN_BYTES_PER_MS);
   #node;

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { onDisk } from '../browser/browser.mjs';
 import { openPage } from '../browser/user.mjs';
-import { MobileLink } from './mobile-link.mjs';
+import { KEY_HASH, MobileLink } from './mobile-link.mjs';
 
 /** A page is at rest if it has made no request, and has hardly computed, for this long. */
 const REST_MS = 1_500;
@@ -12,6 +12,8 @@ const REST_CPU_S = 0.05;
 const TICK_S = 0.01;
 /** A page waits for the network if no thread of its browser wants to run at so many looks in a row. */
 const [LOOKS, LOOK_MS] = [15, 10];
+/** How many times slower the main thread of a cheap phone is. */
+const SLOWDOWN = 4;
 const TIMEOUT_MS = 180_000;
 /** Marks the processes that run the page and its workers. */
 const RENDERER = '--type=renderer';
@@ -64,24 +66,27 @@ export class Phone {
   page;
   #devTools;
 
-  constructor(profile, link) {
+  constructor(profile, link, isSlowed) {
     this.profile = profile;
     this.link = link;
+    this.isSlowed = isSlowed;
   }
 
-  static async at(node, profile, countsTrips) {
-    return new Phone(profile, await MobileLink.to(node, countsTrips));
+  /** @param pass the pass of `run.mjs` in which the phone is used */
+  static async at(node, profile, pass) {
+    return new Phone(profile, await MobileLink.to(node, pass === 'trips'), pass === 'slowed');
   }
 
   /** Starts the browser, with the data that it had before. A running one is restarted. */
   async switchOn() {
     await this.switchOff();
-    const browser = onDisk(this.profile, ['--ignore-certificate-errors']);
+    const browser = onDisk(this.profile, [`--ignore-certificate-errors-spki-list=${KEY_HASH}`]);
     this.page = await openPage(browser, 'about:blank', { phone: true });
     this.page.setDefaultTimeout(TIMEOUT_MS);
     await this.page.addInitScript(watchPage, TIMEOUT_MS);
     this.#devTools = await this.page.context().newCDPSession(this.page);
     await this.#devTools.send('Performance.enable', { timeDomain: 'threadTicks' });
+    if (this.isSlowed) await this.#devTools.send('Emulation.setCPUThrottlingRate', { rate: SLOWDOWN });
     if (this.link.countsTrips) void this.#makeRoundTrips(this.page);
   }
 
@@ -123,18 +128,24 @@ export class Phone {
   /** Resolves with the time at which the page has come to rest. */
   async rests() {
     const renderers = this.#processes(RENDERER);
-    for (let [since, cpu] = [Date.now(), cpuOfAll(renderers)]; ;) {
+    // Chromium slows a thread by a busy loop, which also runs while the page is idle.
+    const work = async () => (this.isSlowed ? (await this.#metric('TaskDuration')) / SLOWDOWN : cpuOfAll(renderers));
+    for (let [since, cpu] = [Date.now(), await work()]; ;) {
       await sleep(100);
-      const now = cpuOfAll(renderers);
+      const now = await work();
       if (this.link.isBusy || now - cpu > REST_CPU_S) [since, cpu] = [Date.now(), now];
       if (Date.now() - since > REST_MS) return since;
     }
   }
 
-  /** The CPU seconds of the page's main thread. They count from the load of the page. */
-  async #cpu() {
+  async #metric(name) {
     const { metrics } = await this.#devTools.send('Performance.getMetrics');
-    return metrics.find(({ name }) => name === 'ThreadTime').value;
+    return metrics.find(metric => metric.name === name).value;
+  }
+
+  /** The CPU seconds of the page's main thread. They count from the load of the page. */
+  #cpu() {
+    return this.#metric('ThreadTime');
   }
 
   /** Returns a function that tells the CPU seconds since now: of the page with its workers, and of its main thread. */

@@ -5,11 +5,12 @@
 //   --people=250,1000   the sizes of the club, at least 40
 //   --steps=removal,…   only these steps of steps.mjs
 //   --scale=0.1         a factor for the number of texts that a new device downloads
-//   --only=time|trips   only one of the two passes
+//   --passes=time,…     only these passes
 //   --verbose           prints the requests of each row
 //
-// Each PROGRAM is a build of `parley`. It goes through the steps in two passes, with a node for each: one counts the
-// round trips, and one measures everything else. The builds take turns at each step.
+// Each PROGRAM is a build of `parley`. It goes through the steps in three passes, with a node for each: `trips` counts
+// the round trips, `slowed` times a main thread that is four times slower, and `time` measures everything else. The
+// builds take turns at each step.
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -21,12 +22,14 @@ import { parseArgs, promisify } from 'node:util';
 import { install } from '../../../main/web/build.mjs';
 import { bundle, fastSignatures, TESTS } from '../runner/build.mjs';
 
+const PASSES = ['time', 'trips', 'slowed'];
+
 const { values: options, positionals: programs } = parseArgs({
   options: {
     people: { type: 'string', default: '250,1000' },
     steps: { type: 'string' },
     scale: { type: 'string', default: '1' },
-    only: { type: 'string' },
+    passes: { type: 'string', default: PASSES.join() },
     verbose: { type: 'boolean' },
   },
   allowPositionals: true,
@@ -52,8 +55,8 @@ const names = SCENARIOS.flat().map(({ name }) => name);
 const selected = options.steps?.split(',') ?? names;
 if (!selected.every(name => names.includes(name))) throw new Error(`the steps are ${names.join(', ')}`);
 const isSelected = ({ name }) => selected.includes(name);
-const passes = ['time', 'trips'].filter(pass => pass === (options.only ?? pass));
-if (passes.length === 0) throw new Error('the passes are time and trips');
+const passes = options.passes.split(',');
+if (!passes.every(pass => PASSES.includes(pass))) throw new Error(`the passes are ${PASSES.join(', ')}`);
 
 const env = {
   ...process.env,
@@ -83,7 +86,7 @@ async function startNode(program, home) {
 }
 
 /** A node with a club, and the phones of a member and of a newcomer. */
-async function setUp(program, people, countsTrips) {
+async function setUp(program, people, pass) {
   const home = mkdtempSync(join(directory, 'build-'));
   const { pid, firstLink } = await startNode(resolve(program), home);
   const run = async (...words) =>
@@ -97,7 +100,7 @@ async function setUp(program, people, countsTrips) {
   await run('chat', 'group', 'add', group, club.admin.address, '--admin');
   await run('network', 'add', club.admin.address, '--admin', '--node', new URL(firstLink).origin);
   const [phone, newcomer] = await Promise.all(
-    ['phone', 'newcomer'].map(name => Phone.at(new URL(firstLink).origin, join(home, name), countsTrips)),
+    ['phone', 'newcomer'].map(name => Phone.at(new URL(firstLink).origin, join(home, name), pass)),
   );
   stops.push(
     () => phone.switchOff(),
@@ -106,22 +109,31 @@ async function setUp(program, people, countsTrips) {
   return { club, phone, newcomer, joinLink, floorScript, pid, scale: Number(options.scale) };
 }
 
-const COLUMNS = {
-  time: ({ ms }) => ms && `${(ms / 1000).toFixed(2)} s`,
-  'round trips': ({ trips }) => trips,
-  requests: ({ requests }) => requests,
-  'KB down': ({ bytes }) => bytes && Math.round(bytes / 1000),
-  'KB up': ({ bytesUp }) => bytesUp && Math.round(bytesUp / 1000),
-  CPU: ({ cpuSeconds }) => `${cpuSeconds.toFixed(2)} s`,
-  'main thread': ({ mainThreadSeconds: seconds }) => seconds && `${seconds.toFixed(2)} s`,
-  'longest task': ({ longestTaskMs: ms }) => (ms === 0 ? 'short' : ms && `${Math.round(ms)} ms`),
-};
+const seconds = value => `${value.toFixed(2)} s`;
+const kilobytes = bytes => Math.round(bytes / 1000);
+const elapsed = ms => seconds(ms / 1000);
+const longestTask = ms => (ms === 0 ? 'short' : `${Math.round(ms)} ms`);
+
+const COLUMNS = [
+  { title: 'time', pass: 'time', field: 'ms', format: elapsed },
+  { title: 'round trips', pass: 'trips', field: 'trips' },
+  { title: 'requests', pass: 'time', field: 'requests' },
+  { title: 'KB down', pass: 'time', field: 'bytes', format: kilobytes },
+  { title: 'KB up', pass: 'time', field: 'bytesUp', format: kilobytes },
+  { title: 'CPU', pass: 'time', field: 'cpuSeconds', format: seconds },
+  { title: 'main thread', pass: 'time', field: 'mainThreadSeconds', format: seconds },
+  { title: 'longest task', pass: 'time', field: 'longestTaskMs', format: longestTask },
+  { title: 'slowed: time', pass: 'slowed', field: 'ms', format: elapsed },
+  { title: 'slowed: longest task', pass: 'slowed', field: 'longestTaskMs', format: longestTask },
+].filter(({ pass }) => passes.includes(pass));
 
 const printRow = cells => console.log(`| ${cells.join(' | ')} |`);
 
-async function rowsOf(step, setting) {
-  const rows = [];
-  await step({ ...setting, report: (name, cost) => rows.push({ name, ...cost }) });
+/** Runs a step in each pass of a build. Returns the costs by the name of the row, and then by the pass. */
+async function rowsOf(step, build) {
+  const rows = new Map();
+  for (const pass of passes)
+    await step({ ...build[pass], report: (name, cost) => rows.set(name, { ...rows.get(name), [pass]: cost }) });
   return rows;
 }
 
@@ -129,30 +141,27 @@ async function round(people, steps) {
   const builds = [];
   for (const program of programs) {
     const build = {};
-    for (const pass of passes) build[pass] = await setUp(program, people, pass === 'trips');
+    for (const pass of passes) build[pass] = await setUp(program, people, pass);
     builds.push(build);
   }
   console.log(`\n${people} people. Each cell has ${programs.join(' → ')}.\n`);
-  printRow(['', ...Object.keys(COLUMNS)]);
-  printRow(['', ...Object.keys(COLUMNS)].map(() => '---'));
+  const titles = ['', ...COLUMNS.map(({ title }) => title)];
+  printRow(titles);
+  printRow(titles.map(() => '---'));
   for (const step of steps) {
     const reports = [];
-    for (const { time, trips } of builds) {
-      const [rows, counts] = [time && (await rowsOf(step, time)), trips && (await rowsOf(step, trips))];
-      reports.push(
-        (rows ?? counts).map((row, i) => ({
-          ...row,
-          ms: rows?.[i].ms,
-          trips: counts?.[i]?.trips,
-          log: (counts?.[i] ?? row).log,
-        })),
-      );
-    }
-    for (const [row, { name }] of reports[0].entries()) {
-      const costs = reports.map(rows => rows[row]);
-      const cellOf = format => costs.flatMap(cost => format(cost) ?? []).join(' → ');
-      printRow([name, ...Object.values(COLUMNS).map(cellOf)]);
-      if (options.verbose) for (const { log = [] } of costs) console.log(log.map(line => `    ${line}\n`).join(''));
+    for (const build of builds) reports.push(await rowsOf(step, build));
+    for (const name of reports[0].keys()) {
+      const costs = reports.map(rows => rows.get(name));
+      const cellOf = ({ pass, field, format = String }) =>
+        costs
+          .flatMap(cost => cost[pass]?.[field] ?? [])
+          .map(value => format(value))
+          .join(' → ');
+      printRow([name, ...COLUMNS.map(cellOf)]);
+      if (options.verbose)
+        for (const { trips, time } of costs)
+          console.log((trips ?? time)?.log?.map(line => `    ${line}\n`).join('') ?? '');
     }
   }
 }

@@ -122,14 +122,14 @@ async function sending({ club, phone, report }) {
   ]) {
     await openChat(phone, title);
     report(`tap to sent, ${name}: first`, await send(phone));
-    report('… next', await send(phone));
+    report(`… ${name}: next`, await send(phone));
   }
   const cost = await phone.startMeter();
   report('sender to reader', await cost(await phone.shows(TEXT, await club.say(club.rooms[0]))));
 }
 
 async function idling({ phone, report }) {
-  if (phone.link.countsTrips) return;
+  if (phone.link.countsTrips || phone.isSlowed) return;
   await openChat(phone, 'Regatta');
   const cost = await phone.startMeter();
   await sleep(MINUTE_MS);
@@ -209,7 +209,7 @@ function cpuOfNode(pid) {
 }
 
 async function everybodyReads({ club, phone, pid, report }) {
-  if (phone.link.countsTrips) return;
+  if (phone.link.countsTrips || phone.isSlowed) return;
   const rounds = [];
   for (let i = 0; i < 9; i++) rounds.push(await club.readByAll(() => cpuOfNode(pid)));
   // The first rounds only let the node compile its code.
