@@ -541,6 +541,27 @@ story('a tally is complete once the member with the missing answer is removed', 
   assert.equal((await lastDateOn(dora)).missingAnswers, 0);
 });
 
+story('a tally lacks only the answers of current members, even if no organizer has the originals', 1, async cast => {
+  const { world, ada, ben, cem, club } = cast;
+  const event = await plan(cem, club);
+  for (const device of [ben, cem]) await answerEvent(device, event);
+  await world.settle();
+  ben.kill();
+  const dora = await join(cast, 'Dora');
+  await setRole(cast, dora, 'admin');
+  ada.kill();
+
+  await accountActions.lockOut(cem);
+  await world.settle(MINUTE);
+  assert.equal((await lastDateOn(dora)).missingAnswers, 1);
+  const eli = await join(cast, 'Eli');
+  assert.equal((await lastDateOn(eli)).missingAnswers, 1);
+
+  await userActions.remove(dora, club, ben.person);
+  await world.settle(MINUTE);
+  for (const device of [dora, eli]) assert.equal((await lastDateOn(device)).missingAnswers, 0, device.name);
+});
+
 story('somebody who is added to the club again gets the changes of her absence at once', 1, async cast => {
   const { world, ada, cem, club } = cast;
   await plan(ada, club);

@@ -224,7 +224,7 @@ test('the largest state fits into the publications that a device keeps', async (
     return { ...messageOf(BEN, 200 + i, content), content, receivedAt: 0 };
   });
 
-  const { publications } = snapshotOf({ ...posted(event), changes }, { ...FACTS, self: BEN }, NOW, idOf(1))!;
+  const { publications } = snapshotOf({ ...posted(event), changes }, { ...FACTS, self: BEN }, NOW)!;
 
   for (const one of publications) assert.ok(encodeContent(one).control.length + 9 <= MAX_CONTENT);
   const dates = datesOf(await rowAfter(publications.map(one => messageOf(BEN, NOW, one))), event);
@@ -236,7 +236,7 @@ test('an organizer who has the event publishes it again after a false publicatio
 
   const row = (await rowAfter([posted(), forged]))!;
 
-  assert.deepEqual(snapshotOf(row, { ...FACTS, self: ADA }, DAY, idOf(1))?.sources, [[]]);
+  assert.deepEqual(snapshotOf(row, { ...FACTS, self: ADA }, DAY)?.sources, [[]]);
 });
 
 test('a stand-in keeps its publisher while the words are the same, and prefers the author', async () => {

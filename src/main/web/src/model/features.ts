@@ -21,9 +21,7 @@ export interface CountedResponse extends Answer {
   readonly own: boolean;
   /** The signed time. For a response in the outbox, it is later than every signed time. */
   readonly time: Time;
-  /** The signed time of the oldest published response that this one has replaced, if any. */
-  readonly firstTime?: Time;
-  /** Whether this device has the response only from a publication. `author` is then the publisher. */
+  /** Whether this device has the response only from a publication. An amendment's `author` is then the publisher. */
   readonly isCopy?: true;
 }
 

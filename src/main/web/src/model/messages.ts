@@ -23,8 +23,6 @@ export interface Message {
   readonly reactions?: readonly Reaction[];
   /** The valid responses, such as votes, oldest first. Absent unless the message's feature accepts responses. */
   readonly responses?: readonly CountedResponse[];
-  /** Whether this device gets the responses from before the user's membership only as their authors publish them. */
-  readonly mayLackResponses?: true;
   /** When the message's timer expires. */
   readonly disappears?: Time;
 }

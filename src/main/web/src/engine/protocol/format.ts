@@ -30,6 +30,11 @@ export interface ResponseKind {
   readonly name: keyof ResponseNames;
   /** Whether the response changes the text's state for everybody. Only its author and the group's admins may do that. */
   readonly isAmendment?: true;
+  /**
+   * Whether the response only attests that its author has given others, without their content. Whoever may amend the
+   * text may publish it in her name. It counts under the same conditions as her own responses.
+   */
+  readonly isAttestation?: true;
   /** Whether the response stops counting when its author leaves the network, as a promise to come does. */
   readonly endsWithDeparture?: true;
 }

@@ -15,7 +15,7 @@ import type { Preview } from '../store/chat/summary';
 import type { Message as Stored, Outgoing } from '../store/documents';
 import type { Messages } from '../store/messages/messages';
 import { changedBy, isUnsigned, mapReferences, postedToBe } from '../store/messages/outgoing';
-import { mayLackResponses, signerOf } from '../store/messages/stand-in';
+import { signerOf } from '../store/messages/stand-in';
 import { idOf, MENTION_MARK, viewOf } from '../store/messages/stored';
 import type { People } from '../sync/people';
 import { isOwn, type Session } from '../sync/session';
@@ -107,7 +107,6 @@ export class Contents {
       id: idOf(message),
       author: this.people.at(signerOf(message)).value,
       ...(message.publication && { originalAuthor: this.people.at(message.author).value }),
-      ...(view.responses && mayLackResponses(message, this.messages.facts(chat)) && { mayLackResponses: true }),
       own: isOwn(this.session, signerOf(message)),
       time: timeOf(message.hlc),
       encrypted: message.encrypted,

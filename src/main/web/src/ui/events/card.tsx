@@ -53,8 +53,8 @@ export const EventCard = (props: Props): JSX.Element => (
 /** The next occurrence of an event. If that is cancelled, the next one that takes place follows. */
 function NextOccurrence({ context, message, event, isTabbable }: Props): JSX.Element {
   const { chat } = context;
-  const { originalAuthor, responses, mayLackResponses } = message;
-  const occurrences = useMemo(() => occurrencesOf(event, responses, mayLackResponses).sort(byStart), [message]);
+  const { originalAuthor, responses } = message;
+  const occurrences = useMemo(() => occurrencesOf(event, responses).sort(byStart), [message]);
   const first = nextOf(occurrences, Date.now());
   const next = occurrences.find(one => isOpen(one, Date.now())) ?? first;
   const last = occurrences.findLast(({ isCancelled }) => !isCancelled);

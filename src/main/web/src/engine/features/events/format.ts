@@ -87,15 +87,15 @@ export interface EventEdit {
 }
 
 /**
- * How many people had answered, or withdrawn an answer, for each occurrence. It tells the reader of a publication that
- * answers are missing.
+ * An organizer's statement that somebody has answered, or withdrawn an answer, for these occurrences. It tells the
+ * reader of a publication which answers she lacks.
  */
-export interface AnswerCounts {
-  readonly type: 'answerCounts';
-  readonly counts: readonly number[];
+export interface Attestation {
+  readonly type: 'attestation';
+  readonly indexes: readonly number[];
 }
 
-export type EventResponse = Rsvp | EventChange | EventEdit | AnswerCounts;
+export type EventResponse = Rsvp | EventChange | EventEdit | Attestation;
 
 /** The occurrence that a notice or a reminder is about. */
 export interface EventLink {
@@ -114,7 +114,7 @@ const Kind = {
   remind: 5,
   title: 8,
   description: 9,
-  answerCounts: 10,
+  attestation: 10,
 } as const;
 
 /** A series spans at most a year. */
@@ -268,10 +268,10 @@ export const encodeChange = (change: EventChange): Answer => ({
 
 export const encodeEdit = ({ type, text }: EventEdit): Answer => ({ kind: Kind[type], subKey: '', payload: '', text });
 
-export const encodeAnswerCounts = (counts: readonly number[]): Answer => ({
-  kind: Kind.answerCounts,
+export const encodeAttestation = (indexes: readonly number[]): Answer => ({
+  kind: Kind.attestation,
   subKey: '',
-  payload: hex(concat(...counts.map(count => uint(Math.min(count, 0xffff), 2)))),
+  payload: hex(Uint8Array.from(new Set(indexes)).sort()),
 });
 
 const readPlace = (reader: Reader): string => fromUtf8(reader.take(Math.min(reader.left, MAX_PLACE_BYTES)));
@@ -310,8 +310,8 @@ export function decodeResponse(
         return text && !text.includes('\n') ? { type: 'title', text } : undefined;
       case Kind.description:
         return event.isPoll ? undefined : { type: 'description', text };
-      case Kind.answerCounts:
-        return { type: 'answerCounts', counts: Array.from({ length: event.count }, () => value.uint(2)) };
+      case Kind.attestation:
+        return { type: 'attestation', indexes: Array.from({ length: value.left }, () => readIndex(value)) };
       default:
         return undefined;
     }
@@ -371,7 +371,7 @@ export const eventFormat: TextFormat<CalendarEvent> = {
       [Kind.remind]: CHANGE,
       [Kind.title]: CHANGE,
       [Kind.description]: CHANGE,
-      [Kind.answerCounts]: CHANGE,
+      [Kind.attestation]: { name: 'rsvp', isAttestation: true, endsWithDeparture: true },
     },
     hash: hashOfEvent,
     allows: (event, answer) => decodeResponse(event, answer) !== undefined,

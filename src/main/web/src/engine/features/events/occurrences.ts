@@ -38,7 +38,7 @@ export interface Occurrence extends Schedule {
   /** When people were last reminded of the current time. */
   readonly remindedAt: Time | undefined;
   readonly answers: Readonly<Record<Choice, readonly GivenAnswer[]>>;
-  /** How many answers the latest publisher has counted that this device may lack. */
+  /** How many current members have answered, according to an organizer, whose answers this device lacks. */
   readonly missingAnswers: number;
   readonly ownChoice: Choice | undefined;
   /** For whom the user has answered, or else has last answered for any occurrence. */
@@ -62,20 +62,13 @@ type WithResponse<T> = T & { readonly response: CountedResponse };
 interface Registers {
   readonly latest: { [Change in EventChange as Change['type']]?: WithResponse<Change> };
   readonly rsvps: Map<Address, WithResponse<Rsvp>>;
-  /** The number of answers that the latest publisher had. */
-  published?: { readonly count: number; readonly time: Time };
+  /** The people who have answered according to an organizer. */
+  readonly attested: Address[];
 }
 
-/**
- * @param responses the responses that count, oldest first
- * @param mayLackAnswers whether this device depends on publications for the earlier answers
- */
-export function occurrencesOf(
-  event: CalendarEvent,
-  responses: readonly CountedResponse[] = [],
-  mayLackAnswers = false,
-): Occurrence[] {
-  const all = Array.from({ length: event.count }, (): Registers => ({ latest: {}, rsvps: new Map() }));
+/** @param responses the responses that count, oldest first */
+export function occurrencesOf(event: CalendarEvent, responses: readonly CountedResponse[] = []): Occurrence[] {
+  const all = Array.from({ length: event.count }, (): Registers => ({ latest: {}, rsvps: new Map(), attested: [] }));
   let lastParty = AUTHOR_ALONE;
   for (const response of responses) {
     const value = required(decodeResponse(event, response), 'response');
@@ -85,16 +78,15 @@ export function occurrencesOf(
     } else if ('andFollowing' in value) {
       for (const { latest } of all.slice(value.index, value.andFollowing ? undefined : value.index + 1))
         Object.assign(latest, { [value.type]: { ...value, response } });
-    } else if (value.type === 'answerCounts' && mayLackAnswers) {
-      for (const [index, count] of value.counts.entries())
-        required(all[index], 'occurrence').published = { count, time: response.time };
+    } else if (value.type === 'attestation') {
+      for (const index of new Set(value.indexes)) required(all[index], 'occurrence').attested.push(response.author);
     }
   }
   return all.map((registers, index) => occurrenceOf(event, index, registers, lastParty));
 }
 
 function occurrenceOf(event: CalendarEvent, index: number, registers: Registers, lastParty: Party): Occurrence {
-  const { latest, rsvps, published = { count: 0, time: 0 } } = registers;
+  const { latest, rsvps, attested } = registers;
   const { move, cancel, relocate, remind } = latest;
   const start = addWeeks((move ?? event).start, index - (move?.index ?? 0), event.zone);
   const current = [...rsvps.values()].filter(one => Math.abs(one.start - start) < ANSWER_TOLERANCE_MS);
@@ -102,7 +94,6 @@ function occurrenceOf(event: CalendarEvent, index: number, registers: Registers,
   for (const { choice, party, response } of current)
     if (choice) answers[choice].push({ ...party, author: response.author });
   const own = current.find(({ response }) => response.own);
-  const earlier = [...rsvps.values()].filter(({ response }) => (response.firstTime ?? response.time) <= published.time);
   return {
     index,
     start,
@@ -114,7 +105,7 @@ function occurrenceOf(event: CalendarEvent, index: number, registers: Registers,
     changes: [move, cancel, relocate].flatMap(one => one?.response ?? []).sort((a, b) => a.time - b.time),
     remindedAt: remind && remind.response.time > (move?.response.time ?? 0) ? remind.response.time : undefined,
     answers,
-    missingAnswers: Math.max(0, published.count - earlier.length),
+    missingAnswers: attested.filter(person => !rsvps.has(person)).length,
     ownChoice: own?.choice,
     ownParty: own?.party ?? lastParty,
   };

@@ -5,7 +5,7 @@
  */
 import { computed } from '@preact/signals';
 import type { ChatId, Time } from '../../../model';
-import { byteAt, hex } from '../../base/bytes';
+import { byteAt } from '../../base/bytes';
 import { required } from '../../base/errors';
 import { computedList } from '../../base/signals';
 import { HOUR } from '../../base/time';
@@ -158,7 +158,7 @@ export class Publisher {
     const snapshots = this.stored
       .inChat(id)
       .filter(message => isInSchedule(chat, facts, message))
-      .flatMap(message => snapshotOf(message, facts, env.now(), hex(env.random(32))) ?? [])
+      .flatMap(message => snapshotOf(message, facts, env.now()) ?? [])
       .filter(({ lastPosted }) => this.hasAllSince(chat, lastPosted));
     if (snapshots.length === 0) return [];
     const all = snapshots.flatMap(({ sources }) => sources.flat());

@@ -1,25 +1,24 @@
 /** The part of an event's current state that the user may publish, and the records that already contain it. All pure. */
-import type { Answer, Time } from '../../../model';
+import type { Address, CountedResponse, Time } from '../../../model';
 import { required } from '../../base/errors';
 import { append } from '../../base/lists';
 import { HOUR } from '../../base/time';
 import { contentIn, type Publication, PUBLICATION, TEXT } from '../../protocol/content';
 import { type ChatFacts, isMember, mayAmend, mayRespond, NOW } from '../../protocol/conversation/chat-facts';
-import { textPublishedBy } from '../../protocol/conversation/publications';
+import { MAX_PUBLICATIONS, textPublishedBy } from '../../protocol/conversation/publications';
 import { stableIdOf } from '../../protocol/conversation/repeats';
 import {
   countedResponseOf,
-  identityOf,
+  fingerprintOf,
   type PostedResponse,
   responsesAndCopies,
   validResponses,
 } from '../../protocol/conversation/responses';
 import { encodePublishedResponse, type PublishedResponse, type PublishedText } from '../../protocol/publication';
-import { compareHlc, hlcAt } from '../../protocol/records';
+import { compareHlc } from '../../protocol/records';
 import type { Change, Message } from '../../store/documents';
-import { mayLackResponses } from '../../store/messages/stand-in';
 import { postedOf, viewOf } from '../../store/messages/stored';
-import { type CalendarEvent, decodeResponse, encodeAnswerCounts, eventFormat, latestEdits } from './format';
+import { type CalendarEvent, decodeResponse, encodeAttestation, eventFormat, latestEdits } from './format';
 import { isOver, occurrencesOf } from './occurrences';
 
 /** The room for responses in one message, beside the longest event. */
@@ -42,16 +41,15 @@ export interface Snapshot {
 /**
  * Takes the event and its effective amendments if the user organizes it, and the user's answers for the coming dates.
  * Returns undefined if the event is not published. What is dated after `now` must wait, since readers would ignore it.
- * @param countsId a random id for the counts of the answers
  */
-export function snapshotOf(message: Message, facts: ChatFacts, now: Time, countsId: string): Snapshot | undefined {
+export function snapshotOf(message: Message, facts: ChatFacts, now: Time): Snapshot | undefined {
   const { content, question, disappearsAt } = viewOf(message, facts, now);
   const event = content?.type === TEXT ? eventFormat.decode(content) : undefined;
   if (!event?.isPublishable || !question || disappearsAt || !mayRespond(facts, facts.self, NOW)) return undefined;
   const [text, changes] = [postedOf(message), message.changes ?? []];
   const valid = validResponses(text, question, changes, facts).filter(({ ts }) => ts <= now);
   const counted = valid.map(one => ({ ...countedResponseOf(one, facts), published: asPublished(one) }));
-  const occurrences = occurrencesOf(event, counted, mayLackResponses(message, facts));
+  const occurrences = occurrencesOf(event, counted);
   const coming = new Set(occurrences.flatMap(one => (isOver(one, now) ? [] : one.index)));
   if (coming.size === 0) return undefined;
 
@@ -72,21 +70,18 @@ export function snapshotOf(message: Message, facts: ChatFacts, now: Time, counts
   const requests = changes.filter(one => isRequest(one) && isMember(facts, one.author));
   if (original) {
     sources.push(sourcesOfText(message, original, facts, now));
-    // A member who cannot read an answer needs a later count, to know that it is missing.
+    // A member who cannot read an answer needs a later attestation, to know that it is missing.
     for (const { published, time } of answers)
       sources.push([...sourcesOf(published), ...byOrganizers.filter(({ ts }) => ts >= time)]);
-    const counts = occurrences.map(
-      ({ index, missingAnswers }) => answers.filter(one => one.index === index).length + missingAnswers,
-    );
-    // A count that has dropped has no source, since it would report an answer as missing for good.
-    const lastCounts = lastCountsOf(event, counted);
-    if ([...coming].some(index => (lastCounts[index] ?? 0) > required(counts[index], 'count'))) sources.push([]);
-    responses.push({ id: countsId, author: facts.self, ts: now, hlc: hlcAt(now), ...encodeAnswerCounts(counts) });
+    responses.push(...attestationsOf(event, counted, coming));
   }
   const header = { type: PUBLICATION, target: message.id, original, hash: question.hash } as const;
   const ownRequests = requests.filter(({ author }) => author === facts.self);
   return {
-    publications: splitBySize(responses).map(some => ({ ...header, responses: some })),
+    // Readers keep only so many parts. The last ones have attestations, whose loss costs only a notice.
+    publications: splitBySize(responses)
+      .slice(0, MAX_PUBLICATIONS)
+      .map(some => ({ ...header, responses: some })),
     sources: original ? sources.map(ofPart => ofPart.filter(one => isAfterAll(requests, one))) : sources,
     request: original
       ? undefined
@@ -102,16 +97,33 @@ const isRequest = ({ content }: Change): boolean =>
 const isAfterAll = (others: readonly Source[], { hlc }: Source): boolean =>
   others.every(other => compareHlc(hlc, other.hlc) > 0);
 
-function lastCountsOf(event: CalendarEvent, responses: readonly Answer[]): readonly number[] {
-  const all = responses.map(one => decodeResponse(event, one));
-  return all.findLast(one => one?.type === 'answerCounts')?.counts ?? [];
+/**
+ * Returns an attestation for each person who has answered for a coming date. It has the id and the times of her latest
+ * answer, so that the rules for purges and retired keys apply to it, and all organizers publish the same.
+ */
+function attestationsOf(
+  event: CalendarEvent,
+  responses: readonly (CountedResponse & { readonly published: PublishedResponse })[],
+  coming: ReadonlySet<number>,
+): PublishedResponse[] {
+  const byPerson = new Map<Address, { latest: PublishedResponse; indexes: readonly number[] }>();
+  for (const response of responses) {
+    const value = required(decodeResponse(event, response), 'response');
+    if (value.type !== 'rsvp' && value.type !== 'attestation') continue;
+    const indexes = value.type === 'rsvp' ? [value.index] : value.indexes;
+    const earlier = byPerson.get(response.author)?.indexes ?? [];
+    byPerson.set(response.author, { latest: response.published, indexes: [...earlier, ...indexes] });
+  }
+  return [...byPerson.values()]
+    .filter(({ indexes }) => indexes.some(index => coming.has(index)))
+    .map(({ latest: { id, author, ts, hlc }, indexes }) => ({ id, author, ts, hlc, ...encodeAttestation(indexes) }));
 }
 
 /** Returns a lookup of the records that contain a response. */
 function indexSources(all: readonly PostedResponse[], hash: string): (response: PublishedResponse) => Source[] {
   const sources = new Map<string, Source[]>();
-  for (const one of all) append(sources, identityOf(one, one.content), one.publication ?? one);
-  return response => required(sources.get(identityOf(response, { ...response, hash })), 'source');
+  for (const one of all) append(sources, fingerprintOf(one, one.content), one.publication ?? one);
+  return response => required(sources.get(fingerprintOf(response, { ...response, hash })), 'source');
 }
 
 /**

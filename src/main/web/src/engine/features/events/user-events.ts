@@ -10,7 +10,6 @@ import { membersOf } from '../../protocol/group';
 import { timeOf } from '../../protocol/records';
 import type { Message, Outgoing } from '../../store/documents';
 import { newOutgoing } from '../../store/messages/outgoing';
-import { mayLackResponses } from '../../store/messages/stand-in';
 import { acceptDialog } from '../actions/accept';
 import type { UserContext } from '../feature';
 import type { Attendance, Attendee, EventDate, Events, EventView } from './api';
@@ -194,7 +193,7 @@ export class UserEvents implements Events {
       id: message.id,
       event,
       hash: required(question, 'question').hash,
-      occurrences: occurrencesOf(event, responses, isSent && mayLackResponses(message, facts)),
+      occurrences: occurrencesOf(event, responses),
       isSent,
       hasUnsent: !isSent || this.hasUnsentResponse(message.id).value,
       mayAnswer: isActive && mayRespond(facts, facts.self, NOW),

@@ -8,7 +8,7 @@ import { type ChatFacts, isAfterRetirement, mayAmend, personOf } from './chat-fa
 import { bySignedTime, type Posted } from './posted';
 
 /** How many of an author's publications of one text a device keeps. The largest state takes three. */
-const MAX_PUBLICATIONS = 4;
+export const MAX_PUBLICATIONS = 4;
 
 export type PublicationHeader = Pick<Posted, 'id' | 'author' | 'ts' | 'hlc'>;
 

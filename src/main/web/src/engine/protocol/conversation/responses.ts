@@ -1,5 +1,5 @@
 /** The responses to one text: a last-write-wins register for each person, kind and sub-key. */
-import type { Address, CountedResponse, MessageId, Time } from '../../../model';
+import type { Address, CountedResponse, MessageId } from '../../../model';
 import { append } from '../../base/lists';
 import { type Content, type Publication, PUBLICATION, type Response, RESPONSE, targetsOf } from '../content';
 import { type Question, responseKind } from '../extensions';
@@ -22,6 +22,9 @@ export const MAX_RESPONSES = 512;
 
 export const isAmendment = (content: Content | undefined): boolean =>
   content?.type === RESPONSE && responseKind(content.kind)?.isAmendment === true;
+
+const isPublishedByOrganizers = (response: Response): boolean =>
+  isAmendment(response) || responseKind(response.kind)?.isAttestation === true;
 
 /**
  * An author's responses to one target replace each other if they have the same slot. Each amendment has its own, since
@@ -48,22 +51,20 @@ export function withinResponseLimit<T extends Posted>(changes: readonly T[]): re
 export interface PostedResponse extends Posted {
   readonly content: Response;
   readonly publication?: Posted;
-  /** See {@link CountedResponse.firstTime}. */
-  readonly firstTime?: Time | undefined;
 }
 
 /**
  * Is equal for a response and its true copies. The id alone is only the publisher's claim, and a re-upload can change
  * the HLC timestamp.
  */
-export const identityOf = (
+export const fingerprintOf = (
   { id, author, ts }: Pick<Posted, 'id' | 'author' | 'ts'>,
   { hash, kind, subKey, payload, text = '' }: Omit<Response, 'type' | 'target'>,
 ): string => [id, author, ts, hash, kind, subKey, payload, text].join();
 
 /** The last-write-wins order. Only a false copy has the time and the id of another response. */
 const byTimeAndContent = (a: PostedResponse, b: PostedResponse): number =>
-  bySignedTime(a, b) || compareIds(identityOf(a, a.content), identityOf(b, b.content));
+  bySignedTime(a, b) || compareIds(fingerprintOf(a, a.content), fingerprintOf(b, b.content));
 
 /** Returns the responses to a text, followed by the copies that their publishers were authorized to make. */
 export function responsesAndCopies(text: Posted, changes: readonly Posted[], facts: ChatFacts): PostedResponse[] {
@@ -75,7 +76,7 @@ export function responsesAndCopies(text: Posted, changes: readonly Posted[], fac
   ];
 }
 
-/** Whoever may amend a text may repeat its amendments. Only a person herself may repeat her other responses. */
+/** Whoever may amend a text may publish amendments and attestations. Only a person herself may repeat her answers. */
 function copiesIn(publication: Posted, text: Posted, facts: ChatFacts): PostedResponse[] {
   const { target, hash, responses } = publication.content as Publication;
   const isOrganizer = mayAmend(facts, publication, text);
@@ -88,7 +89,7 @@ function copiesIn(publication: Posted, text: Posted, facts: ChatFacts): PostedRe
       })
       // No node has checked the time of a copy, and one from the future would win against every later response.
       .filter(copy => copy.ts <= publication.ts && !isAfterRetirement(facts, copy))
-      .filter(copy => (isAmendment(copy.content) ? isOrganizer : isOwn(copy.author)))
+      .filter(copy => (isPublishedByOrganizers(copy.content) ? isOrganizer : isOwn(copy.author)))
   );
 }
 
@@ -104,19 +105,18 @@ export function validResponses(
 ): PostedResponse[] {
   const all = responsesAndCopies(text, changes, facts);
   const hasCopies = all.some(one => one.publication);
-  const originals = new Set(hasCopies ? all.flatMap(one => (one.publication ? [] : identityOf(one, one.content))) : []);
+  const originals = new Set(
+    hasCopies ? all.flatMap(one => (one.publication ? [] : fingerprintOf(one, one.content))) : [],
+  );
   const latest = new Map<string, PostedResponse>();
-  const firstTimes = new Map<string, Time>();
   for (const response of all) {
     const { id, author, hlc, content, publication } = response;
-    const identity = publication ? identityOf(response, content) : id;
-    const key = `${personOf(facts, author)} ${slotOf(`${identity} ${hlc}`, content)}`;
-    if (publication) firstTimes.set(key, Math.min(response.ts, firstTimes.get(key) ?? Infinity));
-    if (publication && originals.has(identity)) continue;
+    const fingerprint = publication ? fingerprintOf(response, content) : id;
+    const key = `${personOf(facts, author)} ${slotOf(`${fingerprint} ${hlc}`, content)}`;
+    if (publication && originals.has(fingerprint)) continue;
     if (supersedes(facts, response, latest.get(key))) latest.set(key, response);
   }
-  const winners = [...latest].map(([key, response]) => ({ ...response, firstTime: firstTimes.get(key) }));
-  return winners.sort(byTimeAndContent).filter(response => {
+  return [...latest.values()].sort(byTimeAndContent).filter(response => {
     const { content } = response;
     const isAuthorized = isAmendment(content) ? mayAmend(facts, response, text) : isCounted(facts, response);
     // Check the content hash too: with a false repeat, an author can make the target's id refer to another text.
@@ -124,11 +124,11 @@ export function validResponses(
   });
 }
 
-/** Attributes a response to the person whose signature this device has verified. */
+/** Attributes the copy of an amendment to its publisher, since this device has verified only her signature. */
 export function countedResponseOf(response: PostedResponse, facts: ChatFacts): CountedResponse {
-  const { content, publication, ts: time, firstTime = time } = response;
+  const { content, publication, ts: time } = response;
   const { kind, subKey, payload, text } = content;
-  const author = personOf(facts, (publication ?? response).author);
+  const author = personOf(facts, (publication && isAmendment(content) ? publication : response).author);
   const own = author === facts.self;
   return {
     kind,
@@ -138,7 +138,6 @@ export function countedResponseOf(response: PostedResponse, facts: ChatFacts): C
     author,
     own,
     time,
-    ...(firstTime < time && { firstTime }),
     ...(publication && { isCopy: true }),
   };
 }

@@ -5,7 +5,6 @@ import { type ChatFacts, personOf } from '../../protocol/conversation/chat-facts
 import { bySignedTime } from '../../protocol/conversation/posted';
 import { textPublishedBy } from '../../protocol/conversation/publications';
 import { knownExtensions } from '../../protocol/extensions';
-import { memberSince, roleOf } from '../../protocol/group';
 import { hlcAt } from '../../protocol/records';
 import type { Change, Message } from '../documents';
 
@@ -14,13 +13,6 @@ export const isProvisional = ({ closed, publication }: Message): boolean => Bool
 
 /** Returns whose signature this device has verified for a text's words, and therefore whose name it shows. */
 export const signerOf = ({ author, publication }: Message): Address => publication?.author ?? author;
-
-/** Whether a text may have responses that this device gets only from their authors' publications. */
-export function mayLackResponses({ publication, digest, shared, hlc }: Message, { group, self }: ChatFacts): boolean {
-  if (publication) return true;
-  if (!digest || !group || !roleOf(group, self) || (shared && group.history)) return false;
-  return memberSince(group, self) > BigInt(hlc);
-}
 
 /** Builds a text with the words of its latest valid publication. Of their publishers, it names the author or else the first. */
 export function standInFor(id: MessageId, changes: readonly Change[], facts: ChatFacts): Message | undefined {
