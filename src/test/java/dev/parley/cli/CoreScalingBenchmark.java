@@ -66,7 +66,6 @@ final class CoreScalingBenchmark {
       // This includes the sends of the lead-in, which the report leaves out.
       double count = node.messages() - storedBefore;
       double rate = report.throughput().median();
-      // Vert.x has two event loops for each real core, which more verticles share.
       List<Times> loops = busiest(times, "eventloop", verticles);
       LongSummaryStatistics loopCpu =
           loops.stream().mapToLong(Times::cpuMicros).summaryStatistics();

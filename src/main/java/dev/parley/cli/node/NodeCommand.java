@@ -260,21 +260,25 @@ public final class NodeCommand extends Command implements Callable<Integer> {
         .cluster()
         .map(cluster -> cluster.secret().operatorSecret())
         .ifPresent(secret -> OperatorKey.saveSecret(settings.options().data(), secret));
-    VertxOptions options =
-        new VertxOptions()
-            .setPreferNativeTransport(true)
-            // Disables Vert.x's file cache, which isn't needed and would use the temporary
-            // directory.
-            .setFileSystemOptions(
-                new FileSystemOptions()
-                    .setFileCachingEnabled(false)
-                    .setClassPathResolvingEnabled(false))
-            .setMaxEventLoopExecuteTime(100)
-            .setMaxEventLoopExecuteTimeUnit(TimeUnit.MILLISECONDS);
+    VertxOptions options = vertxOptions(settings.options().http().instances());
     return settings
         .cluster()
         .map(cluster -> Cluster.join(options, cluster))
         .orElseGet(() -> Future.succeededFuture(Vertx.vertx(options)));
+  }
+
+  static VertxOptions vertxOptions(int apiVerticles) {
+    return new VertxOptions()
+        .setPreferNativeTransport(true)
+        // The default is two for each core, which further API verticles would have to share.
+        .setEventLoopPoolSize(Math.max(VertxOptions.DEFAULT_EVENT_LOOP_POOL_SIZE, 2 * apiVerticles))
+        // Disables Vert.x's file cache, which isn't needed and would use the temporary directory.
+        .setFileSystemOptions(
+            new FileSystemOptions()
+                .setFileCachingEnabled(false)
+                .setClassPathResolvingEnabled(false))
+        .setMaxEventLoopExecuteTime(100)
+        .setMaxEventLoopExecuteTimeUnit(TimeUnit.MILLISECONDS);
   }
 
   private static String addresses(NodeConfig settings, Parley node) {
