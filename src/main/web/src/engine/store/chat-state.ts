@@ -145,12 +145,15 @@ export const withRecheck = (chat: Chat): Chat => ({ ...chat, rechecks: (chat.rec
 
 export const mutedUntil = ({ muted }: Chat): Time => (muted === true ? Infinity : muted || 0);
 
+/** The `archivedUpTo` of a dialog that was archived before its first message, as that of a reminder is. */
+export const ARCHIVED_EMPTY = '0';
+
 /**
  * Whether a message leaves an archived chat in the archive, although it may be new to this device. The user's own
  * reminder is later than the archiving of its empty dialog.
  */
 export const keepsArchived = ({ peer }: Chat, archivedUpTo: string, { author, hlc }: Timestamped): boolean =>
-  compareHlc(hlc, archivedUpTo) <= 0 || (archivedUpTo === '0' && peer !== undefined && author !== peer);
+  compareHlc(hlc, archivedUpTo) <= 0 || (archivedUpTo === ARCHIVED_EMPTY && peer !== undefined && author !== peer);
 
 /**
  * Relists a deleted chat after a new message, and unarchives it unless it is muted.
@@ -159,8 +162,9 @@ export const keepsArchived = ({ peer }: Chat, archivedUpTo: string, { author, hl
 export function backInList(chat: Chat, now: Time, fetched?: Timestamped): Chat {
   const { archivedUpTo } = chat;
   const archived =
-    chat.archived && (mutedUntil(chat) > now || (!!fetched && keepsArchived(chat, archivedUpTo ?? '0', fetched)));
+    chat.archived &&
+    (mutedUntil(chat) > now || (!!fetched && keepsArchived(chat, archivedUpTo ?? ARCHIVED_EMPTY, fetched)));
   // Otherwise the user's next message would keep the dialog in the archive of a new device.
-  const isObsolete = chat.archived && !archived && archivedUpTo === '0';
+  const isObsolete = chat.archived && !archived && archivedUpTo === ARCHIVED_EMPTY;
   return { ...chat, unlisted: false, archived, ...(isObsolete && { archivedUpTo: undefined }) };
 }

@@ -202,7 +202,8 @@ export class GroupView {
   /** Tells somebody's own leave of the network from any other loss of access. */
   private departureOf(user: Address): 'left' | 'lost_access' {
     const roster = resolved(this.roster.value?.ops ?? []);
-    const ended = roster && membershipsOf(roster, user).find(({ until }) => until === removedAt(roster, user));
+    const removed = roster && removedAt(roster, user);
+    const ended = roster && membershipsOf(roster, user).find(({ until }) => until === removed);
     return ended?.endedBy?.author === user && !this.successors.of(user) ? 'left' : 'lost_access';
   }
 

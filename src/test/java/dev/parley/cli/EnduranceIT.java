@@ -131,11 +131,9 @@ class EnduranceIT {
 
   private void startNetwork() throws Exception {
     JarNode first = start("--private");
-    await().until(() -> first.output().matches("(?s).*#join=\\S+\n"));
     ParleyClientImpl admin =
         ParleyClientImpl.create(vertx, ClientOptions.of(first.url(), SigningKey.random()));
-    JoinLink firstLink = JoinLink.parse(first.output().substring(first.output().lastIndexOf(' ')));
-    await(LinkClient.of(admin).join(firstLink));
+    await(LinkClient.of(admin).join(first.firstLink()));
     List<SigningKey> people = Stream.generate(SigningKey::random).limit(LISTENERS).toList();
     for (SigningKey person : people) {
       await(NetworkClient.of(admin).add(person.address(), Role.MEMBER));

@@ -5,6 +5,7 @@ import static dev.parley.Wait.await;
 import dev.parley.FreePort;
 import dev.parley.LoggedErrors;
 import dev.parley.Wait;
+import dev.parley.crypto.JoinLink;
 import dev.parley.protocol.NodeId;
 import java.io.IOException;
 import java.net.URI;
@@ -139,6 +140,12 @@ public final class JarNode implements AutoCloseable {
   }
 
   /** All of its standard error. */
+  /** Waits for the link with which somebody becomes the first admin of a new network. */
+  JoinLink firstLink() throws IOException {
+    await().until(() -> output().matches("(?s).*#join=\\S+\n"));
+    return JoinLink.parse(output().substring(output().lastIndexOf(' ')));
+  }
+
   String log() throws IOException {
     return Files.readString(err);
   }

@@ -31,11 +31,6 @@ class PrivateNetworkIT {
 
   @TempDir private Path directory;
 
-  private static JoinLink firstLink(JarNode node) throws IOException {
-    await().until(() -> node.output().matches("(?s).*#join=\\S+\n"));
-    return JoinLink.parse(node.output().substring(node.output().lastIndexOf(' ')));
-  }
-
   private static ParleyClientImpl client(JarNode node, SigningKey key) throws IOException {
     return ParleyClientImpl.blocking(ClientOptions.of(node.url(), key));
   }
@@ -51,7 +46,7 @@ class PrivateNetworkIT {
     SigningKey ada = SigningKey.random();
     SigningKey ben = SigningKey.random();
     try (JarNode a = JarNode.in(directory, NONE, "--data", "a", "--private")) {
-      await(LinkClient.of(client(a, ada)).join(firstLink(a)));
+      await(LinkClient.of(client(a, ada)).join(a.firstLink()));
       String link = invite("--for-node");
       try (JarNode b = JarNode.in(directory, NONE, "--data", "b", "--join", link)) {
         ParleyClientImpl atB = client(b, ben);
@@ -86,7 +81,7 @@ class PrivateNetworkIT {
 
     try (JarNode node = JarNode.in(directory, NONE, "--data", "a")) {
       ParleyClientImpl ada = client(node, SigningKey.random());
-      await(LinkClient.of(ada).join(firstLink(node)));
+      await(LinkClient.of(ada).join(node.firstLink()));
 
       assertThat(await(ada.requests().get("/network", json -> json)).getString("role"))
           .isEqualTo("admin");

@@ -128,9 +128,7 @@ class WideAreaNetworkIT {
     JarNode first = start(0);
     nodes.add(first);
     authorAt.add(client(0, author));
-    await().until(() -> first.output().matches("(?s).*#join=\\S+\n"));
-    JoinLink link = JoinLink.parse(first.output().substring(first.output().lastIndexOf(' ')));
-    await(LinkClient.of(authorAt.get(0)).join(link));
+    await(LinkClient.of(authorAt.get(0)).join(first.firstLink()));
     await(NetworkClient.of(authorAt.get(0)).add(reader.address(), Role.MEMBER));
     listenAt(0);
   }

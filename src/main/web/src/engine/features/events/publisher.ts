@@ -155,19 +155,20 @@ export class Publisher {
     const { session, audiences } = this.context;
     const { env, store } = session;
     const [chat, facts] = [this.tables.chat.peekRequired(id), await this.factsOf(id)];
+    // The user's other devices do not fetch what she has deleted together with the chat.
+    const isDeletedByUser = (one: Source): boolean => isDeleted(chat, one);
     const snapshots = this.stored
       .inChat(id)
       .filter(message => isInSchedule(chat, facts, message))
       .flatMap(message => snapshotOf(message, facts, env.now()) ?? [])
-      .filter(({ lastPosted }) => this.hasAllSince(chat, lastPosted));
+      .filter(({ lastPosted }) => this.hasAllSince(chat, lastPosted))
+      .filter(({ sources, request }) => sources.length > 0 || request?.sources.every(isDeletedByUser));
     if (snapshots.length === 0) return [];
     const all = snapshots.flatMap(({ sources }) => sources.flat());
     const keys = await this.keysOfAllMembers(id, all, await audiences.of(chat));
     const atNode = await knownAmong(store.db, this.tables.chat.requiredNumber(id), all.map(orderOf));
     const dueBefore = renewalDueBefore(store);
     const lastReturn = lastReturnTo(required(facts.group, 'group'));
-    // The user's other devices do not fetch what she has deleted together with the chat.
-    const isDeletedByUser = (one: Source): boolean => isDeleted(chat, one);
     const isAvailable = (one: Source): boolean =>
       one.ts >= dueBefore &&
       BigInt(one.hlc) >= lastReturn &&

@@ -8,6 +8,7 @@ import { isMember, mayAmend, mayRespond, NOW, personOf } from '../../protocol/co
 import { stableIdOf } from '../../protocol/conversation/repeats';
 import { membersOf } from '../../protocol/group';
 import { timeOf } from '../../protocol/records';
+import { ARCHIVED_EMPTY } from '../../store/chat-state';
 import type { Message, Outgoing } from '../../store/documents';
 import { newOutgoing } from '../../store/messages/outgoing';
 import { acceptDialog } from '../actions/accept';
@@ -306,7 +307,7 @@ export class UserEvents implements Events {
   private async dialogForReminder(peer: Address): Promise<ChatId> {
     const id = await acceptDialog(this.context, peer);
     await this.tables.chat.change(id, old =>
-      old && !old.last && !old.draft && !old.pinned ? { ...old, archived: true, archivedUpTo: '0' } : old,
+      old && !old.last && !old.draft && !old.pinned ? { ...old, archived: true, archivedUpTo: ARCHIVED_EMPTY } : old,
     );
     return id;
   }

@@ -55,7 +55,10 @@ export async function previewLeave({ session, roster, groups, people, isAccepted
     const server = id === rosterId || state.listed ? state.create.author : undefined;
     const remains = (key: Address): boolean => key !== session.self && key !== server && verified.isMember(key);
     const members = state.admins.some(remains) ? [] : [...membersOf(state).keys()].filter(remains);
-    return members.sort((a, b) => Number(memberSince(state, a) - memberSince(state, b)));
+    return members
+      .map(key => ({ key, since: memberSince(state, key) }))
+      .sort((a, b) => Number(a.since - b.since))
+      .map(({ key }) => key);
   };
   const found: SoleAdminGroup[] = [];
   for (const { id, title, role, listed } of chat.peekAll()) {

@@ -112,8 +112,10 @@ export function validResponses(
   for (const response of all) {
     const { id, author, hlc, content, publication } = response;
     const fingerprint = publication ? fingerprintOf(response, content) : id;
-    const key = `${personOf(facts, author)} ${slotOf(`${fingerprint} ${hlc}`, content)}`;
     if (publication && originals.has(fingerprint)) continue;
+    // Copies of an amendment that differ count separately, even if they claim the same id.
+    const slot = isAmendment(content) ? `${fingerprint} ${hlc}` : slotOf(id, content);
+    const key = `${personOf(facts, author)} ${slot}`;
     if (supersedes(facts, response, latest.get(key))) latest.set(key, response);
   }
   return [...latest.values()].sort(byTimeAndContent).filter(response => {

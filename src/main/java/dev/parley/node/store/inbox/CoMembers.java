@@ -19,8 +19,8 @@ import org.rocksdb.RocksIterator;
 
 /**
  * Finds a user's co-members: the current members of the groups that the user has accepted and is
- * in, and the people of the user's private network. Channels don't count. Strangers can't make it
- * read more groups, since only the user can accept one.
+ * in, and the current and former members of the user's private network. Channels don't count.
+ * Strangers can't make it read more groups, since only the user can accept one.
  */
 public final class CoMembers {
 
