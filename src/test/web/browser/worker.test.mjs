@@ -329,3 +329,19 @@ test('attack: a changed script that the browser has kept does not run in a page 
   const hasRun = await isChanged(page);
   assert.equal(hasRun, false);
 });
+
+test('the worker that encrypts chat keys has WebCrypto, which is several times faster than its fallback', async () => {
+  const page = await openPage(browser, node);
+  const script = await (await fetch(new URL('worker.js', node))).text();
+  const [path] = script.match(/client\/box-worker-\w+\.js/);
+  // The client's own page lets only the client create workers.
+  await page.route('**/blank', route => route.fulfill({ contentType: 'text/html', body: '' }));
+  await page.goto(new URL('blank', node).href);
+
+  const [worker] = await Promise.all([
+    page.waitForEvent('worker'),
+    page.evaluate(url => void (window.boxes = new Worker(url)), path),
+  ]);
+
+  assert.equal(await worker.evaluate(() => typeof crypto.subtle), 'object');
+});

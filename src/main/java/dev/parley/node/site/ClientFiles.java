@@ -40,7 +40,7 @@ public final class ClientFiles {
 
   private static final Map<String, String> TYPES =
       Map.of(
-          "js", "text/javascript; charset=utf-8",
+          "js", Page.SCRIPT,
           "css", "text/css; charset=utf-8",
           "json", "application/json",
           "svg", "image/svg+xml",

@@ -23,6 +23,12 @@ public final class Page {
   private static final String FILE_POLICY = "default-src 'none'; sandbox";
 
   /**
+   * The CSP of the web client's scripts, which applies to those that run as workers. A sandbox would
+   * give a worker an opaque origin, and so take WebCrypto from it.
+   */
+  private static final String SCRIPT_POLICY = "default-src 'none'";
+
+  /**
    * The CSP directive that lets the web client and its service worker connect to any HTTPS node.
    */
   static final String ANY_NODE = "connect-src 'self' https:";
@@ -75,7 +81,8 @@ public final class Page {
 
   /** A file that may be cached forever, because its name changes with its content. */
   static Page immutable(String contentType, byte[] content) {
-    return new Page(contentType, FILE_POLICY, FOR_A_YEAR, content);
+    String policy = contentType.equals(SCRIPT) ? SCRIPT_POLICY : FILE_POLICY;
+    return new Page(contentType, policy, FOR_A_YEAR, content);
   }
 
   /** A copy of this page with a piece of its text replaced. */

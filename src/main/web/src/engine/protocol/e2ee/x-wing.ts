@@ -24,22 +24,28 @@ interface Agreement {
   readonly secret: Uint8Array;
 }
 
-async function agreeInWebCrypto(privateKey: Uint8Array, peer: Uint8Array): Promise<Agreement> {
-  const own = await subtle.importKey('pkcs8', concat(PKCS8_PREFIX, privateKey), 'X25519', false, ['deriveBits']);
-  const multiply = async (point: Uint8Array): Promise<Uint8Array> => {
-    const other = await subtle.importKey('raw', point.slice(), 'X25519', true, []);
-    return new Uint8Array(await subtle.deriveBits({ name: 'X25519', public: other }, own, 8 * X25519_BYTES));
-  };
-  const [publicKey, secret] = await Promise.all([multiply(x25519.GuBytes), multiply(peer)]);
-  return { publicKey, secret };
+async function multiply(own: CryptoKey, point: Uint8Array): Promise<Uint8Array> {
+  const other = await subtle.importKey('raw', point.slice(), 'X25519', true, []);
+  return new Uint8Array(await subtle.deriveBits({ name: 'X25519', public: other }, own, 8 * X25519_BYTES));
 }
 
-/** Throws if the peer's key has low order. */
-async function agree(privateKey: Uint8Array, peer: Uint8Array): Promise<Agreement> {
+async function agreeInWebCrypto(peer: Uint8Array, privateKey: Uint8Array | undefined): Promise<Agreement> {
+  if (!privateKey) {
+    const pair = (await subtle.generateKey('X25519', false, ['deriveBits'])) as CryptoKeyPair;
+    const publicKey = new Uint8Array(await subtle.exportKey('raw', pair.publicKey));
+    return { publicKey, secret: await multiply(pair.privateKey, peer) };
+  }
+  const own = await subtle.importKey('pkcs8', concat(PKCS8_PREFIX, privateKey), 'X25519', false, ['deriveBits']);
+  return { publicKey: await multiply(own, x25519.GuBytes), secret: await multiply(own, peer) };
+}
+
+/** Uses an ephemeral key unless one is given. Throws if the peer's key has low order. */
+async function agree(peer: Uint8Array, privateKey?: Uint8Array): Promise<Agreement> {
   // Browsers differ in how they treat low-order keys, so any WebCrypto failure is left to the library to decide.
-  const native = await agreeInWebCrypto(privateKey, peer).catch(() => undefined);
+  const native = await agreeInWebCrypto(peer, privateKey).catch(() => undefined);
   if (native?.secret.some(byte => byte !== 0)) return native;
-  return { publicKey: x25519.getPublicKey(privateKey), secret: x25519.getSharedSecret(privateKey, peer) };
+  const own = privateKey ?? x25519.utils.randomSecretKey();
+  return { publicKey: x25519.getPublicKey(own), secret: x25519.getSharedSecret(own, peer) };
 }
 
 /** The part of "Modern Algorithms in the Web Cryptography API" that is used here. */
@@ -65,7 +71,7 @@ const split = (bytes: Uint8Array) => [bytes.subarray(0, -X25519_BYTES), bytes.su
 
 export async function encapsulate(publicKey: Uint8Array) {
   const [pkM, pkX] = split(publicKey);
-  const { publicKey: ctX, secret: ssX } = await agree(x25519.utils.randomSecretKey(), pkX);
+  const { publicKey: ctX, secret: ssX } = await agree(pkX);
   const { cipherText: ctM, sharedSecret: ssM } = await encapsulateInWebCrypto(pkM).catch(() =>
     ml_kem768.encapsulate(pkM),
   );
@@ -75,7 +81,7 @@ export async function encapsulate(publicKey: Uint8Array) {
 export async function decapsulate(cipherText: Uint8Array, privateKey: Uint8Array): Promise<Uint8Array> {
   const [ctM, ctX] = split(cipherText);
   const [seedM, skX] = split(shake256(privateKey, { dkLen: ML_KEM_SEED_BYTES + X25519_BYTES }));
-  const { publicKey: pkX, secret: ssX } = await agree(skX, ctX);
+  const { publicKey: pkX, secret: ssX } = await agree(ctX, skX);
   const ssM = await decapsulateInWebCrypto(ctM, seedM).catch(() =>
     ml_kem768.decapsulate(ctM, ml_kem768.keygen(seedM).secretKey),
   );
