@@ -7,6 +7,8 @@ const root = document.getElementById('parley')!;
 async function start(): Promise<void> {
   watchErrors();
   try {
+    // The first formatter loads the browser's locale data. That is best done while the database opens.
+    setTimeout(() => new Intl.DateTimeFormat());
     show(await openParley(pageEnvironment), root);
   } catch (error) {
     reportUnexpected(error);

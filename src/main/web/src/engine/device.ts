@@ -7,6 +7,7 @@ import { allIdle } from './base/activity';
 import { removeWorker } from './browser/offline';
 import { type Environment, within } from './base/environment';
 import { reportIfUnexpected, required, tolerate } from './base/errors';
+import { nextTask } from './base/pace';
 import { KeysUnreadable } from './store/transactions';
 import { discardUnsavedDrafts, restoreUnsavedDrafts } from './store/drafts';
 import { Siblings } from './sync/node/siblings';
@@ -126,6 +127,8 @@ export class Device {
     const stored = this.store.tables.account.at('me');
     if (!stored.peek()) return;
     const { User } = await import('./user');
+    // On a slow phone, evaluating the script and deriving the user's keys are too long for one task.
+    await nextTask();
     // The database may have been closed while the script was loading.
     if (this.phase.peek() === 'removed') return;
     const { address, carryOver } = required(stored.peek(), 'account');

@@ -33,12 +33,14 @@ export function knownAmong(db: Database, chat: number, orders: readonly string[]
   return db.read(async raw => {
     const { store } = raw.transaction('inventory');
     const sorted = [...new Set(orders)].sort();
-    const ends = [...sorted.slice(0, 1), ...sorted.slice(-1)];
-    // Fast path for a new page: one range query shows that nothing between its first and last message is known.
-    const isNew =
-      sorted.length > 2 && !(await store.getKey(IDBKeyRange.bound([chat, ends[0]], [chat, ends[1]], true, true)));
-    const keys = await Promise.all((isNew ? ends : sorted).map(order => store.getKey([chat, order])));
-    return new Set(keys.flatMap(key => key?.[1] ?? []));
+    const [first, last] = [sorted[0], sorted.at(-1)];
+    if (first === undefined) return new Set();
+    // One range query answers for a page of history. Only scattered positions need a query each.
+    const inRange = await store.getAllKeys(IDBKeyRange.bound([chat, first], [chat, last]), sorted.length + 1);
+    const keys =
+      inRange.length <= sorted.length ? inRange : await Promise.all(sorted.map(order => store.getKey([chat, order])));
+    const known = new Set(keys.map(key => key?.[1]));
+    return new Set(sorted.filter(order => known.has(order)));
   });
 }
 

@@ -40,7 +40,12 @@ export function List(): JSX.Element {
   const shown = view.value;
   const folder = shown === 'search' ? undefined : shown;
   const rememberOpener = useFocusReturn(pane);
-  useLayoutEffect(() => void (scroller.current!.scrollTop = 0), [shown, found?.text, found?.filter]);
+  const isMounted = useRef(false);
+  useLayoutEffect(() => {
+    // Scrolling forces a layout, which would lengthen the first render.
+    if (isMounted.current) scroller.current!.scrollTop = 0;
+    isMounted.current = true;
+  }, [shown, found?.text, found?.filter]);
   const search = (text: string, filter = found?.filter): void => {
     openView('search');
     parley.search(text, filter);
