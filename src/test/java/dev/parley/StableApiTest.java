@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import dev.parley.base.ParleyException;
 import dev.parley.client.Recipient;
 import dev.parley.client.RefusedException;
 import dev.parley.client.content.Content;
@@ -50,6 +51,15 @@ class StableApiTest {
           Content.Unreadable.class);
 
   private final List<Class<?>> marked = StableApi.markedTypes();
+
+  @Test
+  void every_stable_exception_has_the_common_supertype_and_suffix() {
+    assertThat(StableApi.markedTypes().stream().flatMap(StableApi::withNested))
+        .filteredOn(Throwable.class::isAssignableFrom)
+        .isNotEmpty()
+        .allMatch(ParleyException.class::isAssignableFrom)
+        .allMatch(type -> type.getName().endsWith("Exception"));
+  }
 
   @Test
   void stable_signatures_name_only_stable_types_and_those_of_public_libraries() {

@@ -62,14 +62,14 @@ public final class Base58 {
   /** Decodes at most {@code maxLength} bytes. The limit bounds the quadratic cost. */
   public static byte[] decode(String text, int maxLength) {
     if (text.length() > maxLength * 138 / 100 + 2) {
-      throw new Malformed("base58", "too long");
+      throw new MalformedException("base58", "too long");
     }
     byte[] reversed = new byte[text.length()];
     int used = 0;
     for (int at = 0; at < text.length(); at++) {
       int carry = ALPHABET.indexOf(text.charAt(at));
       if (carry < 0) {
-        throw new Malformed("base58", "has a character outside the alphabet");
+        throw new MalformedException("base58", "has a character outside the alphabet");
       }
       int i = 0;
       for (; carry != 0 || i < used; i++) {
@@ -84,7 +84,7 @@ public final class Base58 {
       zeros++;
     }
     if (zeros + used > maxLength) {
-      throw new Malformed("base58", "too long");
+      throw new MalformedException("base58", "too long");
     }
     byte[] value = new byte[zeros + used];
     for (int i = 0; i < used; i++) {

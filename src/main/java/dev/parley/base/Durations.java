@@ -11,11 +11,11 @@ public final class Durations {
 
   private Durations() {}
 
-  /** Reads a time such as 100ms, 30m or 14d. Throws {@link Malformed}. */
+  /** Reads a time such as 100ms, 30m or 14d. Throws {@link MalformedException}. */
   public static Duration parse(String text) {
     Matcher time = TIME.matcher(text);
     if (!time.matches()) {
-      throw new Malformed("write a number and a unit, such as 30m, 12h or 14d");
+      throw new MalformedException("write a number and a unit, such as 30m, 12h or 14d");
     }
     Duration unit =
         switch (time.group(2)) {

@@ -30,7 +30,8 @@ public record HttpsProxy(String host, int port, @Nullable String user, @Nullable
    * The proxy for an HTTPS server; none for this machine and for servers in {@code NO_PROXY}. No
    * name is resolved.
    *
-   * @throws Malformed if the server needs the proxy, and {@code HTTPS_PROXY} cannot be used
+   * @throws MalformedException if the server needs the proxy, and {@code HTTPS_PROXY} cannot be
+   *     used
    */
   public static Optional<HttpsProxy> forServer(
       String host, int port, Map<String, String> environment) {
@@ -87,8 +88,8 @@ public record HttpsProxy(String host, int port, @Nullable String user, @Nullable
     return new HttpsProxy(host, port, decode(login[0]), login.length > 1 ? decode(login[1]) : "");
   }
 
-  private static Malformed unusable() {
-    return new Malformed(
+  private static MalformedException unusable() {
+    return new MalformedException(
         "HTTPS_PROXY must look like http://proxy.example.org:3128 or"
             + " http://user:password@proxy.example.org:3128, with special characters in the"
             + " password percent-encoded");

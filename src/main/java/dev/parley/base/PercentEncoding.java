@@ -35,7 +35,7 @@ public final class PercentEncoding {
           && HexFormat.isHexDigit(source[i + 2])) {
         bytes.write(HexFormat.fromHexDigit(source[++i]) << 4 | HexFormat.fromHexDigit(source[++i]));
       } else {
-        throw new Malformed("two hex digits must follow a '%'");
+        throw new MalformedException("two hex digits must follow a '%'");
       }
     }
     return bytes.toByteArray();

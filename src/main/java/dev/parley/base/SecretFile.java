@@ -128,7 +128,7 @@ public final class SecretFile {
     try (InputStream in = Files.newInputStream(file)) {
       byte[] content = in.readNBytes(maxLength + 1);
       if (content.length > maxLength) {
-        throw new Malformed(file + " is too large for a key file");
+        throw new MalformedException(file + " is too large for a key file");
       }
       return content;
     }

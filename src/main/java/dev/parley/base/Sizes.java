@@ -15,7 +15,7 @@ public final class Sizes {
 
   private Sizes() {}
 
-  /** Reads a size such as 500MB, 1.5GB or 100MiB. Throws {@link Malformed}. */
+  /** Reads a size such as 500MB, 1.5GB or 100MiB. Throws {@link MalformedException}. */
   public static long parse(String text) {
     Matcher size = SIZE.matcher(text.toLowerCase(Locale.ROOT));
     if (size.matches()) {
@@ -26,7 +26,7 @@ public final class Sizes {
         return bytes.longValue();
       }
     }
-    throw new Malformed("write a size such as 500MB or 2GB");
+    throw new MalformedException("write a size such as 500MB or 2GB");
   }
 
   /** Formats a size, such as {@code 38 GB} or {@code 1.2 MB}. */

@@ -23,7 +23,7 @@ public final class Utf8 {
       encoded.get(bytes);
       return bytes;
     } catch (CharacterCodingException e) {
-      throw new Malformed(field, "must not contain half a surrogate pair");
+      throw new MalformedException(field, "must not contain half a surrogate pair");
     }
   }
 
@@ -44,7 +44,7 @@ public final class Utf8 {
           .decode(ByteBuffer.wrap(bytes, offset, length))
           .toString();
     } catch (CharacterCodingException e) {
-      throw new Malformed(field, "must be UTF-8");
+      throw new MalformedException(field, "must be UTF-8");
     }
   }
 

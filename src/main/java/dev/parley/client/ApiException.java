@@ -1,5 +1,6 @@
 package dev.parley.client;
 
+import dev.parley.base.ParleyException;
 import dev.parley.base.Stable;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -8,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** An error response of the node. */
 @Stable
-public final class ApiException extends RuntimeException {
+public final class ApiException extends ParleyException {
 
   public interface FieldError {
 

@@ -1,6 +1,6 @@
 package dev.parley.client;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.Stable;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.protocol.Address;
@@ -62,7 +62,8 @@ public interface GroupClient {
    * Changes the description; an empty one removes it. It is not encrypted, and nodes keep it for
    * ever.
    *
-   * @return fails with {@link Malformed} if the description has more than 500 bytes of UTF-8
+   * @return fails with {@link MalformedException} if the description has more than 500 bytes of
+   *     UTF-8
    */
   Future<Receipt> setDescription(Hash chat, String description);
 
@@ -79,7 +80,7 @@ public interface GroupClient {
    * Changes the picture; an empty array removes it. It is not encrypted.
    *
    * @param file a PNG, JPEG or WebP of at most 4 KiB and 512 × 512 pixels. Its metadata is removed.
-   * @return fails with {@link Malformed} if the file is not such a picture
+   * @return fails with {@link MalformedException} if the file is not such a picture
    */
   Future<Receipt> setPicture(Hash chat, byte[] file);
 

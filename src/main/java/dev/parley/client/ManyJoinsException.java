@@ -1,5 +1,6 @@
 package dev.parley.client;
 
+import dev.parley.base.ParleyException;
 import dev.parley.base.Stable;
 
 /**
@@ -9,7 +10,7 @@ import dev.parley.base.Stable;
  * ParleyClient#allowingManyJoins}.
  */
 @Stable
-public final class ManyJoinsException extends RuntimeException {
+public final class ManyJoinsException extends ParleyException {
 
   private static final long serialVersionUID = 1;
 

@@ -1,6 +1,6 @@
 package dev.parley.client;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.Stable;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.content.Draft;
@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Futures fail with {@link ApiException} if the node responds with an error, {@link
  * UnreachableException} if no node responds, {@link UntrustedResponseException} if the response is
- * invalid, and {@link Malformed} if an argument is, before anything is sent. A write whose response
- * was lost fails with {@link UnconfirmedException}.
+ * invalid, and {@link MalformedException} if an argument is, before anything is sent. A write whose
+ * response was lost fails with {@link UnconfirmedException}.
  */
 @Stable
 public interface ParleyClient {

@@ -1,7 +1,7 @@
 package dev.parley.client;
 
 import dev.parley.base.Chunks;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.async.PagedStream;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.content.Content;
@@ -472,7 +472,7 @@ public final class ParleyClientImpl implements ParleyClient {
       throw new UnsupportedOperationException("a blocking client has no events");
     }
     if (after != null && !LiveEventReader.isCursor(after)) {
-      throw new Malformed("cursor", "must be that of an event");
+      throw new MalformedException("cursor", "must be that of an event");
     }
     return new EventStream<>(vertx.getOrCreateContext(), requests, after, mapper);
   }

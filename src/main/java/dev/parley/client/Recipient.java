@@ -1,6 +1,6 @@
 package dev.parley.client;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
@@ -70,8 +70,8 @@ public sealed interface Recipient {
   static Recipient parse(String text) {
     try {
       return text.startsWith("0x") ? new Peer(Address.parse(text)) : new Group(Hash.parse(text));
-    } catch (Malformed e) {
-      throw new Malformed(
+    } catch (MalformedException e) {
+      throw new MalformedException(
           "recipient", "must be an address (0x and 40 hex digits) or a chat id (64 hex digits)");
     }
   }

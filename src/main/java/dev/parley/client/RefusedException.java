@@ -1,5 +1,6 @@
 package dev.parley.client;
 
+import dev.parley.base.ParleyException;
 import dev.parley.base.Stable;
 
 /**
@@ -7,7 +8,7 @@ import dev.parley.base.Stable;
  * the device. Decide by {@link #reason}; the message is for people.
  */
 @Stable
-public final class RefusedException extends RuntimeException {
+public final class RefusedException extends ParleyException {
 
   public enum Reason {
     /** The message, name, link, group or directory does not exist, or was deleted. */

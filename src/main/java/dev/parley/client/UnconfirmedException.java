@@ -1,5 +1,6 @@
 package dev.parley.client;
 
+import dev.parley.base.ParleyException;
 import dev.parley.base.Stable;
 import dev.parley.protocol.Hash;
 
@@ -9,7 +10,7 @@ import dev.parley.protocol.Hash;
  * {@link ClientOptions#withRetry}, the client repeats writes safely by itself.
  */
 @Stable
-public final class UnconfirmedException extends RuntimeException {
+public final class UnconfirmedException extends ParleyException {
 
   private static final long serialVersionUID = 1;
 

@@ -1,7 +1,8 @@
 package dev.parley.client;
 
 import dev.parley.base.HttpsProxy;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
+import dev.parley.base.ParleyException;
 import dev.parley.base.Stable;
 import dev.parley.base.TlsFailure;
 import dev.parley.base.netty.SocketFailures;
@@ -15,7 +16,7 @@ import java.util.regex.Pattern;
 
 /** The node did not respond: it does not run, or the connection failed. */
 @Stable
-public final class UnreachableException extends RuntimeException {
+public final class UnreachableException extends ParleyException {
 
   private static final long serialVersionUID = 1;
 
@@ -40,7 +41,7 @@ public final class UnreachableException extends RuntimeException {
           .map(proxy -> url + " through the proxy " + proxy + " (HTTPS_PROXY): ")
           .map(where -> new UnreachableException(where + reasonWithProxy(cause), cause))
           .orElseGet(() -> new UnreachableException(url, cause));
-    } catch (Malformed unusable) {
+    } catch (MalformedException unusable) {
       return new UnreachableException(url, unusable);
     }
   }

@@ -1,6 +1,6 @@
 package dev.parley.crypto;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -49,7 +49,7 @@ public final class Consent {
       Signature consent = Signature.of(terms.bytes(Term.CONSENT).view());
       return new Signatures(Secp256k1.load())
           .signedBy(successor, SigningString.PLAIN, text(network, old, successor), consent);
-    } catch (Malformed noSignature) {
+    } catch (MalformedException noSignature) {
       return false;
     }
   }

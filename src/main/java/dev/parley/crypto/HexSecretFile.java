@@ -1,6 +1,6 @@
 package dev.parley.crypto;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.SecretFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -27,27 +27,27 @@ public final class HexSecretFile {
   static byte[] content(Path file, int maxLength) throws IOException {
     try {
       return SecretFile.read(file, maxLength);
-    } catch (Malformed e) {
-      throw new InvalidKey(e.getMessage());
+    } catch (MalformedException e) {
+      throw new UnusableKeyException(e.getMessage());
     }
   }
 
   /**
    * Reads a file; other users must have no access to it.
    *
-   * @throws InvalidKey if other users have access, or if it isn't hex
+   * @throws UnusableKeyException if other users have access, or if it isn't hex
    */
   public static byte[] read(Path file) throws IOException {
     byte[] content = content(file, MAX_FILE_BYTES);
     if (SecretFile.isOpenToOthers(file)) {
-      throw new InvalidKey(file + " can be read by others: chmod 600 it");
+      throw new UnusableKeyException(file + " can be read by others: chmod 600 it");
     }
     try {
       String digits = new String(content, StandardCharsets.US_ASCII).strip();
       return HexFormat.of().parseHex(digits);
     } catch (IllegalArgumentException e) {
       // Drops the cause, since its message would leak the secret.
-      throw new InvalidKey(file + " must hold hex digits and no other characters");
+      throw new UnusableKeyException(file + " must hold hex digits and no other characters");
     }
   }
 }

@@ -1,7 +1,7 @@
 package dev.parley.crypto;
 
 import dev.parley.base.BaseUrl;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Blake3;
@@ -46,12 +46,12 @@ public final class JoinLink {
   /**
    * Parses an invite link.
    *
-   * @throws Malformed if the link is invalid; the message does not quote the secret code
+   * @throws MalformedException if the link is invalid; the message does not quote the secret code
    */
   public static JoinLink parse(String link) {
     int mark = link.indexOf(MARK);
     if (mark < 0) {
-      throw new Malformed("link", "must look like https://HOST/" + MARK + "CODE");
+      throw new MalformedException("link", "must look like https://HOST/" + MARK + "CODE");
     }
     return new JoinLink(
         node(link.substring(0, mark).strip()), code(link.substring(mark + MARK.length()).strip()));
@@ -67,7 +67,7 @@ public final class JoinLink {
     } catch (URISyntaxException notAUrl) {
       // The invalid URL is reported below.
     }
-    throw new Malformed("link", "must begin with https:// or http:// and a host");
+    throw new MalformedException("link", "must begin with https:// or http:// and a host");
   }
 
   private static byte[] code(String text) {
@@ -80,7 +80,7 @@ public final class JoinLink {
     } catch (IllegalArgumentException notBase64) {
       // The invalid code is reported below.
     }
-    throw new Malformed("link", "is incomplete or damaged: copy all of it");
+    throw new MalformedException("link", "is incomplete or damaged: copy all of it");
   }
 
   /**

@@ -28,7 +28,7 @@ public final class Mnemonic {
   /** Generates 12 words (128 random bits) or 24 words (256 bits). */
   public static Mnemonic random(int count, SecureRandom random) {
     if (count != 12 && count != 24) {
-      throw new InvalidKey("a mnemonic has 12 or 24 words");
+      throw new UnusableKeyException("a mnemonic has 12 or 24 words");
     }
     byte[] entropy = new byte[count / 3 * 4];
     random.nextBytes(entropy);
@@ -38,7 +38,7 @@ public final class Mnemonic {
   /** Encodes 16 or 32 bytes of entropy as a mnemonic. */
   public static Mnemonic of(byte[] entropy) {
     if (entropy.length != 16 && entropy.length != 32) {
-      throw new InvalidKey("a mnemonic stands for 16 or 32 bytes");
+      throw new UnusableKeyException("a mnemonic stands for 16 or 32 bytes");
     }
     return new Mnemonic(MnemonicUtils.generateMnemonic(entropy));
   }
@@ -46,11 +46,11 @@ public final class Mnemonic {
   /**
    * Parses 12 or 24 English words; case, numbers and punctuation don't matter.
    *
-   * @throws InvalidKey if a word is not in the list, or the checksum does not match
+   * @throws UnusableKeyException if a word is not in the list, or the checksum does not match
    */
   public static Mnemonic parse(String text) {
     if (text.length() > MAX_LENGTH) {
-      throw new InvalidKey("too long for a mnemonic");
+      throw new UnusableKeyException("too long for a mnemonic");
     }
     String[] parts =
         WORD.matcher(text.toLowerCase(Locale.ROOT))
@@ -58,18 +58,20 @@ public final class Mnemonic {
             .map(MatchResult::group)
             .toArray(String[]::new);
     if (parts.length != 12 && parts.length != 24) {
-      throw new InvalidKey("a mnemonic has 12 or 24 words, not " + parts.length);
+      throw new UnusableKeyException("a mnemonic has 12 or 24 words, not " + parts.length);
     }
     for (int i = 0; i < parts.length; i++) {
       if (!MnemonicUtils.getWords().contains(parts[i])) {
         List<String> close = WordCorrections.of(parts[i]);
         String advice = close.isEmpty() ? "" : "; did you mean " + String.join(" or ", close) + "?";
-        throw new InvalidKey("word " + (i + 1) + " of the mnemonic is not in the list" + advice);
+        throw new UnusableKeyException(
+            "word " + (i + 1) + " of the mnemonic is not in the list" + advice);
       }
     }
     String words = String.join(" ", parts);
     if (!MnemonicUtils.validateMnemonic(words)) {
-      throw new InvalidKey("the mnemonic's checksum does not match: a word is wrong or misplaced");
+      throw new UnusableKeyException(
+          "the mnemonic's checksum does not match: a word is wrong or misplaced");
     }
     return new Mnemonic(words);
   }
@@ -91,7 +93,7 @@ public final class Mnemonic {
   /** The key at {@code m/44'/60'/0'/0/index} under BIP-39's optional passphrase. */
   public SigningKey key(int index, String passphrase) {
     if (index < 0) {
-      throw new InvalidKey("the index must not be negative");
+      throw new UnusableKeyException("the index must not be negative");
     }
     String normalized = Normalizer.normalize(passphrase, Normalizer.Form.NFKD);
     byte[] seed = MnemonicUtils.generateSeed(words, normalized);

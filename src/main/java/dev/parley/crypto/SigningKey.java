@@ -23,13 +23,14 @@ public final class SigningKey {
   /**
    * Returns the key with these 32 bytes.
    *
-   * @throws InvalidKey if they are not a number from 1 to the order of the curve
+   * @throws UnusableKeyException if they are not a number from 1 to the order of the curve
    */
   public static SigningKey of(byte[] privateKey) {
     try {
       return new SigningKey(Secp256k1.load(), privateKey.clone());
     } catch (IllegalArgumentException e) {
-      throw new InvalidKey("a private key is 32 bytes, above zero and below the curve's order");
+      throw new UnusableKeyException(
+          "a private key is 32 bytes, above zero and below the curve's order");
     }
   }
 

@@ -1,6 +1,6 @@
 package dev.parley.crypto;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.protocol.records.SigningString;
 import java.nio.charset.StandardCharsets;
 
@@ -16,7 +16,7 @@ final class TextDigest {
       case SigningString.PLAIN -> Keccak256.hash(text);
       case SigningString.PERSONAL_SIGN ->
           Keccak256.hash((PERSONAL + text.length).getBytes(StandardCharsets.US_ASCII), text);
-      default -> throw new Malformed("sv", "must be 1 or 2");
+      default -> throw new MalformedException("sv", "must be 1 or 2");
     };
   }
 }

@@ -64,8 +64,8 @@ public final class Wallet {
   /**
    * Reads a wallet, including one written by another program.
    *
-   * @throws InvalidKey if the passphrase is wrong, or the file is not a wallet that can be opened
-   *     safely
+   * @throws UnusableKeyException if the passphrase is wrong, or the file is not a wallet that can
+   *     be opened safely
    */
   public static SigningKey read(Path file, char[] passphrase) throws IOException {
     return decrypt(HexSecretFile.content(file, MAX_FILE_LENGTH), passphrase);
@@ -85,13 +85,13 @@ public final class Wallet {
   /**
    * The key in the JSON of a wallet.
    *
-   * @throws InvalidKey as {@link #read} does
+   * @throws UnusableKeyException as {@link #read} does
    */
   public static SigningKey decrypt(byte[] json, char[] passphrase) {
     JsonNode wallet = parse(json);
     JsonNode crypto = wallet.path(wallet.has("Crypto") ? "Crypto" : "crypto");
     if (wallet.path("version").asInt() != 3 || !crypto.isObject()) {
-      throw new InvalidKey("not a wallet of version 3");
+      throw new UnusableKeyException("not a wallet of version 3");
     }
     WalletFile file = new WalletFile();
     file.setVersion(3);
@@ -101,18 +101,18 @@ public final class Wallet {
       return SigningKey.of(
           Numeric.toBytesPadded(pair.getPrivateKey(), Secp256k1.PRIVATE_KEY_LENGTH));
     } catch (CipherException e) {
-      throw new InvalidKey("wrong passphrase");
+      throw new UnusableKeyException("wrong passphrase");
     }
   }
 
   private static JsonNode parse(byte[] json) {
     if (json.length > MAX_FILE_LENGTH) {
-      throw new InvalidKey("too large for a wallet");
+      throw new UnusableKeyException("too large for a wallet");
     }
     try {
       return JSON.readTree(json);
     } catch (IOException e) {
-      throw new InvalidKey("a wallet is a JSON object, this is not");
+      throw new UnusableKeyException("a wallet is a JSON object, this is not");
     }
   }
 
@@ -132,7 +132,7 @@ public final class Wallet {
         switch (crypto.getKdf()) {
           case "scrypt" -> readScrypt(parameters);
           case "pbkdf2" -> readPbkdf2(parameters);
-          default -> throw new InvalidKey("the wallet's kdf must be scrypt or pbkdf2");
+          default -> throw new UnusableKeyException("the wallet's kdf must be scrypt or pbkdf2");
         });
     return crypto;
   }
@@ -143,7 +143,7 @@ public final class Wallet {
     pbkdf2.setSalt(hex(json, "salt", -1));
     pbkdf2.setC(json.path("c").asInt());
     if (pbkdf2.getC() < 1 || pbkdf2.getC() > MAX_PBKDF2_ITERATIONS) {
-      throw new InvalidKey("the wallet's pbkdf2 parameters are out of bounds");
+      throw new UnusableKeyException("the wallet's pbkdf2 parameters are out of bounds");
     }
     return pbkdf2;
   }
@@ -156,7 +156,7 @@ public final class Wallet {
     scrypt.setR(json.path("r").asInt());
     scrypt.setP(json.path("p").asInt());
     if (!isBoundedScrypt(scrypt.getN(), scrypt.getR(), scrypt.getP())) {
-      throw new InvalidKey("the wallet's scrypt parameters are out of bounds");
+      throw new UnusableKeyException("the wallet's scrypt parameters are out of bounds");
     }
     return scrypt;
   }
@@ -174,7 +174,7 @@ public final class Wallet {
 
   private static String require(String expected, JsonNode node, String field) {
     if (!expected.equals(node.path(field).asText())) {
-      throw new InvalidKey("the wallet's " + field + " must be " + expected);
+      throw new UnusableKeyException("the wallet's " + field + " must be " + expected);
     }
     return expected;
   }
@@ -183,14 +183,14 @@ public final class Wallet {
   private static String hex(JsonNode node, String field, int length) {
     String text = node.path(field).textValue();
     if (text == null) {
-      throw new InvalidKey("the wallet's " + field + " must be a string");
+      throw new UnusableKeyException("the wallet's " + field + " must be a string");
     }
     int digits = text.length();
     if (length < 0 ? digits > 2 * MAX_SALT_LENGTH : digits != 2 * length) {
-      throw new InvalidKey("the wallet's " + field + " has the wrong length");
+      throw new UnusableKeyException("the wallet's " + field + " has the wrong length");
     }
     if (digits % 2 != 0 || !text.chars().allMatch(HexFormat::isHexDigit)) {
-      throw new InvalidKey("the wallet's " + field + " must be hex digits");
+      throw new UnusableKeyException("the wallet's " + field + " must be hex digits");
     }
     return text;
   }

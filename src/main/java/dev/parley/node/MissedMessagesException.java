@@ -1,5 +1,6 @@
 package dev.parley.node;
 
+import dev.parley.base.ParleyException;
 import dev.parley.base.Stable;
 
 /**
@@ -7,7 +8,7 @@ import dev.parley.base.Stable;
  * records behind, the database was replaced, or the node closes before the reader has finished.
  */
 @Stable
-public final class MissedMessagesException extends RuntimeException {
+public final class MissedMessagesException extends ParleyException {
 
   private static final long serialVersionUID = 1;
 

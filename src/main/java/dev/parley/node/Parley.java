@@ -76,8 +76,10 @@ public final class Parley {
    */
   private static Throwable stable(Throwable failure) {
     return failure instanceof StoreException
-        ? new CannotStart(
-            CannotStart.Reason.STORAGE, Objects.requireNonNull(failure.getMessage()), failure)
+        ? new CannotStartException(
+            CannotStartException.Reason.STORAGE,
+            Objects.requireNonNull(failure.getMessage()),
+            failure)
         : failure;
   }
 

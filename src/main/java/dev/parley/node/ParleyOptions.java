@@ -25,7 +25,7 @@ public interface ParleyOptions {
    * Reads options from JSON, with the names and defaults of the file {@code node.toml}: {@code
    * {"data": "chat", "http": {"port": 8080}}}. Files and environment variables are not read.
    *
-   * @throws InvalidSetting for an unknown name or an invalid value
+   * @throws InvalidSettingException for an unknown name or an invalid value
    */
   static ParleyOptions fromJson(JsonObject json) {
     return NodeOptions.fromJson(json);

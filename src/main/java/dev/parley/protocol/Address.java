@@ -1,6 +1,6 @@
 package dev.parley.protocol;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.Stable;
 
 /** A user: the last 20 bytes of Keccak-256 over an uncompressed secp256k1 public key. */
@@ -21,7 +21,7 @@ public final class Address extends Bytes {
   /** Parses {@code 0x} and 40 hex digits of any case. */
   public static Address parse(String text) {
     if (!text.startsWith("0x")) {
-      throw new Malformed("address", "must be 0x and 40 hex digits");
+      throw new MalformedException("address", "must be 0x and 40 hex digits");
     }
     return new Address(parseHex(text, 2, LENGTH, "address"));
   }

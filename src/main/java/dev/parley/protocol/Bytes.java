@@ -1,6 +1,6 @@
 package dev.parley.protocol;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.Stable;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -28,21 +28,21 @@ public class Bytes implements Comparable<Bytes> {
 
   static byte[] exactly(int length, byte[] value, String what) {
     if (value.length != length) {
-      throw new Malformed(what, "must be " + length + " bytes");
+      throw new MalformedException(what, "must be " + length + " bytes");
     }
     return value;
   }
 
   static byte[] parseHex(String text, int offset, int length, String what) {
     if (text.length() - offset != 2 * length) {
-      throw new Malformed(what, "must be " + 2 * length + " hex digits");
+      throw new MalformedException(what, "must be " + 2 * length + " hex digits");
     }
     byte[] parsed = new byte[length];
     for (int i = 0; i < length; i++) {
       char high = text.charAt(offset + 2 * i);
       char low = text.charAt(offset + 2 * i + 1);
       if (!HexFormat.isHexDigit(high) || !HexFormat.isHexDigit(low)) {
-        throw new Malformed(what, "must be hex digits");
+        throw new MalformedException(what, "must be hex digits");
       }
       parsed[i] = (byte) (HexFormat.fromHexDigit(high) << 4 | HexFormat.fromHexDigit(low));
     }

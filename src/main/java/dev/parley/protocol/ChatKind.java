@@ -1,6 +1,6 @@
 package dev.parley.protocol;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.Stable;
 import java.util.Locale;
 
@@ -19,7 +19,7 @@ public enum ChatKind {
 
   public static ChatKind of(int number) {
     if (number < 0 || number >= ALL.length) {
-      throw new Malformed("kind", "must be 0 (dm), 1 (group), 2 (channel) or 3 (network)");
+      throw new MalformedException("kind", "must be 0 (dm), 1 (group), 2 (channel) or 3 (network)");
     }
     return ALL[number];
   }

@@ -1,7 +1,7 @@
 package dev.parley.protocol;
 
 import dev.parley.base.Base58;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.Stable;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +27,7 @@ public final class NodeId extends Bytes {
     exactly(LENGTH, value, "origin");
     if (!Arrays.equals(value, 0, PREFIX.length, PREFIX, 0, PREFIX.length)
         || (value[PREFIX.length] != 2 && value[PREFIX.length] != 3)) {
-      throw new Malformed("origin", "must be the peer id of a secp256k1 key");
+      throw new MalformedException("origin", "must be the peer id of a secp256k1 key");
     }
     return new NodeId(value);
   }

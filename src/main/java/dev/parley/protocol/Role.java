@@ -1,6 +1,6 @@
 package dev.parley.protocol;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.Stable;
 import java.util.Locale;
 
@@ -20,7 +20,7 @@ public enum Role {
 
   public static Role of(int number) {
     if (number < 0 || number >= ALL.length) {
-      throw new Malformed("role", "must be 0 to 3");
+      throw new MalformedException("role", "must be 0 to 3");
     }
     return ALL[number];
   }

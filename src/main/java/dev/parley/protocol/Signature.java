@@ -1,6 +1,6 @@
 package dev.parley.protocol;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.Stable;
 import java.util.Arrays;
 
@@ -23,11 +23,11 @@ public final class Signature extends Bytes {
   public static Signature of(byte[] value) {
     exactly(LENGTH, value, "sig");
     if (Arrays.compareUnsigned(value, 32, 64, HALF_ORDER, 0, 32) > 0) {
-      throw new Malformed("sig", "s must be in the lower half of the order");
+      throw new MalformedException("sig", "s must be in the lower half of the order");
     }
     int v = value[64];
     if (v != 0 && v != 1 && v != 27 && v != 28) {
-      throw new Malformed("sig", "v must be 0, 1, 27 or 28");
+      throw new MalformedException("sig", "v must be 0, 1, 27 or 28");
     }
     return new Signature(value);
   }

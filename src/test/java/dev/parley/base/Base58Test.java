@@ -46,7 +46,7 @@ class Base58Test {
   @ParameterizedTest
   @ValueSource(strings = {"0", "O", "I", "l", " ", "a b", "\u00e9", "+"})
   void a_character_outside_the_alphabet_is_refused(String text) {
-    assertThatThrownBy(() -> Base58.decode(text, 40)).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> Base58.decode(text, 40)).isInstanceOf(MalformedException.class);
   }
 
   @Test

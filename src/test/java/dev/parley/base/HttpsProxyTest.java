@@ -41,7 +41,7 @@ class HttpsProxyTest {
       strings = {"socks5://a:secret@b:1", "https://a:secret@b", "a:secret @b", "a:secret@b:70000"})
   void an_unusable_proxy_is_not_bypassed_and_its_password_is_not_shown(String url) {
     assertThatThrownBy(() -> proxy(Map.of("HTTPS_PROXY", url)))
-        .isInstanceOf(Malformed.class)
+        .isInstanceOf(MalformedException.class)
         .hasMessageContaining("HTTPS_PROXY")
         .hasMessageNotContaining("secret");
     assertThat(proxy(Map.of("HTTPS_PROXY", "a:secret@b:1")).get()).hasToString("b:1");

@@ -5,7 +5,7 @@ import static dev.parley.Wait.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.content.Draft;
@@ -287,7 +287,7 @@ class ParleyClientTest {
   @Test
   void an_invalid_message_is_not_sent() {
     assertThat(failure(alice.putIdentity(Bytes.of(new byte[8193]))))
-        .isInstanceOf(Malformed.class)
+        .isInstanceOf(MalformedException.class)
         .hasMessage("blob must be at most 8192 bytes");
   }
 

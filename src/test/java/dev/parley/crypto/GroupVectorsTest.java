@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
@@ -103,7 +103,7 @@ class GroupVectorsTest {
   void malformed_ops_are_refused(JsonNode vector) {
     byte[] encoded = HEX.parseHex(vector.get("encoded").asText());
     assertThatThrownBy(() -> RecordCodec.decode(Domain.MEMBERS, encoded))
-        .isInstanceOf(Malformed.class);
+        .isInstanceOf(MalformedException.class);
   }
 
   private static List<MemberOp> ofOneGroup(JsonNode group, List<MemberOp> ops) {

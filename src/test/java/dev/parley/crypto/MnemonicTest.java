@@ -67,7 +67,7 @@ class MnemonicTest {
   })
   void invalid_words_are_refused(String words, String complaint) {
     assertThatThrownBy(() -> Mnemonic.parse(words))
-        .isInstanceOf(InvalidKey.class)
+        .isInstanceOf(UnusableKeyException.class)
         .hasMessageContaining(complaint);
   }
 

@@ -5,7 +5,7 @@ import static dev.parley.protocol.records.SigningString.PLAIN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.secp256k1.BouncySecp256k1;
 import dev.parley.base.secp256k1.NativeSecp256k1;
 import dev.parley.base.secp256k1.Secp256k1;
@@ -90,7 +90,7 @@ class SignaturesTest {
   private boolean accepts(Signatures signatures, byte[] signature) {
     try {
       return signatures.signedBy(key.address(), PLAIN, TEXT, Signature.of(signature));
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       return false;
     }
   }
@@ -130,6 +130,6 @@ class SignaturesTest {
 
   @Test
   void an_unknown_version_is_refused() {
-    assertThatThrownBy(() -> key.sign(3, TEXT)).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> key.sign(3, TEXT)).isInstanceOf(MalformedException.class);
   }
 }

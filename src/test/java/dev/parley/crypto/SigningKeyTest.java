@@ -39,7 +39,8 @@ class SigningKeyTest {
         "000000000000000000000000000000000000000000000000000000000000000001"
       })
   void an_invalid_private_key_is_refused(String hex) {
-    assertThatThrownBy(() -> SigningKey.of(HEX.parseHex(hex))).isInstanceOf(InvalidKey.class);
+    assertThatThrownBy(() -> SigningKey.of(HEX.parseHex(hex)))
+        .isInstanceOf(UnusableKeyException.class);
   }
 
   @Test

@@ -88,7 +88,7 @@ class WalletTest {
     byte[] wallet = Wallet.encrypt(key, PASSPHRASE, 2, 1);
 
     assertThatThrownBy(() -> Wallet.decrypt(wallet, "wrong".toCharArray()))
-        .isInstanceOf(InvalidKey.class)
+        .isInstanceOf(UnusableKeyException.class)
         .hasMessage("wrong passphrase");
   }
 
@@ -123,7 +123,7 @@ class WalletTest {
   })
   void excessive_scrypt_parameters_are_refused(int n, int r, int p) {
     assertThatThrownBy(() -> open(String.format(Locale.ROOT, SCRYPT, n, r, p), "test!"))
-        .isInstanceOf(InvalidKey.class)
+        .isInstanceOf(UnusableKeyException.class)
         .hasMessageContaining("out of bounds");
   }
 
@@ -133,7 +133,7 @@ class WalletTest {
     String wallet = PBKDF2.replace("262144", Integer.toString(iterations));
 
     assertThatThrownBy(() -> open(wallet, "testpassword"))
-        .isInstanceOf(InvalidKey.class)
+        .isInstanceOf(UnusableKeyException.class)
         .hasMessageContaining("out of bounds");
   }
 
@@ -150,7 +150,7 @@ class WalletTest {
   })
   void a_malformed_wallet_names_the_wrong_field(String part, String replacement, String complaint) {
     assertThatThrownBy(() -> open(PBKDF2.replace(part, replacement), "testpassword"))
-        .isInstanceOf(InvalidKey.class)
+        .isInstanceOf(UnusableKeyException.class)
         .hasMessageContaining(complaint);
   }
 
@@ -160,7 +160,7 @@ class WalletTest {
     String wallet = PBKDF2.replaceFirst("\"ae3c\\w+\"", salt);
 
     assertThatThrownBy(() -> open(wallet, "testpassword"))
-        .isInstanceOf(InvalidKey.class)
+        .isInstanceOf(UnusableKeyException.class)
         .hasMessage("the wallet's salt must be a string");
   }
 
@@ -169,7 +169,7 @@ class WalletTest {
     Path file = Files.write(directory.resolve("wallet.json"), new byte[1 << 20]);
 
     assertThatThrownBy(() -> Wallet.read(file, PASSPHRASE))
-        .isInstanceOf(InvalidKey.class)
+        .isInstanceOf(UnusableKeyException.class)
         .hasMessageContaining("too large");
   }
 

@@ -3,7 +3,7 @@ package dev.parley.libp2p;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Fuzz;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.keys.KeyType;
 import dev.parley.libp2p.keys.PeerId;
@@ -116,7 +116,7 @@ class DecoderFuzzTest {
           byte[] input = mutate(good.get(random.nextInt(good.size())));
           try {
             decoder.accept(input);
-          } catch (Malformed refused) {
+          } catch (MalformedException refused) {
             assertThat(refused.getMessage()).isNotBlank();
           }
         });

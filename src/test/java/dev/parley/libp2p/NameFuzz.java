@@ -3,7 +3,7 @@ package dev.parley.libp2p;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.keys.PeerId;
 import dev.parley.libp2p.keys.PublicKey;
@@ -20,7 +20,7 @@ class NameFuzz {
     try {
       Multiaddr address = Multiaddr.decode(input);
       assertThat(Multiaddr.parse(address.toString())).isEqualTo(address);
-    } catch (Malformed refused) {
+    } catch (MalformedException refused) {
       // The one way to say no.
     }
   }
@@ -30,7 +30,7 @@ class NameFuzz {
     try {
       Multiaddr address = Multiaddr.parse(new String(input, StandardCharsets.UTF_8));
       assertThat(Multiaddr.decode(address.encoded())).isEqualTo(address);
-    } catch (Malformed refused) {
+    } catch (MalformedException refused) {
       // The one way to say no.
     }
   }
@@ -40,7 +40,7 @@ class NameFuzz {
     try {
       PeerId peer = PeerId.of(input);
       assertThat(PeerId.parse(peer.toString())).isEqualTo(peer);
-    } catch (Malformed refused) {
+    } catch (MalformedException refused) {
       // The one way to say no.
     }
   }
@@ -50,7 +50,7 @@ class NameFuzz {
     try {
       PublicKey key = PublicKey.decode(input);
       assertThat(PublicKey.decode(key.encoded())).isEqualTo(key);
-    } catch (Malformed refused) {
+    } catch (MalformedException refused) {
       // The one way to say no.
     }
   }

@@ -186,7 +186,7 @@ class AccessTest {
   @Test
   void the_error_for_a_damaged_link_does_not_quote_it() {
     assertThatThrownBy(() -> settings(Map.of("join", "https://example.org/#join=SECRET")))
-        .isInstanceOf(InvalidSetting.class)
+        .isInstanceOf(InvalidSettingException.class)
         .hasMessageContaining("copy all of it")
         .hasMessageNotContaining("SECRET");
   }

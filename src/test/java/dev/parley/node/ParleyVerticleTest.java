@@ -95,7 +95,7 @@ class ParleyVerticleTest {
       JsonObject config = config().put("p2p", JsonObject.of("listen", List.of(address)));
 
       assertThat(failure(vertx.deployVerticle(new ParleyVerticle(), with(config))))
-          .isInstanceOf(CannotStart.class)
+          .isInstanceOf(CannotStartException.class)
           .hasMessageStartingWith("cannot listen for peers on " + address + ": the port is in use");
     }
   }
@@ -106,7 +106,7 @@ class ParleyVerticleTest {
     Files.writeString(Files.createDirectory(directory.resolve("data")).resolve("db"), "a file");
 
     assertThat(failure(vertx.deployVerticle(new ParleyVerticle(), with(config()))))
-        .isInstanceOf(CannotStart.class)
+        .isInstanceOf(CannotStartException.class)
         .hasMessageContaining(directory.resolve("data").toString());
   }
 

@@ -3,7 +3,7 @@ package dev.parley.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,7 +34,7 @@ class AddressTest {
         " 0x12434b6d75c99fb9e92d699b4681083d38ef684"
       })
   void any_other_spelling_is_refused(String text) {
-    assertThatThrownBy(() -> Address.parse(text)).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> Address.parse(text)).isInstanceOf(MalformedException.class);
   }
 
   @Test

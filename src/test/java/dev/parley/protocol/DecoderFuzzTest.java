@@ -3,7 +3,7 @@ package dev.parley.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Fuzz;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.protocol.codec.CborReader;
 import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.RandomRecords;
@@ -44,7 +44,7 @@ public class DecoderFuzzTest {
     CborReader in = new CborReader(input);
     try {
       in.skip();
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       assertThat(e.field()).isEqualTo("cbor");
     }
   }
@@ -53,7 +53,7 @@ public class DecoderFuzzTest {
     SignedRecord record;
     try {
       record = RecordCodec.decode(domain, input);
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       assertThat(e.getMessage()).isNotBlank();
       return;
     }

@@ -3,7 +3,7 @@ package dev.parley.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.protocol.records.RandomRecords;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,7 +36,7 @@ class NodeIdTest {
         "1111111111111111111111111111111111111111111111111111111"
       })
   void anything_but_the_peer_id_of_a_secp256k1_key_is_refused(String text) {
-    assertThatThrownBy(() -> NodeId.parse(text)).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> NodeId.parse(text)).isInstanceOf(MalformedException.class);
   }
 
   @Test
@@ -44,7 +44,7 @@ class NodeIdTest {
     byte[] value = NodeId.parse(TEXT).toArray();
     value[6] = 4;
 
-    assertThatThrownBy(() -> NodeId.of(value)).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> NodeId.of(value)).isInstanceOf(MalformedException.class);
   }
 
   @Test

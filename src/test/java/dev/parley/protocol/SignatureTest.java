@@ -3,7 +3,7 @@ package dev.parley.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,7 +38,7 @@ class SignatureTest {
       })
   void a_high_s_is_refused(String s) {
     assertThatThrownBy(() -> Signature.parse(R + s + "00"))
-        .isInstanceOf(Malformed.class)
+        .isInstanceOf(MalformedException.class)
         .hasMessageContaining("lower half");
   }
 
@@ -50,8 +50,8 @@ class SignatureTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 64, 66, 1000})
   void any_other_length_is_refused(int length) {
-    assertThatThrownBy(() -> Signature.of(new byte[length])).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> Signature.of(new byte[length])).isInstanceOf(MalformedException.class);
     assertThatThrownBy(() -> Signature.parse(HexFormat.of().formatHex(new byte[length])))
-        .isInstanceOf(Malformed.class);
+        .isInstanceOf(MalformedException.class);
   }
 }

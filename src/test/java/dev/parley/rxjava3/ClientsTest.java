@@ -3,7 +3,7 @@ package dev.parley.rxjava3;
 import static dev.parley.client.WriteConcern.COMMITTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.async.PagedStream;
 import dev.parley.client.ApiException;
 import dev.parley.client.ApiNode;
@@ -100,7 +100,7 @@ class ClientsTest {
 
   @Test
   void refusals_and_invalid_arguments_are_errors_of_the_source() {
-    alice.events("no cursor").test().assertError(Malformed.class);
+    alice.events("no cursor").test().assertError(MalformedException.class);
     alice
         .allMessages(toBob, MessageFilter.latest(100_000))
         .test()

@@ -14,7 +14,7 @@ import dev.parley.client.content.Draft;
 import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.node.BlockedLoops;
-import dev.parley.node.CannotStart;
+import dev.parley.node.CannotStartException;
 import dev.parley.node.config.NetworkOptions;
 import dev.parley.node.config.NodeOptions;
 import dev.parley.node.http.HttpOptions;
@@ -137,8 +137,9 @@ class ParleyTest {
 
     assertThatThrownBy(() -> Parley.create(vertx, options).blockingGet())
         .isInstanceOfSatisfying(
-            CannotStart.class,
-            error -> assertThat(error.reason()).isEqualTo(CannotStart.Reason.ALREADY_RUNNING));
+            CannotStartException.class,
+            error ->
+                assertThat(error.reason()).isEqualTo(CannotStartException.Reason.ALREADY_RUNNING));
 
     first.close().blockingAwait();
     Parley.create(vertx, options).blockingGet().close().blockingAwait();

@@ -1,6 +1,6 @@
 package dev.parley.sim;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.SyncQuery;
 import dev.parley.node.bus.SyncResponse;
@@ -114,7 +114,7 @@ final class LyingStore implements RecordStore {
   private static boolean isBelievable(Domain domain, byte[] damaged, byte[] record) {
     try {
       return signed(domain, damaged).equals(signed(domain, record));
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       return false;
     }
   }
@@ -131,7 +131,7 @@ final class LyingStore implements RecordStore {
     SignedRecord record = RecordCodec.decode(domain, encoded);
     try {
       return RecordCodec.encode(restamped(record));
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       return encoded;
     }
   }

@@ -2,7 +2,7 @@ package dev.parley.cli.bot;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.SecretFile;
 import dev.parley.cli.key.DefaultNode;
 import dev.parley.cli.key.UserKeyFile;
@@ -102,7 +102,7 @@ public final class BotCommand extends Command implements Callable<Void> {
 
   private static HostPort parseAddress(String text) {
     return Optional.ofNullable(HostPort.parse(text))
-        .orElseThrow(() -> new Malformed("must be HOST:PORT, such as 127.0.0.1:8081"));
+        .orElseThrow(() -> new MalformedException("must be HOST:PORT, such as 127.0.0.1:8081"));
   }
 
   /** The gateway's stored state, which the subcommands also use. It needs no node. */

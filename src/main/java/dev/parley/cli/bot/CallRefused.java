@@ -1,12 +1,12 @@
 package dev.parley.cli.bot;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.client.ApiException;
 import dev.parley.client.RefusedException;
+import dev.parley.client.StorageException;
 import dev.parley.client.e2ee.NoEncryptionException;
 import dev.parley.client.files.FileException;
 import dev.parley.client.http.Retries;
-import dev.parley.client.store.StorageException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +34,7 @@ final class CallRefused extends RuntimeException {
       return refusal;
     } else if (failure instanceof InterruptedException) {
       return new CallRefused(503, "the gateway is stopping");
-    } else if (failure instanceof Malformed || failure instanceof FileException) {
+    } else if (failure instanceof MalformedException || failure instanceof FileException) {
       return badRequest(String.valueOf(failure.getMessage()));
     } else if (failure instanceof RefusedException refused
         && refused.reason() != RefusedException.Reason.NODE_SYNCING) {

@@ -2,7 +2,7 @@ package dev.parley.cli.bot;
 
 import static dev.parley.client.Procedures.await;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.cli.shell.Printable;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatClientImpl;
@@ -75,7 +75,7 @@ final class SendQueue implements Outbox.Listener {
             new OutboxImpl.EntryImpl(
                 idOf(Integer.parseInt(number)), job.chat(), contentOf(job, files));
         outbox.importEntry(entry, files, journal.json());
-      } catch (Malformed e) {
+      } catch (MalformedException e) {
         logDropped(Integer.parseInt(number), job.chat(), e);
       }
       List.of(stored, file, journal).forEach(Document::delete);

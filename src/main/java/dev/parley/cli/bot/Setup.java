@@ -3,7 +3,7 @@ package dev.parley.cli.bot;
 import static dev.parley.client.Procedures.await;
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.cli.chat.text.ListedGroupText;
 import dev.parley.cli.shell.Printable;
 import dev.parley.client.Recipient;
@@ -148,7 +148,7 @@ final class Setup {
     GroupListing group;
     try {
       group = ListedGroupText.find(all, title);
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       ListedGroupText.byTitle(all).forEach(one -> err.println(ListedGroupText.line(one)));
       throw e;
     }

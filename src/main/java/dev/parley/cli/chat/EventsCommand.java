@@ -6,9 +6,9 @@ import dev.parley.cli.shell.BlockingEvents;
 import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.Printable;
 import dev.parley.client.LiveEvent.Interrupted;
+import dev.parley.client.StorageException;
 import dev.parley.client.chat.ChatEvent;
 import io.vertx.core.Future;
-import java.io.UncheckedIOException;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +37,7 @@ final class EventsCommand extends Command implements Callable<Void> {
       while (true) {
         ChatEvent event = events.next();
         if (event instanceof ChatEvent.Failed failed) {
-          if (failed.cause() instanceof UncheckedIOException) {
+          if (failed.cause() instanceof StorageException) {
             // Exits on a storage failure, since continuing would make a script miss all events.
             link.await(Future.failedFuture(failed.cause()));
           }

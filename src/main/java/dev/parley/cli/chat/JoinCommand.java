@@ -1,6 +1,6 @@
 package dev.parley.cli.chat;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.cli.chat.text.ListedGroupText;
 import dev.parley.cli.chat.text.Notices;
 import dev.parley.cli.key.DefaultNode;
@@ -215,7 +215,7 @@ final class JoinCommand extends Command implements Runnable {
       }
       try {
         IdentityBlob.EMPTY.withName(answer.strip());
-      } catch (Malformed e) {
+      } catch (MalformedException e) {
         err().println(e.getMessage());
         continue;
       }

@@ -1,6 +1,6 @@
 package dev.parley.cli.chat;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.BlockingClient;
 import dev.parley.cli.shell.Command;
@@ -84,7 +84,7 @@ final class PictureCommand extends Command implements Callable<Integer> {
     }
     try {
       return ProfilePicture.prepare(Files.readAllBytes(path)).toArray();
-    } catch (Malformed unfit) {
+    } catch (MalformedException unfit) {
       throw new Failure(unfit.getMessage() + HINT);
     }
   }

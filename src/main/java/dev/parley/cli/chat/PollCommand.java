@@ -1,7 +1,7 @@
 package dev.parley.cli.chat;
 
 import dev.parley.base.Durations;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.BlockingClient;
 import dev.parley.client.Recipient;
@@ -54,7 +54,7 @@ final class PollCommand extends MessageCommand {
       return Instant.from(
           time instanceof LocalDateTime local ? local.atZone(ZoneId.systemDefault()) : time);
     } catch (DateTimeParseException e) {
-      throw new Malformed("write a time such as 2027-01-09T09:30");
+      throw new MalformedException("write a time such as 2027-01-09T09:30");
     }
   }
 

@@ -1,6 +1,6 @@
 package dev.parley.cli.demos;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.cli.demos.DemosOutput.Line;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.Await;
@@ -234,7 +234,7 @@ final class DemosL2psCommand extends Command {
     try {
       return Instant.parse(text);
     } catch (DateTimeParseException e) {
-      throw new Malformed(text + " is not a time such as 2026-11-21T12:00:00Z");
+      throw new MalformedException(text + " is not a time such as 2026-11-21T12:00:00Z");
     }
   }
 

@@ -1,7 +1,7 @@
 package dev.parley.cli.demos;
 
 import dev.parley.base.LateInit;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.DataDirectory;
@@ -158,7 +158,7 @@ final class DemosLogCommand extends Command implements Callable<Integer> {
     for (String signer : signers.get()) {
       try {
         names.add(PeerId.parse(signer).toString());
-      } catch (Malformed e) {
+      } catch (MalformedException e) {
         throw wrongUsage("--signer must be a peer id: " + e.getMessage(), e);
       }
     }
@@ -166,7 +166,7 @@ final class DemosLogCommand extends Command implements Callable<Integer> {
     if (Files.exists(key)) {
       try {
         names.add(HostKeyFile.load(key).peerId().toString());
-      } catch (IOException | Malformed e) {
+      } catch (IOException | MalformedException e) {
         throw new Failure("cannot read the node's key: " + e.getMessage(), e);
       }
     }
@@ -180,7 +180,7 @@ final class DemosLogCommand extends Command implements Callable<Integer> {
     PublicKey key;
     try {
       key = PublicKey.decode(signer.view());
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       return "has an invalid public key";
     }
     String name = key.peerId().toString();

@@ -5,7 +5,7 @@ import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.Failure;
 import dev.parley.compat.demos.proof.ProofKeys;
 import dev.parley.crypto.HexSecretFile;
-import dev.parley.crypto.InvalidKey;
+import dev.parley.crypto.UnusableKeyException;
 import dev.parley.node.config.FailureText;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -72,7 +72,7 @@ final class DemosSeed {
       return HexSecretFile.read(file);
     } catch (NoSuchFileException e) {
       throw e;
-    } catch (InvalidKey e) {
+    } catch (UnusableKeyException e) {
       throw new Failure(e.getMessage(), e);
     } catch (IOException e) {
       throw new Failure("cannot read " + file + ": " + FailureText.of(e), e);

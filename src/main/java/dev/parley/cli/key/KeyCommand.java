@@ -1,6 +1,6 @@
 package dev.parley.cli.key;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.Failure;
@@ -182,7 +182,7 @@ public final class KeyCommand extends Command {
     try {
       String address = keyFile.json().getString("address", "");
       return Optional.of(Address.parse(address.startsWith("0x") ? address : "0x" + address));
-    } catch (ClassCastException | Malformed e) {
+    } catch (ClassCastException | MalformedException e) {
       return Optional.empty();
     }
   }

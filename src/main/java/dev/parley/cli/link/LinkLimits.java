@@ -1,7 +1,7 @@
 package dev.parley.cli.link;
 
 import dev.parley.base.Durations;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.Command;
 import dev.parley.client.network.LinkOptions;
@@ -47,7 +47,7 @@ public final class LinkLimits {
       return new LinkOptions(
           uses.get() == null ? defaults.uses() : uses.get(),
           lifetime.get() == null ? defaults.lifetime() : lifetime.get());
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       throw command.wrongUsage(e.getMessage(), e);
     }
   }

@@ -2,7 +2,7 @@ package dev.parley.cli.network;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.Sizes;
 import dev.parley.cli.network.NetworkCommand.Session;
 import dev.parley.cli.shell.Argument;
@@ -45,7 +45,7 @@ final class SetCommand extends Command implements Runnable {
 
   private static long days(String text) {
     if (!text.matches("\\d{1,6}")) {
-      throw new Malformed("write a number of days");
+      throw new MalformedException("write a number of days");
     }
     return Long.parseLong(text);
   }

@@ -1,6 +1,6 @@
 package dev.parley.cli.network;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.cli.link.LinkActions;
 import dev.parley.crypto.Signatures;
 import dev.parley.protocol.Address;
@@ -20,7 +20,8 @@ record Target(Address address, boolean isNode) {
     }
     Address node = nodeAddress(text);
     if (node == null) {
-      throw new Malformed("expected an address that begins with 0x, or the peer id of a node");
+      throw new MalformedException(
+          "expected an address that begins with 0x, or the peer id of a node");
     }
     return new Target(node, true);
   }
@@ -45,7 +46,7 @@ record Target(Address address, boolean isNode) {
   private static @Nullable Address nodeAddress(String text) {
     try {
       return Signatures.addressOf(NodeId.parse(text));
-    } catch (Malformed noPeerId) {
+    } catch (MalformedException noPeerId) {
       return null;
     }
   }

@@ -1,6 +1,6 @@
 package dev.parley.cli.node;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.cli.shell.BlockingClient;
 import dev.parley.cli.shell.Failure;
 import dev.parley.client.ClientOptions;
@@ -139,7 +139,7 @@ final class NodeComparison {
   private static @Nullable Multiaddr read(String text) {
     try {
       return Multiaddr.parse(text);
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       return null;
     }
   }

@@ -2,7 +2,7 @@ package dev.parley.cli.node;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.cli.key.UserKeyFile;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.Command;
@@ -131,7 +131,7 @@ final class OperatorKeyFile {
     }
     try {
       return Optional.of(OperatorKey.read(HostKeyFile.load(file), data.settings().data()));
-    } catch (IOException | Malformed e) {
+    } catch (IOException | MalformedException e) {
       throw new Failure("cannot read the node's keys: " + FailureText.of(e), e);
     }
   }

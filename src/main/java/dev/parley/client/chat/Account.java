@@ -7,8 +7,8 @@ import dev.parley.client.e2ee.OwnKeys;
 import dev.parley.client.e2ee.SecretCopy;
 import dev.parley.client.store.ChatStorage;
 import dev.parley.client.store.ChatStorageImpl;
-import dev.parley.crypto.InvalidKey;
 import dev.parley.crypto.SigningKey;
+import dev.parley.crypto.UnusableKeyException;
 import dev.parley.crypto.Wallet;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
@@ -79,12 +79,14 @@ public final class Account {
   /**
    * Opens a key file with the passphrase in the environment variable {@code PARLEY_PASSPHRASE}.
    *
-   * @throws InvalidKey if the variable is not set or wrong, or if the file is not a key file
+   * @throws UnusableKeyException if the variable is not set or wrong, or if the file is not a key
+   *     file
    */
   public static Account open(Path keyFile) throws IOException {
     String passphrase = System.getenv(PASSPHRASE_VARIABLE);
     if (passphrase == null) {
-      throw new InvalidKey("set " + PASSPHRASE_VARIABLE + " to the passphrase of " + keyFile);
+      throw new UnusableKeyException(
+          "set " + PASSPHRASE_VARIABLE + " to the passphrase of " + keyFile);
     }
     return open(keyFile, passphrase::toCharArray);
   }
@@ -93,7 +95,7 @@ public final class Account {
    * Opens a key file.
    *
    * @param passphrase is called once the file has been read
-   * @throws InvalidKey if the passphrase is wrong, or if the file is not a key file
+   * @throws UnusableKeyException if the passphrase is wrong, or if the file is not a key file
    */
   public static Account open(Path keyFile, Supplier<char[]> passphrase) throws IOException {
     return unlock(keyFile, wallet -> Wallet.decrypt(wallet, passphrase.get()));
@@ -117,13 +119,14 @@ public final class Account {
   /**
    * Returns the node URL that is saved in the key file, if any.
    *
-   * @throws InvalidKey if the saved value is not a valid URL
+   * @throws UnusableKeyException if the saved value is not a valid URL
    */
   public Optional<URI> node() {
     try {
       return Optional.ofNullable(node).map(url -> checked(URI.create(url.toString())));
     } catch (IllegalArgumentException e) {
-      throw new InvalidKey("the field " + NODE + " in " + file + " is not the URL of a node");
+      throw new UnusableKeyException(
+          "the field " + NODE + " in " + file + " is not the URL of a node");
     }
   }
 
@@ -211,7 +214,7 @@ public final class Account {
     } catch (DecodeException e) {
       // The parse error is reported below, without quoting the file's content.
     }
-    throw new InvalidKey("a wallet is a JSON object, this is not");
+    throw new UnusableKeyException("a wallet is a JSON object, this is not");
   }
 
   private static byte[] encode(JsonObject json) {

@@ -8,6 +8,7 @@ import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.RefusedException;
+import dev.parley.client.StorageException;
 import dev.parley.client.http.Retries;
 import dev.parley.client.store.Coverage;
 import dev.parley.client.store.FetchProgress;
@@ -18,7 +19,6 @@ import dev.parley.client.sync.Listing;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.clock.Hlc;
 import io.vertx.core.json.JsonObject;
-import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -201,7 +201,7 @@ final class Backfill {
   /** Whether a failure affects all chats rather than a single one. */
   static boolean isGeneral(@Nullable Throwable cause) {
     return Retries.isTemporary(cause)
-        || cause instanceof UncheckedIOException
+        || cause instanceof StorageException
         || cause instanceof ClosedException;
   }
 }

@@ -1,6 +1,6 @@
 package dev.parley.client.chat;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.Stable;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ConversationPage;
@@ -113,7 +113,7 @@ public interface ChatClient {
    *
    * @param options the indexes of the chosen options, from 0; none retracts the vote
    * @return fails with {@link RefusedException} if the {@link #message} is not found or is no poll,
-   *     and with {@link Malformed} if the poll does not allow these options
+   *     and with {@link MalformedException} if the poll does not allow these options
    */
   Future<Sent> vote(Recipient chat, Hash id, List<Integer> options);
 
@@ -282,7 +282,7 @@ public interface ChatClient {
   /**
    * Sets the user's public name, of at most 64 bytes; an empty name removes it.
    *
-   * @return fails with {@link Malformed} if the name has control or invisible characters
+   * @return fails with {@link MalformedException} if the name has control or invisible characters
    */
   Future<Void> setName(String name);
 
@@ -299,7 +299,7 @@ public interface ChatClient {
    * Sets the user's public picture; an empty array removes it. It is not encrypted.
    *
    * @param file a PNG, JPEG or WebP of at most 4 KiB and 512 × 512 pixels. Its metadata is removed.
-   * @return fails with {@link Malformed} if the file is not such a picture
+   * @return fails with {@link MalformedException} if the file is not such a picture
    */
   Future<Void> setPicture(byte[] file);
 

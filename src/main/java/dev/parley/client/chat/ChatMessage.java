@@ -2,7 +2,7 @@ package dev.parley.client.chat;
 
 import static dev.parley.client.RefusedException.Reason.NOT_ALLOWED;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.Stable;
 import dev.parley.client.Recipient;
 import dev.parley.client.RefusedException;
@@ -272,7 +272,7 @@ public final class ChatMessage implements Comparable<ChatMessage> {
     }
     Content.Vote vote = Content.Vote.of(id(), options, poll.hash());
     if (!poll.allows(vote.options())) {
-      throw new Malformed(
+      throw new MalformedException(
           String.format(
               Locale.ROOT,
               "choose %s of the %d options",

@@ -3,12 +3,13 @@ package dev.parley.client.chat;
 import static dev.parley.client.Procedures.await;
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.client.ApiException;
 import dev.parley.client.ClosedException;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.MessagePage.Rejected;
 import dev.parley.client.Recipient;
+import dev.parley.client.StorageException;
 import dev.parley.client.UnconfirmedException;
 import dev.parley.client.UnreachableException;
 import dev.parley.client.UntrustedResponseException;
@@ -21,7 +22,6 @@ import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.client.store.FullMessage;
 import dev.parley.client.store.History;
 import dev.parley.client.store.Position;
-import dev.parley.client.store.StorageException;
 import dev.parley.client.sync.CatchUp;
 import dev.parley.client.sync.DeviceSync;
 import dev.parley.protocol.Address;
@@ -173,7 +173,7 @@ final class ChatReader {
 
   static void requireLimit(int limit) {
     if (limit < 1 || limit > MAX_PAGE) {
-      throw new Malformed("limit", "must be 1 to " + MAX_PAGE);
+      throw new MalformedException("limit", "must be 1 to " + MAX_PAGE);
     }
   }
 

@@ -2,9 +2,9 @@ package dev.parley.client.chat;
 
 import dev.parley.client.LiveEvent;
 import dev.parley.client.Procedures;
+import dev.parley.client.StorageException;
 import dev.parley.client.events.EventMapper;
 import dev.parley.client.http.Retries;
-import dev.parley.client.store.StorageException;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.BiFunction;

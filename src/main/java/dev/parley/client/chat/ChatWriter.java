@@ -8,7 +8,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.BoundedMap;
 import dev.parley.base.Chunks;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.client.ApiException;
 import dev.parley.client.Recipient;
 import dev.parley.client.RefusedException;
@@ -168,7 +168,7 @@ final class ChatWriter {
                       .procedures()
                       .spawn(() -> send(to, text.withFiles(uploaded), message, attempts))));
     } else if (text.text().isEmpty()) {
-      throw new Malformed("text", "must not be empty without a file");
+      throw new MalformedException("text", "must not be empty without a file");
     }
     return send(to, text, message, attempts);
   }
@@ -330,7 +330,7 @@ final class ChatWriter {
       throw new RefusedException(CONFLICT, "this poll has changed");
     }
     if (change instanceof Content.Edit && change.text().isEmpty() && target.files().isEmpty()) {
-      throw new Malformed("text", "must not be empty without a file");
+      throw new MalformedException("text", "must not be empty without a file");
     }
     // A change is retained as long as its target, and is readable by the same users.
     Draft draft =

@@ -4,7 +4,7 @@ import static dev.parley.client.Procedures.await;
 import static dev.parley.client.RefusedException.Reason.AMBIGUOUS_NAME;
 import static dev.parley.client.RefusedException.Reason.NOT_FOUND;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.client.ApiException;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Recipient;
@@ -67,7 +67,7 @@ public final class NameResolver {
     if (resolve(title, "group", () -> groupsAmong(chats())) instanceof Recipient.Group group) {
       return group.chat();
     }
-    throw new Malformed(title + " is a person, not a group");
+    throw new MalformedException(title + " is a person, not a group");
   }
 
   /** Finds a contact, a member of one of the user's groups, or a person in the private network. */
@@ -80,7 +80,7 @@ public final class NameResolver {
     if (resolve(name, "person", () -> namesOf(candidates.get())) instanceof Recipient.Peer peer) {
       return peer.address();
     }
-    throw new Malformed(name + " is a group, not a person");
+    throw new MalformedException(name + " is a group, not a person");
   }
 
   private static Recipient resolve(
@@ -88,7 +88,7 @@ public final class NameResolver {
     if (ID.matcher(name).matches()) {
       return Recipient.parse(name);
     } else if (name.isBlank()) {
-      throw new Malformed("name a " + noun);
+      throw new MalformedException("name a " + noun);
     }
     String skeleton = Homoglyphs.of(name);
     List<Candidate> similar =

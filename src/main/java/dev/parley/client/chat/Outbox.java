@@ -1,5 +1,6 @@
 package dev.parley.client.chat;
 
+import dev.parley.base.ParleyException;
 import dev.parley.base.Stable;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
@@ -64,7 +65,7 @@ public interface Outbox {
    * Thrown when the outbox is full. It holds 2 000 entries and 100 MB, of which one chat may use
    * half.
    */
-  final class FullException extends RuntimeException {
+  final class FullException extends ParleyException {
 
     private static final long serialVersionUID = 1;
 

@@ -2,7 +2,7 @@ package dev.parley.client.chat;
 
 import static dev.parley.client.RefusedException.Reason.CONFLICT;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.client.Recipient;
 import dev.parley.client.RefusedException;
 import dev.parley.client.chat.Outbox.Entry;
@@ -198,7 +198,8 @@ final class OutboxStore {
     long totalEntries = all.values().stream().mapToLong(Queue::size).sum();
     long totalBytes = all.values().stream().mapToLong(Queue::bytes).sum();
     if (bytes > MAX_BYTES / 2) {
-      throw new Malformed("the files are too large to copy into the outbox: give them as paths");
+      throw new MalformedException(
+          "the files are too large to copy into the outbox: give them as paths");
     } else if (totalEntries >= MAX_ENTRIES || totalBytes + bytes > MAX_BYTES) {
       throw new Outbox.FullException(totalEntries);
     } else if (own.size() >= MAX_ENTRIES / 2 || own.bytes + bytes > MAX_BYTES / 2) {

@@ -1,6 +1,6 @@
 package dev.parley.client.chat;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.protocol.Limits;
 import java.text.Normalizer;
 import java.util.List;
@@ -24,7 +24,7 @@ record SearchWords(List<String> folded) {
     List<String> folded =
         Stream.of(SPACE.split(fold(words))).filter(word -> !word.isEmpty()).distinct().toList();
     if (folded.isEmpty()) {
-      throw new Malformed("words", "must not be empty");
+      throw new MalformedException("words", "must not be empty");
     }
     return new SearchWords(folded);
   }

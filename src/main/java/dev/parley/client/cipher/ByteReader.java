@@ -1,6 +1,6 @@
 package dev.parley.client.cipher;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
@@ -8,7 +8,9 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Reads binary fields sequentially. Throws {@link Malformed} if the input is truncated. */
+/**
+ * Reads binary fields sequentially. Throws {@link MalformedException} if the input is truncated.
+ */
 public final class ByteReader {
 
   private final ByteBuffer in;
@@ -68,7 +70,7 @@ public final class ByteReader {
   /** Throws unless this many bytes are left. */
   public void require(int length) {
     if (length < 0 || length > in.remaining()) {
-      throw new Malformed("it is truncated");
+      throw new MalformedException("it is truncated");
     }
   }
 }

@@ -1,6 +1,6 @@
 package dev.parley.client.cipher;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import java.util.Arrays;
 import org.bouncycastle.crypto.InvalidCipherTextException;
 import org.bouncycastle.crypto.modes.ChaCha20Poly1305;
@@ -30,15 +30,15 @@ public final class OneTimeCipher {
     }
   }
 
-  /** Decrypts a ciphertext; throws {@link Malformed} if authentication fails. */
+  /** Decrypts a ciphertext; throws {@link MalformedException} if authentication fails. */
   public static byte[] open(byte[] key, byte[] header, byte[] sealed) {
     if (sealed.length < TAG_BYTES) {
-      throw new Malformed("box", "is too short");
+      throw new MalformedException("box", "is too short");
     }
     try {
       return process(false, key, header, sealed);
     } catch (InvalidCipherTextException e) {
-      throw new Malformed("box", "was changed, or belongs to another chat or author");
+      throw new MalformedException("box", "was changed, or belongs to another chat or author");
     }
   }
 

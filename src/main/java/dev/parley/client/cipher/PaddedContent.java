@@ -1,6 +1,6 @@
 package dev.parley.client.cipher;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.Utf8;
 import dev.parley.client.content.Draft;
 import dev.parley.protocol.Bytes;
@@ -22,7 +22,7 @@ public final class PaddedContent {
     byte[] text = Utf8.encode(content.text(), "text");
     int length = HEAD + text.length + content.control().length();
     if (length > MAX_BYTES) {
-      throw new Malformed(
+      throw new MalformedException(
           "text", "must be at most " + (MAX_BYTES - HEAD) + " bytes to be encrypted");
     }
     ByteBuffer out = ByteBuffer.allocate(padded(length)).put((byte) content.type());
@@ -54,7 +54,7 @@ public final class PaddedContent {
     Bytes control = in.sized();
     for (byte filling : in.rest().view()) {
       if (filling != 0) {
-        throw new Malformed("content", "must end with zeros");
+        throw new MalformedException("content", "must end with zeros");
       }
     }
     return Draft.of(Utf8.decode(text.view(), 0, text.length(), "text"), type, control);

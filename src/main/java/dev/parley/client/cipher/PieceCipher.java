@@ -1,6 +1,6 @@
 package dev.parley.client.cipher;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.crypto.SharedRandom;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -36,16 +36,16 @@ public record PieceCipher(Bytes key, Hash chat, Address author) {
    * Decrypts a piece.
    *
    * @param length the length of the plaintext slice
-   * @throws Malformed if the piece was not encrypted from a slice of this index and length
+   * @throws MalformedException if the piece was not encrypted from a slice of this index and length
    */
   public byte[] open(int index, byte[] piece, int length) {
     if (piece.length != sealedLength(length)) {
-      throw new Malformed("piece", "does not fit the size of the file");
+      throw new MalformedException("piece", "does not fit the size of the file");
     }
     byte[] text = OneTimeCipher.open(cipherKey(index), NO_HEADER, piece);
     for (int at = length; at < text.length; at++) {
       if (text[at] != 0) {
-        throw new Malformed("piece", "has bytes beyond the size of the file");
+        throw new MalformedException("piece", "has bytes beyond the size of the file");
       }
     }
     return text.length == length ? text : Arrays.copyOf(text, length);

@@ -1,6 +1,6 @@
 package dev.parley.client.content;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.Utf8;
 import dev.parley.base.VisibleCharacters;
 import dev.parley.client.content.IdentityBlob.Item;
@@ -56,20 +56,23 @@ public record AttachmentImpl(
 
   private static final Pattern OUTSIDE = Pattern.compile("^[. ]+|[. ]+$");
 
-  /** Cleans and shortens the name, and throws {@link Malformed} if another field is invalid. */
+  /**
+   * Cleans and shortens the name, and throws {@link MalformedException} if another field is
+   * invalid.
+   */
   public AttachmentImpl {
     if (size < 1 || size > MAX_BYTES) {
-      throw new Malformed("size", "must be 1 to " + MAX_BYTES + " bytes");
+      throw new MalformedException("size", "must be 1 to " + MAX_BYTES + " bytes");
     } else if (key.length() != KEY_BYTES) {
-      throw new Malformed("key", "must be " + KEY_BYTES + " bytes");
+      throw new MalformedException("key", "must be " + KEY_BYTES + " bytes");
     } else if (Math.min(width, height) < 0 || Math.max(width, height) > MAX_SIDE) {
-      throw new Malformed("width and height", "must be 0 to " + MAX_SIDE);
+      throw new MalformedException("width and height", "must be 0 to " + MAX_SIDE);
     } else if (milliseconds < 0 || milliseconds > MAX_DURATION_MS) {
-      throw new Malformed("milliseconds", "must be 0 to " + MAX_DURATION_MS);
+      throw new MalformedException("milliseconds", "must be 0 to " + MAX_DURATION_MS);
     } else if (preview.length() > MAX_PREVIEW) {
-      throw new Malformed("preview", "must be at most " + MAX_PREVIEW + " bytes");
+      throw new MalformedException("preview", "must be at most " + MAX_PREVIEW + " bytes");
     } else if (thumbnail != null && thumbnail.size() > MAX_THUMBNAIL_BYTES) {
-      throw new Malformed("thumbnail", "must have at most 65535 bytes");
+      throw new MalformedException("thumbnail", "must have at most 65535 bytes");
     }
     name = clean(shortened(clean(name)));
   }
@@ -122,7 +125,7 @@ public record AttachmentImpl(
     ByteBuffer in = ByteBuffer.wrap(item.value().view());
     try {
       return Optional.of(read(in));
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       return Optional.empty();
     }
   }
@@ -142,7 +145,7 @@ public record AttachmentImpl(
 
   private static void require(boolean isValid) {
     if (!isValid) {
-      throw new Malformed("file", "has a field of a wrong length");
+      throw new MalformedException("file", "has a field of a wrong length");
     }
   }
 

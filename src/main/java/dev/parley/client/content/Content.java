@@ -1,7 +1,7 @@
 package dev.parley.client.content;
 
 import dev.parley.base.Emoji;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.Stable;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
@@ -178,12 +178,13 @@ public sealed interface Content {
         @Nullable Poll poll) {
       Timer.check(timer);
       if (files.size() > Attachment.MAX_FILES) {
-        throw new Malformed("a message can have at most " + Attachment.MAX_FILES + " files");
+        throw new MalformedException(
+            "a message can have at most " + Attachment.MAX_FILES + " files");
       }
       this.files = List.copyOf(files);
       if (poll != null
           && !(text.equals(poll.text()) && files.isEmpty() && markup.equals(Markup.NONE))) {
-        throw new Malformed("a poll has no other text, no files and no markup");
+        throw new MalformedException("a poll has no other text, no files and no markup");
       }
       this.text = text;
       this.replyTo = replyTo;
@@ -386,7 +387,7 @@ public sealed interface Content {
 
     private Reaction(Hash target, String emoji) {
       if (!isValid(emoji)) {
-        throw new Malformed("emoji", "must be one emoji");
+        throw new MalformedException("emoji", "must be one emoji");
       }
       this.target = target;
       this.emoji = emoji;
@@ -474,7 +475,7 @@ public sealed interface Content {
 
     private Vote(Hash target, List<Integer> options, Hash pollHash) {
       if (options.stream().anyMatch(option -> option < 0 || option >= Short.SIZE)) {
-        throw new Malformed("the poll has no such option");
+        throw new MalformedException("the poll has no such option");
       }
       this.options = options.stream().distinct().sorted().toList();
       this.target = target;
@@ -569,10 +570,10 @@ public sealed interface Content {
 
     private Response(Hash target, int kind, Bytes subKey, Hash hash, Bytes payload) {
       if (kind < 0 || kind > MAX_KIND) {
-        throw new Malformed("kind", "must be 0 to " + MAX_KIND);
+        throw new MalformedException("kind", "must be 0 to " + MAX_KIND);
       }
       if (subKey.length() > MAX_SUB_KEY_BYTES || subKey.length() + payload.length() > MAX_BYTES) {
-        throw new Malformed("the sub-key or the payload of a response is too long");
+        throw new MalformedException("the sub-key or the payload of a response is too long");
       }
       this.target = target;
       this.kind = kind;
@@ -819,7 +820,7 @@ public sealed interface Content {
 
   private static List<Hash> checkedTargets(List<Hash> targets) {
     if (targets.isEmpty() || targets.size() > Delete.MAX_TARGETS) {
-      throw new Malformed("targets", "must be 1 to " + Delete.MAX_TARGETS + " messages");
+      throw new MalformedException("targets", "must be 1 to " + Delete.MAX_TARGETS + " messages");
     }
     return List.copyOf(targets);
   }
@@ -839,7 +840,7 @@ public sealed interface Content {
 
     private static void check(Duration timer) {
       if (timer.isNegative() || timer.toNanosPart() != 0 || timer.toSeconds() > MAX_SECONDS) {
-        throw new Malformed("timer", "must be 0 to " + MAX_SECONDS + " whole seconds");
+        throw new MalformedException("timer", "must be 0 to " + MAX_SECONDS + " whole seconds");
       }
     }
 

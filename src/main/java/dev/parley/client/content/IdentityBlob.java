@@ -1,6 +1,6 @@
 package dev.parley.client.content;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.Utf8;
 import dev.parley.base.VisibleCharacters;
 import dev.parley.client.media.ProfilePicture;
@@ -47,7 +47,7 @@ public record IdentityBlob(List<Item> items) {
 
     public Item {
       if (type < 0 || type > 255 || value.length() > 0xffff) {
-        throw new Malformed("item", "must have a type up to 255 and a length up to 65535");
+        throw new MalformedException("item", "must have a type up to 255 and a length up to 65535");
       }
     }
 
@@ -76,7 +76,7 @@ public record IdentityBlob(List<Item> items) {
     /** Encodes the item in its short form, with a one-byte length. */
     public Bytes encode() {
       if (value.length() > 255) {
-        throw new Malformed("item", "must have a length up to 255");
+        throw new MalformedException("item", "must have a length up to 255");
       }
       ByteBuffer out = ByteBuffer.allocate(length());
       return Bytes.of(out.put((byte) type).put((byte) value.length()).put(value.view()).array());
@@ -152,7 +152,7 @@ public record IdentityBlob(List<Item> items) {
     }
     IdentityBlob blob = new IdentityBlob(changed);
     if (blob.encode().length() > Limits.BLOB_BYTES) {
-      throw new Malformed("identity", "must have at most " + Limits.BLOB_BYTES + " bytes");
+      throw new MalformedException("identity", "must have at most " + Limits.BLOB_BYTES + " bytes");
     }
     return blob;
   }
@@ -192,7 +192,7 @@ public record IdentityBlob(List<Item> items) {
     try {
       String name = Utf8.decode(value.view(), 0, value.length(), "name");
       return value.equals(nameItem(name)) ? Optional.of(name) : Optional.empty();
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       return Optional.empty();
     }
   }
@@ -216,10 +216,10 @@ public record IdentityBlob(List<Item> items) {
   private static Bytes nameItem(String name) {
     Bytes value = Bytes.of(Utf8.encode(name.strip(), "name"));
     if (value.isEmpty() || value.length() > NAME_BYTES) {
-      throw new Malformed("name", "must be at most " + NAME_BYTES + " bytes of UTF-8");
+      throw new MalformedException("name", "must be at most " + NAME_BYTES + " bytes of UTF-8");
     }
     if (!name.codePoints().allMatch(VisibleCharacters::contains)) {
-      throw new Malformed("name", "must not contain control characters or invisible ones");
+      throw new MalformedException("name", "must not contain control characters or invisible ones");
     }
     return value;
   }

@@ -1,6 +1,6 @@
 package dev.parley.client.content;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.Stable;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Hash;
@@ -41,7 +41,7 @@ public final class Poll {
   Poll(String question, List<String> options, boolean several, @Nullable Event event) {
     this.options = List.copyOf(options);
     if (!fits(question, options)) {
-      throw new Malformed(
+      throw new MalformedException(
           String.format(
               Locale.ROOT,
               "a poll needs a question and 2 to %d options, each one line of at most %d bytes",
@@ -49,7 +49,7 @@ public final class Poll {
               MAX_LINE_BYTES));
     }
     if (event != null && !mayBeEvent(options, several)) {
-      throw new Malformed("an event has three options, of which a vote chooses one");
+      throw new MalformedException("an event has three options, of which a vote chooses one");
     }
     this.question = question;
     this.several = several;
@@ -67,10 +67,10 @@ public final class Poll {
     Event(Instant start, Duration length) {
       if (start.isBefore(Instant.EPOCH)
           || start.isAfter(Instant.ofEpochMilli(Hlc.MAX_PHYSICAL_MS))) {
-        throw new Malformed("start", "must be in the years 1970 to 6428");
+        throw new MalformedException("start", "must be in the years 1970 to 6428");
       }
       if (!length.equals(Duration.ofMinutes(length.toMinutes())) || !fits(0, length.toMinutes())) {
-        throw new Malformed("length", "must be whole minutes, and at most a year");
+        throw new MalformedException("length", "must be whole minutes, and at most a year");
       }
       this.start = Instant.ofEpochMilli(start.toEpochMilli());
       this.length = length;
@@ -109,7 +109,8 @@ public final class Poll {
   }
 
   /**
-   * Creates a poll in which a vote chooses one option. Throws {@link Malformed} if it is invalid.
+   * Creates a poll in which a vote chooses one option. Throws {@link MalformedException} if it is
+   * invalid.
    */
   public static Poll of(String question, List<String> options) {
     return new Poll(question, options, false, null);

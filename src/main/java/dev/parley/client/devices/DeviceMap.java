@@ -4,12 +4,12 @@ import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.LateInit;
 import dev.parley.client.Recipient;
+import dev.parley.client.StorageException;
 import dev.parley.client.content.Content;
 import dev.parley.client.conversation.Posted;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
@@ -105,7 +105,7 @@ public final class DeviceMap {
       if (!entries.isEmpty() && !read().state.knowsAll(entries, 0)) {
         merge(entries, nowMs);
       }
-    } catch (UncheckedIOException e) {
+    } catch (StorageException e) {
       // Ignores the failure: a full disk must not prevent chatting, and the entries will be
       // inferred again.
     }

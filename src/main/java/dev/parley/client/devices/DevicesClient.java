@@ -2,7 +2,7 @@ package dev.parley.client.devices;
 
 import static dev.parley.client.Procedures.await;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.Utf8;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.ParleyClientImpl;
@@ -217,7 +217,7 @@ public final class DevicesClient {
 
   private void nameDevice(MapState state, String name) {
     if (name.isBlank()) {
-      throw new Malformed("name", "must not be empty");
+      throw new MalformedException("name", "must not be empty");
     } else if (state.device.isEmpty()) {
       byte[] id = new byte[OwnDevice.ID_BYTES];
       SharedRandom.INSTANCE.nextBytes(id);
@@ -250,7 +250,8 @@ public final class DevicesClient {
   private static Bytes name(String name) {
     Bytes value = Bytes.of(Utf8.encode(name.strip(), "name"));
     if (value.length() > EntryKind.NAME_BYTES) {
-      throw new Malformed("name", "must be at most " + EntryKind.NAME_BYTES + " bytes of UTF-8");
+      throw new MalformedException(
+          "name", "must be at most " + EntryKind.NAME_BYTES + " bytes of UTF-8");
     }
     return value;
   }

@@ -1,6 +1,6 @@
 package dev.parley.client.devices;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.protocol.Bytes;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -35,7 +35,7 @@ public record MapEntry(int kind, Bytes key, long time, Bytes value) {
         || time < 0
         || time > LATEST
         || value.length() > MAX_VALUE_BYTES) {
-      throw new Malformed("an entry of the shared settings breaks a limit");
+      throw new MalformedException("an entry of the shared settings breaks a limit");
     }
     // Normalizes to plain Bytes, since an Address does not equal Bytes with the same content.
     key = Bytes.of(key.view());
@@ -83,7 +83,7 @@ public record MapEntry(int kind, Bytes key, long time, Bytes value) {
     return Bytes.of(out.array());
   }
 
-  /** Decodes entries; throws {@link Malformed} if one is truncated or exceeds a limit. */
+  /** Decodes entries; throws {@link MalformedException} if one is truncated or exceeds a limit. */
   public static List<MapEntry> decode(Bytes control) {
     List<MapEntry> entries = new ArrayList<>();
     try {
@@ -91,7 +91,7 @@ public record MapEntry(int kind, Bytes key, long time, Bytes value) {
         entries.add(read(in));
       }
     } catch (BufferUnderflowException e) {
-      throw new Malformed("an entry of the shared settings is truncated");
+      throw new MalformedException("an entry of the shared settings is truncated");
     }
     return entries;
   }
@@ -102,7 +102,7 @@ public record MapEntry(int kind, Bytes key, long time, Bytes value) {
       return text.isEmpty()
           ? decode(control).stream().filter(entry -> entry.time <= ts).toList()
           : List.of();
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       return List.of();
     }
   }

@@ -1,6 +1,6 @@
 package dev.parley.client.e2ee;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.client.cipher.ByteReader;
 import dev.parley.client.cipher.ByteWriter;
 import dev.parley.client.cipher.OneTimeCipher;
@@ -47,7 +47,8 @@ final class Box {
   }
 
   /**
-   * Decrypts a box; throws {@link Malformed} unless it was encrypted for this key and HPKE info.
+   * Decrypts a box; throws {@link MalformedException} unless it was encrypted for this key and HPKE
+   * info.
    */
   static Bytes open(AsymmetricCipherKeyPair own, Bytes info, Bytes box) {
     ByteReader in = new ByteReader(box);
@@ -59,7 +60,7 @@ final class Box {
     } catch (InvalidCipherTextException
         | IllegalArgumentException
         | IllegalStateException refused) {
-      throw new Malformed("box", "was changed, or is for another key");
+      throw new MalformedException("box", "was changed, or is for another key");
     }
   }
 

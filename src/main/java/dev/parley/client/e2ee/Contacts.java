@@ -3,10 +3,11 @@ package dev.parley.client.e2ee;
 import static dev.parley.client.Procedures.await;
 
 import dev.parley.base.BoundedMap;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.RefusedException;
+import dev.parley.client.StorageException;
 import dev.parley.client.cipher.ByteReader;
 import dev.parley.client.cipher.ByteWriter;
 import dev.parley.client.content.IdentityBlob;
@@ -14,7 +15,6 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.Identity;
-import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -124,7 +124,7 @@ final class Contacts {
         keys.put(in.address(), in.bytes(IdentityBlob.KEY_BYTES));
       }
       return keys;
-    } catch (UncheckedIOException | Malformed e) {
+    } catch (StorageException | MalformedException e) {
       return Map.of();
     }
   }
@@ -135,7 +135,7 @@ final class Contacts {
     Bytes content = out.toBytes();
     try {
       storeOf(chat).update(stored -> stored.equals(content) ? stored : content);
-    } catch (UncheckedIOException | Malformed | RefusedException e) {
+    } catch (StorageException | MalformedException | RefusedException e) {
       // Ignores the failed write: the keys are in memory, and a later run fetches them again.
     }
   }

@@ -1,6 +1,6 @@
 package dev.parley.client.e2ee;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
@@ -57,7 +57,7 @@ final class DeviceStateJson {
         | ClassCastException
         | IllegalArgumentException
         | NullPointerException e) {
-      throw new Malformed("the stored state of encryption has another format");
+      throw new MalformedException("the stored state of encryption has another format");
     }
   }
 

@@ -2,7 +2,7 @@ package dev.parley.client.e2ee;
 
 import static dev.parley.client.Procedures.await;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.MemberPage;
@@ -239,7 +239,7 @@ public final class EncryptedClient {
     int excess = PaddedContent.excess(draft);
     return excess > 0
         ? Future.failedFuture(
-            new Malformed(
+            new MalformedException(
                 "the text is too long for these files: shorten it by " + excess + " bytes"))
         : procedures.run(() -> audiences.destination(to));
   }
@@ -569,7 +569,7 @@ public final class EncryptedClient {
   /**
    * Sets the user's public name, of at most 64 bytes; an empty name removes it.
    *
-   * @return fails with {@link Malformed} if the name has control or invisible characters
+   * @return fails with {@link MalformedException} if the name has control or invisible characters
    */
   public Future<Void> setName(String name) {
     return procedures.run(() -> keys.publishProfile(identity -> identity.withName(name)));
@@ -579,7 +579,7 @@ public final class EncryptedClient {
    * Sets the user's public picture; an empty array removes it. It is not encrypted.
    *
    * @param file a PNG, JPEG or WebP of at most 4 KiB and 512 × 512 pixels. Its metadata is removed.
-   * @return fails with {@link Malformed} if the file is not such a picture
+   * @return fails with {@link MalformedException} if the file is not such a picture
    */
   public Future<Void> setPicture(byte[] file) {
     return procedures.run(() -> keys.publishProfile(identity -> identity.withPicture(file)));

@@ -1,7 +1,8 @@
 package dev.parley.client.e2ee;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.client.RefusedException;
+import dev.parley.client.StorageException;
 import dev.parley.client.groups.GroupClientImpl.History;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
@@ -11,7 +12,6 @@ import dev.parley.protocol.membership.GroupState;
 import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.RecordCodec;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -54,7 +54,7 @@ public final class GroupCache {
       List<MemberOp> appended = journalOps(chat, journal(chat).read());
       Bytes content = store.child(chat.toHex()).read();
       return content.isEmpty() ? History.NONE : decode(content.view()).with(appended);
-    } catch (UncheckedIOException | Malformed e) {
+    } catch (StorageException | MalformedException e) {
       return History.NONE;
     }
   }
@@ -103,7 +103,7 @@ public final class GroupCache {
   private void updateJournal(Hash chat, UnaryOperator<Bytes> change) {
     try {
       journal(chat).update(change);
-    } catch (UncheckedIOException | Malformed | RefusedException e) {
+    } catch (StorageException | MalformedException | RefusedException e) {
       // A failed cache write is ignored, so that a full disk does not prevent chatting.
     }
   }

@@ -1,6 +1,6 @@
 package dev.parley.client.e2ee;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.client.cipher.ByteReader;
 import dev.parley.client.cipher.ByteWriter;
 import dev.parley.client.content.Draft;
@@ -73,14 +73,14 @@ record KeyGrant(List<Hash> seen, List<ChatKey> keys) {
       Hash info = info(chat, author, reader, new ByteWriter().u8(seen.size()).all(seen).toBytes());
       Bytes text = Box.open(secret.keyPair(), info, boxes.get(readers.indexOf(reader)));
       return Optional.of(new KeyGrant(seen, keys(text)));
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       return Optional.empty();
     }
   }
 
   private static List<ChatKey> keys(Bytes text) {
     if (text.isEmpty() || text.length() > MAX_KEYS * ChatKey.BYTES) {
-      throw new Malformed("keys", "must be 1 to " + MAX_KEYS);
+      throw new MalformedException("keys", "must be 1 to " + MAX_KEYS);
     }
     List<ChatKey> keys = new ArrayList<>();
     for (ByteReader in = new ByteReader(text); in.remaining() > 0; ) {

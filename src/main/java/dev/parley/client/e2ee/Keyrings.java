@@ -3,11 +3,11 @@ package dev.parley.client.e2ee;
 import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.BoundedMap;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.client.RefusedException;
+import dev.parley.client.StorageException;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
-import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +46,7 @@ final class Keyrings {
       if (!unsaved.containsKey(chat)) {
         cache.put(chat, KeyringCodec.read(chat, storeOf(chat).read()));
       }
-    } catch (UncheckedIOException | Malformed e) {
+    } catch (StorageException | MalformedException e) {
       failed(chat, e);
     }
     return cache.computeIfAbsent(chat, Keyring::new);
@@ -58,7 +58,7 @@ final class Keyrings {
       if (!unsaved.containsKey(chat)) {
         return save(chat, change);
       }
-    } catch (UncheckedIOException | Malformed | RefusedException e) {
+    } catch (StorageException | MalformedException | RefusedException e) {
       failed(chat, e);
     }
     Keyring copy = KeyringCodec.read(chat, KeyringCodec.write(get(chat)));

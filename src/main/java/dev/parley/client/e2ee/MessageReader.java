@@ -3,7 +3,7 @@ package dev.parley.client.e2ee;
 import static dev.parley.client.Procedures.await;
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.Utf8;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.MessagePage.Rejected;
@@ -173,7 +173,7 @@ final class MessageReader {
       Draft content = sealed.open(key, message.chat(), message.author());
       return new ReadMessage(
           with(message, content), message, new Protection.Encrypted(key.isShared()));
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       return unreadable(message, Protection.Reason.DAMAGED);
     }
   }

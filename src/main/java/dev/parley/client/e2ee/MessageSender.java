@@ -7,7 +7,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.BoundedMap;
 import dev.parley.base.LateInit;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.client.ApiException;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Receipt;
@@ -133,7 +133,7 @@ final class MessageSender {
     private Draft content(Audience audience) {
       Draft draft = withExpiry(compose.apply(audience.timer()), client.nowMs());
       if (!Drafts.directive(draft).isErasable()) {
-        throw new Malformed("directive", "of an encrypted message can only be until");
+        throw new MalformedException("directive", "of an encrypted message can only be until");
       }
       PaddedContent.encode(draft);
       return draft;

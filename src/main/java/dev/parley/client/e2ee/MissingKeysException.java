@@ -1,10 +1,11 @@
 package dev.parley.client.e2ee;
 
+import dev.parley.base.ParleyException;
 import dev.parley.base.Stable;
 
 /** This device cannot encrypt, because it does not have the user's keys. */
 @Stable
-public final class MissingKeysException extends RuntimeException {
+public final class MissingKeysException extends ParleyException {
 
   private static final long serialVersionUID = 1;
 

@@ -3,7 +3,7 @@ package dev.parley.client.e2ee;
 import static dev.parley.client.Procedures.await;
 import static dev.parley.client.RefusedException.Reason.NODE_SYNCING;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.client.ApiException;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Receipt;
@@ -245,7 +245,8 @@ public final class OwnKeys {
     }
     return IdentityBlob.parse(blob)
         .or(() -> blob.isEmpty() ? Optional.of(IdentityBlob.EMPTY) : Optional.empty())
-        .orElseThrow(() -> new Malformed("identity", "has a format that this client doesn't know"));
+        .orElseThrow(
+            () -> new MalformedException("identity", "has a format that this client doesn't know"));
   }
 
   /**
@@ -303,7 +304,8 @@ public final class OwnKeys {
   /**
    * Imports the keys from the user's newest mnemonic, which is the second one after a reset.
    *
-   * @return fails with {@link Malformed} if the user's current keys do not derive from the mnemonic
+   * @return fails with {@link MalformedException} if the user's current keys do not derive from the
+   *     mnemonic
    */
   public Future<KeyStatus> importMnemonic(Mnemonic words) {
     return client.procedures().call(() -> importSecret(UserSecret.of(words)));
@@ -316,7 +318,7 @@ public final class OwnKeys {
 
   private static DeviceState withAnnounced(UserSecret secret, DeviceState state) {
     if (!state.own().announces(secret)) {
-      throw new Malformed("words", "do not lead to your current keys");
+      throw new MalformedException("words", "do not lead to your current keys");
     }
     return state.withSecret(secret, false);
   }

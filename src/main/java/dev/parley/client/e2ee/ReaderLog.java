@@ -1,6 +1,7 @@
 package dev.parley.client.e2ee;
 
 import dev.parley.client.RefusedException;
+import dev.parley.client.StorageException;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
@@ -8,7 +9,6 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.codec.CborOutput;
 import dev.parley.protocol.codec.CborReader;
 import dev.parley.protocol.membership.GroupState;
-import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -124,7 +124,7 @@ final class ReaderLog {
   private Bytes read(Hash chat) {
     try {
       return disk.readers(chat).read();
-    } catch (UncheckedIOException e) {
+    } catch (StorageException e) {
       return Bytes.EMPTY;
     }
   }
@@ -138,7 +138,7 @@ final class ReaderLog {
                 edit.accept(rows);
                 return encode(rows);
               });
-    } catch (UncheckedIOException | RefusedException e) {
+    } catch (StorageException | RefusedException e) {
       // Ignores the failed write, so that a full disk does not prevent chatting. The next
       // comparison finds the same change.
     }

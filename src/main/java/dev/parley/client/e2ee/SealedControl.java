@@ -1,6 +1,6 @@
 package dev.parley.client.e2ee;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.client.cipher.ByteReader;
 import dev.parley.client.cipher.ByteWriter;
 import dev.parley.client.cipher.Hkdf;
@@ -86,12 +86,12 @@ record SealedControl(boolean isShared, Hash keyId, Bytes salt, Bytes box) {
   }
 
   /**
-   * Decrypts the message; throws {@link Malformed} unless it authenticates for this key, chat and
-   * author.
+   * Decrypts the message; throws {@link MalformedException} unless it authenticates for this key,
+   * chat and author.
    */
   Draft open(ChatKey key, Hash chat, Address author) {
     if (key.isShared() != isShared || !key.id(chat).equals(keyId)) {
-      throw new Malformed("key", "is not the one that the message names");
+      throw new MalformedException("key", "is not the one that the message names");
     }
     byte[] header = header(isShared, keyId, salt);
     return PaddedContent.decode(

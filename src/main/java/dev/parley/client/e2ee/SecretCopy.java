@@ -2,7 +2,7 @@ package dev.parley.client.e2ee;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.client.cipher.ByteReader;
 import dev.parley.client.cipher.Hkdf;
 import dev.parley.client.cipher.OneTimeCipher;
@@ -51,7 +51,8 @@ public final class SecretCopy implements DeviceStore {
    *
    * @param copy the encrypted secret from the key file
    * @param save writes a new copy into the key file
-   * @throws Malformed if the copy is damaged, and the device has no secret to repair it with
+   * @throws MalformedException if the copy is damaged, and the device has no secret to repair it
+   *     with
    */
   public static DeviceStore keep(
       DeviceStore store, SigningKey key, @Nullable JsonObject copy, Consumer<JsonObject> save) {
@@ -67,7 +68,7 @@ public final class SecretCopy implements DeviceStore {
   private void restore(JsonObject copy, Device device) {
     try {
       copied = read(copy, key);
-    } catch (Malformed damaged) {
+    } catch (MalformedException damaged) {
       if (device.state().secret() == null) {
         throw damaged;
       }
@@ -134,8 +135,12 @@ public final class SecretCopy implements DeviceStore {
       byte[] salt = in.bytes(SALT_BYTES).view();
       return UserSecret.of(
           OneTimeCipher.open(key(key, salt), header(key, epoch), in.rest().view()));
-    } catch (ClassCastException | IllegalArgumentException | NullPointerException | Malformed e) {
-      throw new Malformed("the key file's copy of the secret for encrypted messages is damaged");
+    } catch (ClassCastException
+        | IllegalArgumentException
+        | NullPointerException
+        | MalformedException e) {
+      throw new MalformedException(
+          "the key file's copy of the secret for encrypted messages is damaged");
     }
   }
 

@@ -1,6 +1,6 @@
 package dev.parley.client.e2ee;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.client.cipher.Hkdf;
 import dev.parley.crypto.Mnemonic;
 import dev.parley.protocol.Bytes;
@@ -27,7 +27,7 @@ final class UserSecret {
 
   private UserSecret(byte[] secret, @Nullable Hash keyDigest) {
     if (secret.length != BYTES) {
-      throw new Malformed("secret", "must be " + BYTES + " bytes");
+      throw new MalformedException("secret", "must be " + BYTES + " bytes");
     }
     this.secret = secret.clone();
     this.keyDigest = keyDigest;

@@ -2,7 +2,7 @@ package dev.parley.client.events;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.LiveEvent.GroupChange;
 import dev.parley.client.LiveEvent.NewMessage;
@@ -71,7 +71,7 @@ public final class LiveEventReader {
         case "resync" -> new ResyncImpl(cursor(event), data(event).getString("reason", ""));
         default -> null;
       };
-    } catch (Malformed
+    } catch (MalformedException
         | IllegalArgumentException
         | ClassCastException
         | NullPointerException
@@ -120,7 +120,7 @@ public final class LiveEventReader {
    */
   private Recipient partner(Address author, Address peer) {
     if (!author.equals(self) && !peer.equals(self)) {
-      throw new Malformed("chat_id", "is that of others");
+      throw new MalformedException("chat_id", "is that of others");
     }
     return new Recipient.Peer(author.equals(self) ? peer : author);
   }
@@ -140,7 +140,7 @@ public final class LiveEventReader {
             ? partner(reader, Address.parse(RecordJson.text(data, "peer")))
             : new Recipient.Group(id);
     if (!chat.chat(self).equals(id)) {
-      throw new Malformed("chat_id", "does not derive from the two users");
+      throw new MalformedException("chat_id", "does not derive from the two users");
     }
     long position = Hlc.parse(RecordJson.text(data, "position"), "position");
     long hlc = Hlc.parse(RecordJson.text(data, "hlc"), "hlc");

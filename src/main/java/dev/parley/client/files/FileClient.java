@@ -2,7 +2,7 @@ package dev.parley.client.files;
 
 import static dev.parley.client.Procedures.await;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.client.ApiException;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.ParleyClientImpl;
@@ -109,7 +109,7 @@ public final class FileClient {
    */
   private static Content.Text longest(Recipient to, List<FileUpload> files, Content.Text text) {
     if (files.isEmpty()) {
-      throw new Malformed("files", "must not be empty");
+      throw new MalformedException("files", "must not be empty");
     }
     files.forEach(file -> Uploader.requireUnused(to, file));
     return text.withFiles(files.stream().map(FileUpload::file).toList())

@@ -1,10 +1,11 @@
 package dev.parley.client.files;
 
+import dev.parley.base.ParleyException;
 import dev.parley.base.Stable;
 
 /** A file cannot be sent or fetched. The message is meant for the user. */
 @Stable
-public final class FileException extends RuntimeException {
+public final class FileException extends ParleyException {
 
   private static final long serialVersionUID = 1;
 

@@ -1,6 +1,6 @@
 package dev.parley.client.files;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.client.ApiException;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
@@ -75,12 +75,12 @@ record FileRequests(ParleyClientImpl client, Recipient chat, Address author, Has
     for (Object item : json.getJsonArray("missing")) {
       JsonArray range = (JsonArray) item;
       if (range.size() != 2) {
-        throw new Malformed("missing", "must be pairs");
+        throw new MalformedException("missing", "must be pairs");
       }
       int from = range.getInteger(0);
       int to = range.getInteger(1);
       if (from < 0 || from > to || to > pieces) {
-        throw new Malformed("missing", "names pieces that the file does not have");
+        throw new MalformedException("missing", "names pieces that the file does not have");
       }
       missing.set(from, to);
     }

@@ -1,6 +1,6 @@
 package dev.parley.client.files;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.Stable;
 import dev.parley.client.content.Attachment;
 import dev.parley.client.content.AttachmentImpl;
@@ -68,12 +68,12 @@ public final class FileUpload {
    * Creates an upload of a file on this machine, which must not change until it is sent. This
    * method blocks.
    *
-   * @throws Malformed if the file is empty
+   * @throws MalformedException if the file is empty
    * @throws FileException if the file is too large
    */
   public static FileUpload of(Path file) throws IOException {
     if (Files.isDirectory(file)) {
-      throw new Malformed(file + " is a directory");
+      throw new MalformedException(file + " is a directory");
     }
     String name = file.getFileName().toString();
     if (Files.isRegularFile(file)) {
@@ -161,7 +161,7 @@ public final class FileUpload {
 
   private static void requireSize(String name, long size) {
     if (size == 0) {
-      throw new Malformed(name + " is empty");
+      throw new MalformedException(name + " is empty");
     } else if (size > Attachment.MAX_BYTES) {
       throw tooLarge(name, Attachment.MAX_BYTES);
     }

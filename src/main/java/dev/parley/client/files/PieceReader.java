@@ -3,7 +3,7 @@ package dev.parley.client.files;
 import static dev.parley.client.files.FileRequests.isRefusal;
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.cipher.PieceCipher;
 import dev.parley.client.content.Attachment;
@@ -75,7 +75,7 @@ final class PieceReader {
     byte[] slice;
     try {
       slice = cipher.open(index, piece, Slices.length(file.size(), index));
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       throw damaged();
     }
     long start = Slices.start(index);

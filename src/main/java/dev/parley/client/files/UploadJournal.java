@@ -1,13 +1,13 @@
 package dev.parley.client.files;
 
 import dev.parley.client.Recipient;
+import dev.parley.client.StorageException;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -80,7 +80,7 @@ final class UploadJournal {
             }
             all.subList(0, Math.max(0, all.size() - MAX_ENTRIES)).clear();
           });
-    } catch (UncheckedIOException e) {
+    } catch (StorageException e) {
       // Ignores the failed write, so that a full disk does not prevent sending. The upload just
       // cannot be resumed after a restart.
     }

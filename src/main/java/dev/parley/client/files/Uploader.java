@@ -9,6 +9,7 @@ import dev.parley.client.ClosedException;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.RefusedException;
+import dev.parley.client.StorageException;
 import dev.parley.client.UnconfirmedException;
 import dev.parley.client.cipher.PieceCipher;
 import dev.parley.client.content.Attachment;
@@ -72,6 +73,7 @@ final class Uploader {
   private static boolean mayBeStored(@Nullable Throwable failure) {
     return failure instanceof UnconfirmedException
         || failure instanceof ClosedException
+        || failure instanceof StorageException
         || failure instanceof UncheckedIOException;
   }
 

@@ -1,6 +1,6 @@
 package dev.parley.client.groups;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.Utf8;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
@@ -50,7 +50,7 @@ public record GroupInfo(String description, List<Pin> pins) {
       return termOf(op, Term.DESCRIPTION)
           .filter(value -> value.length <= MAX_DESCRIPTION_BYTES)
           .map(value -> Utf8.decode(value, 0, value.length, "description"));
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       return Optional.empty();
     }
   }
@@ -81,11 +81,12 @@ public record GroupInfo(String description, List<Pin> pins) {
     return pins;
   }
 
-  /** The terms that set a description. Throws {@link Malformed} if it is too long. */
+  /** The terms that set a description. Throws {@link MalformedException} if it is too long. */
   public static Terms termsOf(String description) {
     byte[] value = Utf8.encode(description, "description");
     if (value.length > MAX_DESCRIPTION_BYTES) {
-      throw new Malformed("description", "must have at most " + MAX_DESCRIPTION_BYTES + " bytes");
+      throw new MalformedException(
+          "description", "must have at most " + MAX_DESCRIPTION_BYTES + " bytes");
     }
     return Terms.NONE.with(Term.DESCRIPTION, Bytes.of(value));
   }

@@ -1,6 +1,6 @@
 package dev.parley.client.http;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.Utf8;
 import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.client.content.SendConditions;
@@ -132,7 +132,7 @@ public final class RecordJson {
   /**
    * Parses and verifies a message.
    *
-   * @throws Malformed if it is invalid, or not signed by its author
+   * @throws MalformedException if it is invalid, or not signed by its author
    */
   public static Message readMessage(JsonObject json) {
     Signed signed = signed(json, "author");
@@ -148,7 +148,7 @@ public final class RecordJson {
             directive(json),
             signed);
     if (!message.key().equals(hash(json, "msg_id"))) {
-      throw new Malformed("msg_id", "does not belong to the message");
+      throw new MalformedException("msg_id", "does not belong to the message");
     }
     return verified(message);
   }
@@ -174,7 +174,7 @@ public final class RecordJson {
             json.containsKey("terms") ? new Terms(bytes(json, "terms")) : Terms.NONE,
             signed);
     if (!op.key().equals(hash(json, "op_id"))) {
-      throw new Malformed("op_id", "does not belong to the op");
+      throw new MalformedException("op_id", "does not belong to the op");
     }
     return op;
   }
@@ -188,7 +188,7 @@ public final class RecordJson {
     Address peer = json.containsKey("peer") ? Address.parse(text(json, "peer")) : null;
     Signal signal = new Signal(hash(json, "chat_id"), peer, signed(json, "author", 0));
     if (!SIGNATURES.verify(signal)) {
-      throw new Malformed("sig", "is not a valid signature of the author");
+      throw new MalformedException("sig", "is not a valid signature of the author");
     }
     return signal;
   }
@@ -196,10 +196,10 @@ public final class RecordJson {
   private static <R extends SignedRecord> R verified(R record) {
     Signed signed = record.signed();
     if (Math.abs(Hlc.physicalMs(signed.hlc()) - signed.originTs()) > Limits.MAX_HLC_DISTANCE_MS) {
-      throw new Malformed("hlc", "is too far from the signed time");
+      throw new MalformedException("hlc", "is too far from the signed time");
     }
     if (!SIGNATURES.verify(record)) {
-      throw new Malformed("sig", "is not a valid signature of the author");
+      throw new MalformedException("sig", "is not a valid signature of the author");
     }
     return record;
   }
@@ -227,7 +227,7 @@ public final class RecordJson {
   public static String text(JsonObject json, String field) {
     String value = json.getString(field);
     if (value == null) {
-      throw new Malformed(field, "is missing");
+      throw new MalformedException(field, "is missing");
     }
     return value;
   }
@@ -235,7 +235,7 @@ public final class RecordJson {
   public static Number number(JsonObject json, String field) {
     Number value = json.getNumber(field);
     if (value == null) {
-      throw new Malformed(field, "is missing");
+      throw new MalformedException(field, "is missing");
     }
     return value;
   }
@@ -247,7 +247,7 @@ public final class RecordJson {
   public static List<Hash> hashes(JsonObject json, String field) {
     JsonArray array = json.getJsonArray(field);
     if (array == null) {
-      throw new Malformed(field, "is missing");
+      throw new MalformedException(field, "is missing");
     }
     return array.stream().map(id -> Hash.parse((String) id)).toList();
   }
@@ -260,7 +260,7 @@ public final class RecordJson {
     try {
       return Enum.valueOf(type, name.toUpperCase(Locale.ROOT));
     } catch (IllegalArgumentException e) {
-      throw new Malformed(field, "is unknown");
+      throw new MalformedException(field, "is unknown");
     }
   }
 
@@ -273,7 +273,7 @@ public final class RecordJson {
     try {
       return Bytes.of(Base64.getDecoder().decode(text(json, field)));
     } catch (IllegalArgumentException e) {
-      throw new Malformed(field, "must be base64");
+      throw new MalformedException(field, "must be base64");
     }
   }
 

@@ -1,6 +1,6 @@
 package dev.parley.client.http;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.client.ApiException;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.ConversationPage.Conversation;
@@ -55,8 +55,11 @@ public final class ResponseReader {
   public static <T> T read(JsonObject json, Function<JsonObject, T> parser) {
     try {
       return parser.apply(json);
-    } catch (Malformed | IllegalArgumentException | ClassCastException | NullPointerException e) {
-      throw new UntrustedResponseException(String.valueOf(e.getMessage()));
+    } catch (MalformedException
+        | IllegalArgumentException
+        | ClassCastException
+        | NullPointerException e) {
+      throw new UntrustedResponseException(String.valueOf(e.getMessage()), e);
     }
   }
 
@@ -82,7 +85,7 @@ public final class ResponseReader {
     for (JsonObject item : objects(json, "messages")) {
       try {
         messages.add(message(item, chat, isDialog));
-      } catch (Malformed | ClassCastException e) {
+      } catch (MalformedException | ClassCastException e) {
         rejected.add(
             new RejectedImpl(
                 String.valueOf(item.getValue("msg_id")), String.valueOf(e.getMessage())));
@@ -96,7 +99,7 @@ public final class ResponseReader {
     Message message = RecordJson.readMessage(json);
     // Checks the kind too, since anybody can sign a group message with the id of a dialog.
     if (!message.chat().equals(chat) || (message.kind() == ChatKind.DM) != isDialog) {
-      throw new Malformed("chat_id", "is another chat's");
+      throw new MalformedException("chat_id", "is another chat's");
     }
     return message;
   }
@@ -112,12 +115,12 @@ public final class ResponseReader {
     ChatKind kind = RecordJson.kind(json);
     Address peer = kind == ChatKind.DM ? Address.parse(RecordJson.text(json, "peer")) : null;
     if (peer != null && !chat.equals(Ids.dmChat(self, peer))) {
-      throw new Malformed("chat_id", "does not derive from the two users");
+      throw new MalformedException("chat_id", "does not derive from the two users");
     }
     JsonObject newest = json.getJsonObject("last");
     Message last = newest == null ? null : message(newest, chat, peer != null);
     if (last != null && last.kind() != kind) {
-      throw new Malformed("kind", "is not that of the conversation");
+      throw new MalformedException("kind", "is not that of the conversation");
     }
     return new ConversationImpl(
         chat,
@@ -170,7 +173,7 @@ public final class ResponseReader {
   public static Identity identity(JsonObject json, Address user) {
     Identity identity = RecordJson.readIdentity(json);
     if (!identity.author().equals(user)) {
-      throw new Malformed("address", "is another user's");
+      throw new MalformedException("address", "is another user's");
     }
     return identity;
   }
@@ -178,11 +181,11 @@ public final class ResponseReader {
   public static List<Identity> identities(JsonObject json, Set<Address> users) {
     List<JsonObject> items = objects(json, "identities");
     if (items.size() > users.size()) {
-      throw new Malformed("identities", "are more than were asked for");
+      throw new MalformedException("identities", "are more than were asked for");
     }
     List<Identity> identities = items.stream().map(RecordJson::readIdentity).toList();
     if (!identities.stream().map(Identity::author).allMatch(users::contains)) {
-      throw new Malformed("address", "is another user's");
+      throw new MalformedException("address", "is another user's");
     }
     return identities;
   }
@@ -194,7 +197,7 @@ public final class ResponseReader {
    */
   public static Receipt receipt(JsonObject json, @Nullable String id, SignedRecord sent) {
     if (id != null && !RecordJson.hash(json, id).equals(sent.key())) {
-      throw new Malformed(id, "is not what was sent");
+      throw new MalformedException(id, "is not what was sent");
     }
     return new ReceiptImpl(
         sent.key(),
@@ -208,7 +211,7 @@ public final class ResponseReader {
   public static Receipt opReceipt(JsonObject json, List<MemberOp> sent) {
     List<JsonObject> results = objects(json, "results");
     if (results.size() != sent.size()) {
-      throw new Malformed("results", "must be one for each op");
+      throw new MalformedException("results", "must be one for each op");
     }
     requireAccepted(json);
     return receipt(results.get(0), "op_id", sent.get(0));
@@ -275,7 +278,7 @@ public final class ResponseReader {
     // Validates the cursor, since it is stored and may be sent to another node, which must not
     // reject it.
     if (!OPS_CURSOR.matcher(cursor).matches()) {
-      throw new Malformed("cursor", "must be up to 16 parts of 32 hex digits");
+      throw new MalformedException("cursor", "must be up to 16 parts of 32 hex digits");
     }
     return cursor;
   }
@@ -322,7 +325,7 @@ public final class ResponseReader {
   public static List<JsonObject> objects(JsonObject json, String field) {
     JsonArray array = json.getJsonArray(field);
     if (array == null) {
-      throw new Malformed(field, "is missing");
+      throw new MalformedException(field, "is missing");
     }
     return IntStream.range(0, array.size()).mapToObj(array::getJsonObject).toList();
   }

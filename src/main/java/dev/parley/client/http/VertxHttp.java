@@ -2,7 +2,7 @@ package dev.parley.client.http;
 
 import dev.parley.base.BaseUrl;
 import dev.parley.base.HttpsProxy;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.http.HttpTransport.Response;
@@ -130,7 +130,7 @@ public final class VertxHttp implements HttpTransport.Http {
       HttpClient client, URI node, RequestOptions target) {
     try {
       HttpsProxy.forUrl(node).map(VertxHttp::options).ifPresent(target::setProxyOptions);
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       return Future.failedFuture(e);
     }
     return client.request(target);

@@ -2,7 +2,7 @@ package dev.parley.client.media;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.protocol.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
@@ -27,7 +27,7 @@ public final class ProfilePicture {
   /**
    * Strips a picture's metadata for publishing. An empty file stays empty.
    *
-   * @throws Malformed if the file is not a valid profile picture
+   * @throws MalformedException if the file is not a valid profile picture
    */
   public static Bytes prepare(byte[] file) {
     if (file.length == 0) {
@@ -36,7 +36,7 @@ public final class ProfilePicture {
     byte[] bare = Picture.of(file).isPresent() ? PictureMetadata.remove(file) : file;
     Optional<String> defect = defect(bare);
     if (defect.isPresent()) {
-      throw new Malformed("the picture", defect.get());
+      throw new MalformedException("the picture", defect.get());
     }
     return Bytes.of(bare);
   }

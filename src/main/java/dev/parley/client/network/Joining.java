@@ -2,7 +2,7 @@ package dev.parley.client.network;
 
 import static dev.parley.client.Procedures.await;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.client.ApiException;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
@@ -86,12 +86,12 @@ final class Joining {
     if (network != null
         && (network.kind() != ChatKind.NETWORK
             || link.form() == Form.NETWORK && !link.leadsTo(network.chat()))) {
-      throw new Malformed("network", "is not the one that the link leads to");
+      throw new MalformedException("network", "is not the one that the link leads to");
     }
     if (group != null
         && (group.kind() != ChatKind.GROUP && group.kind() != ChatKind.CHANNEL
             || !link.leadsTo(group.chat()))) {
-      throw new Malformed("group", "is not the one that the link leads to");
+      throw new MalformedException("group", "is not the one that the link leads to");
     }
     boolean forNodes = link.form() == Form.NETWORK && roster.getBoolean("for_nodes", false);
     return new LinkPreview(
@@ -113,7 +113,7 @@ final class Joining {
       return reported;
     }
     if (reported != null && !Arrays.equals(reported.address().view(), link.lead().view())) {
-      throw new Malformed("inviter", "is not the one that the link names");
+      throw new MalformedException("inviter", "is not the one that the link names");
     }
     return reported != null ? reported : new Inviter(Address.of(link.lead().view()), "");
   }
@@ -202,7 +202,7 @@ final class Joining {
     ResponseReader.requireAccepted(json);
     List<JsonObject> results = ResponseReader.objects(json, "results");
     if (results.isEmpty()) {
-      throw new Malformed("results", "must be one for each op");
+      throw new MalformedException("results", "must be one for each op");
     }
     JsonObject last = results.get(results.size() - 1);
     boolean isKnown = RecordJson.text(last, "status").equals("known");

@@ -1,6 +1,6 @@
 package dev.parley.client.network;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import java.time.Duration;
 
 /**
@@ -24,10 +24,10 @@ public record LinkOptions(int uses, Duration lifetime) {
 
   public LinkOptions {
     if (uses < 1) {
-      throw new Malformed("a link needs at least 1 use");
+      throw new MalformedException("a link needs at least 1 use");
     }
     if (lifetime.isNegative() || lifetime.isZero() || lifetime.compareTo(LONGEST) > 0) {
-      throw new Malformed("a link must expire in the future, and within ten years");
+      throw new MalformedException("a link must expire in the future, and within ten years");
     }
   }
 

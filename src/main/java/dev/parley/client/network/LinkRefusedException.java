@@ -1,12 +1,13 @@
 package dev.parley.client.network;
 
+import dev.parley.base.ParleyException;
 import dev.parley.base.Stable;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** An invite link was rejected. The message tells the user why, and whom to ask. */
 @Stable
-public final class LinkRefusedException extends RuntimeException {
+public final class LinkRefusedException extends ParleyException {
 
   public enum Reason {
     /** The node does not know the link. */

@@ -6,7 +6,7 @@ import static dev.parley.client.RefusedException.Reason.LIMIT_EXCEEDED;
 import static dev.parley.client.RefusedException.Reason.NOT_ALLOWED;
 import static dev.parley.client.RefusedException.Reason.NOT_FOUND;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.client.ApiException;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Receipt;
@@ -114,7 +114,7 @@ final class ListedGroupCalls {
     try {
       join(group);
       return true;
-    } catch (ApiException | RefusedException | Malformed e) {
+    } catch (ApiException | RefusedException | MalformedException e) {
       if (Retries.isTemporary(e)) {
         throw e;
       }

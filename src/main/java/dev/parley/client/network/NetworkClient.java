@@ -5,7 +5,7 @@ import static dev.parley.client.RefusedException.Reason.NOT_ALLOWED;
 import static dev.parley.client.RefusedException.Reason.NOT_FOUND;
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.client.ApiException;
 import dev.parley.client.ManyJoinsException;
 import dev.parley.client.MemberPage.Member;
@@ -386,7 +386,7 @@ public final class NetworkClient {
    */
   public Future<Receipt> purge(Purge purge) {
     if (purge.isEmpty()) {
-      return Future.failedFuture(new Malformed("a purge must name something"));
+      return Future.failedFuture(new MalformedException("a purge must name something"));
     }
     return procedures.call(
         () -> {

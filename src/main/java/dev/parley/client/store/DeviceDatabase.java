@@ -1,9 +1,10 @@
 package dev.parley.client.store;
 
+import dev.parley.client.StorageException;
 import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.LateInit;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.SecretFile;
 import java.io.IOException;
 import java.lang.ref.Cleaner;
@@ -265,7 +266,7 @@ final class DeviceDatabase {
           "SELECT content FROM documents WHERE id = ?",
           row -> cipher.open(KEY_CHECK, row.getBytes(1)),
           KEY_CHECK);
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       throw new StorageException(file + " belongs to another key, or is damaged. Move it away", e);
     }
   }

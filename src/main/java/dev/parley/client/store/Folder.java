@@ -2,7 +2,7 @@ package dev.parley.client.store;
 
 import static dev.parley.client.RefusedException.Reason.LIMIT_EXCEEDED;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.client.RefusedException;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.protocol.Bytes;
@@ -80,7 +80,7 @@ final class Folder {
   private Bytes open(long id, byte[] sealed) {
     try {
       return Bytes.of(database.cipher.open(id, sealed));
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       throw database.damaged(e);
     }
   }

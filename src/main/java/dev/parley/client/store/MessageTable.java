@@ -1,6 +1,7 @@
 package dev.parley.client.store;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
+import dev.parley.client.StorageException;
 import dev.parley.client.content.Content;
 import dev.parley.client.conversation.Posted;
 import dev.parley.client.store.StoredMessage.Kind;
@@ -344,7 +345,7 @@ final class MessageTable {
     long id = row.getLong(2);
     try {
       return StoredMessage.decode(cipher.open(id ^ chat, row.getBytes(5)));
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       Position position = Position.ofColumns(row.getLong(3), row.getLong(4));
       repairs.add(() -> removeDamaged(chat, id, position));
       return null;

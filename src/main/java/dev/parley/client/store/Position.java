@@ -1,6 +1,6 @@
 package dev.parley.client.store;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.clock.Hlc;
 import dev.parley.protocol.records.Message;
@@ -44,7 +44,7 @@ public record Position(long hlc, long prefix) implements Comparable<Position> {
               Hlc.parse(cursor.substring(0, dash), "after"),
               (long) HexFormat.fromHexDigits(cursor, dash + 1, cursor.length()) << Integer.SIZE);
     } catch (IllegalArgumentException e) {
-      throw new Malformed("after", "must be the next of the previous page, or an hlc");
+      throw new MalformedException("after", "must be the next of the previous page, or an hlc");
     }
   }
 

@@ -3,6 +3,7 @@ package dev.parley.client.store;
 import static java.util.Objects.requireNonNull;
 
 import dev.parley.client.Recipient;
+import dev.parley.client.StorageException;
 import dev.parley.client.conversation.MessageView;
 import dev.parley.client.conversation.PurgeIndex;
 import dev.parley.client.e2ee.DeviceStore;

@@ -1,6 +1,6 @@
 package dev.parley.client.store;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.SipHash;
 import dev.parley.client.cipher.ByteWriter;
 import dev.parley.client.cipher.Hkdf;
@@ -45,10 +45,10 @@ final class RowCipher {
     return join(nonce, OneTimeCipher.seal(join(key, nonce), header(row), content));
   }
 
-  /** Decrypts a row's content; throws {@link Malformed} if authentication fails. */
+  /** Decrypts a row's content; throws {@link MalformedException} if authentication fails. */
   byte[] open(long row, byte @Nullable [] sealed) {
     if (sealed == null || sealed.length < NONCE_BYTES) {
-      throw new Malformed("row", "is too short");
+      throw new MalformedException("row", "is too short");
     }
     byte[] box = Arrays.copyOfRange(sealed, NONCE_BYTES, sealed.length);
     return OneTimeCipher.open(join(key, Arrays.copyOf(sealed, NONCE_BYTES)), header(row), box);

@@ -1,6 +1,6 @@
 package dev.parley.client.store;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.codec.CborReader;
 import dev.parley.protocol.records.Domain;
@@ -60,7 +60,7 @@ public final class SignedCopies {
     try {
       byte[] content = database.cipher.open(row.getLong(1), row.getBytes(2));
       return (Message) RecordCodec.read(Domain.MESSAGES, new CborReader(content));
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       return null;
     }
   }

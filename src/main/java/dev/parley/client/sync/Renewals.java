@@ -2,7 +2,7 @@ package dev.parley.client.sync;
 
 import static dev.parley.client.Procedures.await;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
@@ -113,7 +113,7 @@ final class Renewals {
       return Optional.of(renewal)
           .filter(one -> one.type() == TYPE)
           .map(one -> ResponseReader.message(new JsonObject(one.text()), one.chat(), false));
-    } catch (DecodeException | Malformed | ClassCastException junk) {
+    } catch (DecodeException | MalformedException | ClassCastException junk) {
       return Optional.empty();
     }
   }

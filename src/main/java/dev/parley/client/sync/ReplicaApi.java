@@ -3,7 +3,7 @@ package dev.parley.client.sync;
 import static dev.parley.client.Procedures.await;
 
 import dev.parley.base.Chunks;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.MessagePage.Rejected;
 import dev.parley.client.ParleyClientImpl;
@@ -66,7 +66,7 @@ final class ReplicaApi {
       try {
         return Position.of(
             Hlc.parse(RecordJson.text(json, "hlc"), "hlc"), RecordJson.hash(json, "msg_id"));
-      } catch (Malformed | ClassCastException e) {
+      } catch (MalformedException | ClassCastException e) {
         return null;
       }
     }
@@ -78,7 +78,10 @@ final class ReplicaApi {
     @Nullable Message verify(Recipient chat, Address self, List<Rejected> rejected) {
       try {
         return ResponseReader.message(json, chat.chat(self), chat instanceof Recipient.Peer);
-      } catch (Malformed | ClassCastException | IllegalArgumentException | NullPointerException e) {
+      } catch (MalformedException
+          | ClassCastException
+          | IllegalArgumentException
+          | NullPointerException e) {
         rejected.add(
             new RejectedImpl(
                 String.valueOf(json.getValue("msg_id")), String.valueOf(e.getMessage())));
@@ -121,14 +124,14 @@ final class ReplicaApi {
     Position start =
         json.getString("next") == null ? floor : Position.before(json.getString("next"));
     if (!start.isBefore(before)) {
-      throw new Malformed("its pages of messages do not advance");
+      throw new MalformedException("its pages of messages do not advance");
     }
     return start;
   }
 
   private static <T> List<T> atMost(int limit, List<T> items) {
     if (items.size() > limit) {
-      throw new Malformed("it lists more than was asked for");
+      throw new MalformedException("it lists more than was asked for");
     }
     return items;
   }
@@ -164,7 +167,7 @@ final class ReplicaApi {
                   List<JsonObject> answers =
                       atMost(questions.size(), ResponseReader.objects(json, "chats"));
                   if (answers.isEmpty()) {
-                    throw new Malformed("chats", "must not be empty");
+                    throw new MalformedException("chats", "must not be empty");
                   }
                   return IntStream.range(0, answers.size())
                       .mapToObj(i -> comparison(answers.get(i), questions.get(i)))

@@ -12,7 +12,7 @@ import dev.parley.compat.demos.server.l2ps.L2psVerticle;
 import dev.parley.compat.demos.server.signaling.SignalingServices;
 import dev.parley.compat.demos.server.signaling.SignalingVerticle;
 import dev.parley.libp2p.keys.PrivateKey;
-import dev.parley.node.CannotStart;
+import dev.parley.node.CannotStartException;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.Warning;
 import dev.parley.node.config.Extension;
@@ -129,8 +129,8 @@ final class DemosServers implements Extension.Servers {
   private static <T> Future<T> explained(String role, Throwable failure) {
     return failure instanceof IOException
         ? Future.failedFuture(
-            new CannotStart(
-                CannotStart.Reason.PORT_UNAVAILABLE,
+            new CannotStartException(
+                CannotStartException.Reason.PORT_UNAVAILABLE,
                 "cannot listen for " + role + ": " + failure.getMessage(),
                 failure))
         : Future.failedFuture(failure);

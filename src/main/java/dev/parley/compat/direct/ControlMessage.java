@@ -1,6 +1,6 @@
 package dev.parley.compat.direct;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Signature;
 import io.vertx.core.buffer.Buffer;
@@ -33,13 +33,13 @@ sealed interface ControlMessage {
   /**
    * Decodes a control message.
    *
-   * @throws Malformed if it is invalid
+   * @throws MalformedException if it is invalid
    */
   static ControlMessage decode(byte[] text) {
     try {
       return Encoding.read(Buffer.buffer(text));
     } catch (IndexOutOfBoundsException e) {
-      throw new Malformed("control", "is too short");
+      throw new MalformedException("control", "is too short");
     }
   }
 

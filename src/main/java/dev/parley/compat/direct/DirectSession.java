@@ -2,7 +2,7 @@ package dev.parley.compat.direct;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.netty.Channels;
 import dev.parley.compat.direct.ControlMessage.Goodbye;
 import dev.parley.compat.direct.ControlMessage.Ping;
@@ -278,7 +278,7 @@ public final class DirectSession {
     ControlMessage control;
     try {
       control = ControlMessage.decode(text);
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       damaged(Flaw.MEANINGLESS);
       return;
     }

@@ -1,6 +1,6 @@
 package dev.parley.libp2p.address;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.PercentEncoding;
 import dev.parley.libp2p.keys.PeerId;
 import io.netty.util.NetUtil;
@@ -63,7 +63,7 @@ public enum AddressProtocol {
     if (label.equals("ipfs")) {
       return P2P;
     }
-    throw new Malformed("no address protocol is called '" + label + "'");
+    throw new MalformedException("no address protocol is called '" + label + "'");
   }
 
   static AddressProtocol coded(long code) {
@@ -72,7 +72,7 @@ public enum AddressProtocol {
         return protocol;
       }
     }
-    throw new Malformed("no address protocol has the code " + code);
+    throw new MalformedException("no address protocol has the code " + code);
   }
 
   public String label() {
@@ -132,14 +132,14 @@ public enum AddressProtocol {
 
   private static int number(String value, int max) {
     if (!NUMBER.matcher(value).matches() || Integer.parseInt(value) > max) {
-      throw new Malformed("'" + value + "' is not a number from 0 to " + max);
+      throw new MalformedException("'" + value + "' is not a number from 0 to " + max);
     }
     return Integer.parseInt(value);
   }
 
   private static String prefixLength(int value) {
     if (value > MAX_PREFIX_LENGTH) {
-      throw new Malformed("no address has " + value + " bits");
+      throw new MalformedException("no address has " + value + " bits");
     }
     return Integer.toString(value);
   }
@@ -150,9 +150,9 @@ public enum AddressProtocol {
         return multihash(Base64.getUrlDecoder().decode(value.substring(1)));
       }
     } catch (IllegalArgumentException e) {
-      throw new Malformed("a certificate hash is not base64");
+      throw new MalformedException("a certificate hash is not base64");
     }
-    throw new Malformed("a certificate hash is written in base64url with a 'u' in front");
+    throw new MalformedException("a certificate hash is written in base64url with a 'u' in front");
   }
 
   /**
@@ -160,21 +160,22 @@ public enum AddressProtocol {
    */
   private static byte[] multihash(byte[] value) {
     if (value.length < 2) {
-      throw new Malformed("a certificate hash is a multihash");
+      throw new MalformedException("a certificate hash is a multihash");
     }
     return value;
   }
 
   private static byte[] path(byte[] value) {
     if (value.length == 0 || value.length > MAX_NAME) {
-      throw new Malformed("a path has 1 to " + MAX_NAME + " bytes");
+      throw new MalformedException("a path has 1 to " + MAX_NAME + " bytes");
     }
     return value;
   }
 
   private static byte[] name(String value) {
     if (!NAME.matcher(value).matches()) {
-      throw new Malformed("a name has 1 to " + MAX_NAME + " characters, none of them blank");
+      throw new MalformedException(
+          "a name has 1 to " + MAX_NAME + " characters, none of them blank");
     }
     return value.getBytes(StandardCharsets.UTF_8);
   }
@@ -186,7 +187,7 @@ public enum AddressProtocol {
       name(text);
       return text;
     } catch (CharacterCodingException e) {
-      throw new Malformed("a name is not UTF-8");
+      throw new MalformedException("a name is not UTF-8");
     }
   }
 }

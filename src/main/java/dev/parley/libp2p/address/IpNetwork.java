@@ -1,6 +1,6 @@
 package dev.parley.libp2p.address;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import io.netty.util.NetUtil;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +15,7 @@ public record IpNetwork(long high, long low, int prefix) {
 
   public IpNetwork {
     if (prefix < 0 || prefix > 128) {
-      throw new Malformed("a network's prefix has 0 to 128 bits");
+      throw new MalformedException("a network's prefix has 0 to 128 bits");
     }
     high &= mask(prefix);
     low &= mask(prefix - 64);
@@ -30,7 +30,7 @@ public record IpNetwork(long high, long low, int prefix) {
     int slash = text.indexOf('/');
     IpNetwork ip = ofIp(slash < 0 ? text : text.substring(0, slash));
     if (ip == null) {
-      throw new Malformed("'" + text + "' is not a network such as 10.0.0.0/8");
+      throw new MalformedException("'" + text + "' is not a network such as 10.0.0.0/8");
     }
     if (slash < 0) {
       return ip;
@@ -38,7 +38,8 @@ public record IpNetwork(long high, long low, int prefix) {
     int most = ip.isIp4() ? 32 : 128;
     String bits = text.substring(slash + 1);
     if (!bits.matches("\\d{1,3}") || Integer.parseInt(bits) > most) {
-      throw new Malformed("the prefix of a network such as '" + text + "' is at most " + most);
+      throw new MalformedException(
+          "the prefix of a network such as '" + text + "' is at most " + most);
     }
     return new IpNetwork(ip.high, ip.low, Integer.parseInt(bits) + 128 - most);
   }

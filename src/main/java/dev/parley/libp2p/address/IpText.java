@@ -1,6 +1,6 @@
 package dev.parley.libp2p.address;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import io.netty.util.NetUtil;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -40,7 +40,7 @@ final class IpText {
     byte[] address =
         form.matcher(text).matches() ? NetUtil.createByteArrayFromIpAddressString(text) : null;
     if (address == null) {
-      throw new Malformed("'" + text + "' is not an IP address of that kind");
+      throw new MalformedException("'" + text + "' is not an IP address of that kind");
     }
     return address;
   }

@@ -1,6 +1,6 @@
 package dev.parley.libp2p.address;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.keys.PeerId;
 import dev.parley.libp2p.wire.Varint;
 import io.netty.buffer.ByteBuf;
@@ -48,18 +48,18 @@ public final class Multiaddr {
 
   private Multiaddr(List<Part> parts) {
     if (parts.isEmpty() || parts.size() > MAX_PARTS) {
-      throw new Malformed("an address names 1 to " + MAX_PARTS + " protocols");
+      throw new MalformedException("an address names 1 to " + MAX_PARTS + " protocols");
     }
     this.encoded = encode(parts);
     this.shortParts = parts.size() <= 3 && encoded.length <= 100 ? List.copyOf(parts) : null;
     if (encoded.length > MAX_LENGTH) {
-      throw new Malformed("an address has at most " + MAX_LENGTH + " bytes");
+      throw new MalformedException("an address has at most " + MAX_LENGTH + " bytes");
     }
   }
 
   public static Multiaddr parse(String text) {
     if (text.length() > 3 * MAX_LENGTH || !text.startsWith("/")) {
-      throw new Malformed("an address looks like /ip4/127.0.0.1/tcp/4001");
+      throw new MalformedException("an address looks like /ip4/127.0.0.1/tcp/4001");
     }
     String[] words = text.substring(1).split("/", 2 * MAX_PARTS + 2);
     int end =
@@ -68,7 +68,7 @@ public final class Multiaddr {
     for (int i = 0; i < end; i++) {
       AddressProtocol protocol = AddressProtocol.named(words[i]);
       if (protocol.takesValue() && ++i == end) {
-        throw new Malformed("/" + protocol.label() + " needs a value behind it");
+        throw new MalformedException("/" + protocol.label() + " needs a value behind it");
       }
       String value = protocol.takesValue() ? protocol.read(protocol.write(words[i])) : "";
       parts.add(new Part(protocol, value));
@@ -84,13 +84,13 @@ public final class Multiaddr {
     try {
       return ofUrl(new URI(text));
     } catch (URISyntaxException e) {
-      throw new Malformed("a node's URL looks like https://chat.example.org");
+      throw new MalformedException("a node's URL looks like https://chat.example.org");
     }
   }
 
   public static Multiaddr decode(byte[] encoded) {
     if (encoded.length > MAX_LENGTH) {
-      throw new Malformed("an address has at most " + MAX_LENGTH + " bytes");
+      throw new MalformedException("an address has at most " + MAX_LENGTH + " bytes");
     }
     return new Multiaddr(decodeParts(encoded));
   }
@@ -102,7 +102,7 @@ public final class Multiaddr {
       AddressProtocol protocol = AddressProtocol.coded(number(source));
       int length = protocol.fixedLength() >= 0 ? protocol.fixedLength() : (int) number(source);
       if (length < 0 || length > source.readableBytes()) {
-        throw new Malformed("/" + protocol.label() + " reaches beyond the address");
+        throw new MalformedException("/" + protocol.label() + " reaches beyond the address");
       }
       byte[] value = new byte[length];
       source.readBytes(value);
@@ -114,7 +114,7 @@ public final class Multiaddr {
   private static long number(ByteBuf source) {
     long number = Varint.tryRead(source, 4);
     if (number == Varint.INCOMPLETE) {
-      throw new Malformed("an address ends inside a number");
+      throw new MalformedException("an address ends inside a number");
     }
     return number;
   }
@@ -143,7 +143,7 @@ public final class Multiaddr {
    * The WebSocket address of a URL: {@code https://example.org} is {@code
    * /dns/example.org/tcp/443/tls/ws}.
    *
-   * @throws Malformed if it is not a URL of HTTP or WebSocket
+   * @throws MalformedException if it is not a URL of HTTP or WebSocket
    */
   public static Multiaddr ofUrl(URI url) {
     return WebSocketAddress.of(url).multiaddr();

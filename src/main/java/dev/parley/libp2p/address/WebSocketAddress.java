@@ -2,7 +2,7 @@ package dev.parley.libp2p.address;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.PercentEncoding;
 import dev.parley.libp2p.address.Multiaddr.Part;
 import java.net.URI;
@@ -67,12 +67,12 @@ public record WebSocketAddress(Multiaddr socket, boolean tls, String name, Strin
    * Reads the URL of a node. A path gets a slash at its end, since a reverse proxy passes {@code
    * /chat/} to the node as {@code /}, but may not pass {@code /chat}.
    *
-   * @throws Malformed if it is not a URL of HTTP or WebSocket
+   * @throws MalformedException if it is not a URL of HTTP or WebSocket
    */
   public static WebSocketAddress of(URI url) {
     String scheme = url.getScheme() == null ? "" : url.getScheme().toLowerCase(Locale.ROOT);
     if (!scheme.matches("https?|wss?") || url.getHost() == null) {
-      throw new Malformed("a node's URL looks like https://chat.example.org");
+      throw new MalformedException("a node's URL looks like https://chat.example.org");
     }
     boolean tls = scheme.equals("https") || scheme.equals("wss");
     int port = url.getPort() >= 0 ? url.getPort() : defaultPort(tls);

@@ -2,7 +2,7 @@ package dev.parley.libp2p.gossipsub;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.gossipsub.EncodedMessage.Parts;
 import dev.parley.libp2p.keys.PeerId;
@@ -66,7 +66,7 @@ final class Authenticity {
     try {
       message.authored(PeerId.of(parts.from()));
       return parts.sequence().length == SEQUENCE_LENGTH;
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       return false;
     }
   }
@@ -93,7 +93,7 @@ final class Authenticity {
       boolean right =
           publisher.verify(message.preimage(PREFIX), requireNonNull(message.parts().signature()));
       return right ? Validation.ACCEPT : Validation.REJECT;
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       return Validation.REJECT;
     }
   }

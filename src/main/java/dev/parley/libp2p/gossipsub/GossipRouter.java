@@ -1,6 +1,6 @@
 package dev.parley.libp2p.gossipsub;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.SipHash;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
@@ -190,7 +190,7 @@ final class GossipRouter {
     incoming.tooLong(peer, length);
   }
 
-  void malformed(Peer peer, Malformed reason) {
+  void malformed(Peer peer, MalformedException reason) {
     incoming.malformed(peer, reason);
   }
 

@@ -1,6 +1,6 @@
 package dev.parley.libp2p.gossipsub;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.PeerInfo;
@@ -143,7 +143,7 @@ final class HostStreams implements PeerListener, RouterHost {
       if (!host.addressBook().addresses(peer).isEmpty()) {
         dial(peer);
       }
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       LOG.debug("a malformed peer record in a PRUNE: {}", e.getMessage());
     }
   }

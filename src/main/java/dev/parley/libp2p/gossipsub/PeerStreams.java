@@ -3,7 +3,7 @@ package dev.parley.libp2p.gossipsub;
 import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.Backoff;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.netty.Buffers;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
@@ -250,7 +250,7 @@ final class PeerStreams implements PeerLink {
   private void unreadable(FramedStream from, Throwable failure) {
     if (isRead(from)) {
       inbound.remove(from.stream().connection());
-      router.malformed(peer, new Malformed(String.valueOf(failure.getMessage())));
+      router.malformed(peer, new MalformedException(String.valueOf(failure.getMessage())));
     }
   }
 

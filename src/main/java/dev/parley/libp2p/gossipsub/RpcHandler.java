@@ -1,6 +1,6 @@
 package dev.parley.libp2p.gossipsub;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.gossipsub.Rpc.Prune;
 import java.util.Collection;
@@ -94,7 +94,7 @@ final class RpcHandler {
     Rpc rpc;
     try {
       rpc = reader.read(encoded, peer.id);
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       malformed(peer, e);
       return;
     }
@@ -185,7 +185,7 @@ final class RpcHandler {
     banIfHostile(peer);
   }
 
-  void malformed(Peer peer, Malformed reason) {
+  void malformed(Peer peer, MalformedException reason) {
     LOG.debug("{} sent an unreadable RPC: {}", peer, reason.getMessage());
     peer.fault = "its gossip cannot be read";
     counters.malformed++;

@@ -1,7 +1,7 @@
 package dev.parley.libp2p.gossipsub;
 
 import dev.parley.base.LateInit;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.SipHash;
 import dev.parley.libp2p.gossipsub.EncodedMessage.Parts;
 import dev.parley.libp2p.gossipsub.Rpc.Announcement;
@@ -280,7 +280,7 @@ final class RpcReader {
 
   private static void check(boolean within, String what) {
     if (!within) {
-      throw new Malformed("an RPC has too many " + what);
+      throw new MalformedException("an RPC has too many " + what);
     }
   }
 }

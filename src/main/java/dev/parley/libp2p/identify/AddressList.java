@@ -1,6 +1,6 @@
 package dev.parley.libp2p.identify;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.keys.PeerId;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ final class AddressList {
   static @Nullable Multiaddr read(byte[] encoded) {
     try {
       return Multiaddr.decode(encoded);
-    } catch (Malformed unheardOf) {
+    } catch (MalformedException unheardOf) {
       return null;
     }
   }

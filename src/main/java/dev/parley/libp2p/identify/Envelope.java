@@ -1,6 +1,6 @@
 package dev.parley.libp2p.identify;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.keys.KeyType;
 import dev.parley.libp2p.keys.PrivateKey;
 import dev.parley.libp2p.keys.PublicKey;
@@ -37,7 +37,7 @@ public record Envelope(PublicKey key, byte[] payloadType, byte[] payload, byte[]
   /** Reads an envelope without checking its signature. */
   public static Envelope decode(byte[] encoded) {
     if (encoded.length > MAX_LENGTH) {
-      throw new Malformed("an envelope has at most " + MAX_LENGTH + " bytes");
+      throw new MalformedException("an envelope has at most " + MAX_LENGTH + " bytes");
     }
     PublicKey key = null;
     byte[] payloadType = null;
@@ -54,7 +54,7 @@ public record Envelope(PublicKey key, byte[] payloadType, byte[] payload, byte[]
       }
     }
     if (key == null || payloadType == null || payload == null || signature == null) {
-      throw new Malformed("an envelope has a key, a type, a payload and a signature");
+      throw new MalformedException("an envelope has a key, a type, a payload and a signature");
     }
     return new Envelope(key, payloadType, payload, signature);
   }

@@ -2,7 +2,7 @@ package dev.parley.libp2p.identify;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Libp2pException;
@@ -141,7 +141,7 @@ public final class Identify {
 
   private void notIdentified(IdentifyExchange peer, Throwable failure) {
     LOG.debug("{} did not answer identify: {}", peer.connection.remotePeer(), failure.toString());
-    boolean hopeless = failure instanceof Malformed || isUnsupported(failure);
+    boolean hopeless = failure instanceof MalformedException || isUnsupported(failure);
     if (!hopeless && peer.asked < MAX_ATTEMPTS && !isOver(peer)) {
       loop.schedule(peer.asked * options.timeoutMillis(), () -> ask(peer));
     }

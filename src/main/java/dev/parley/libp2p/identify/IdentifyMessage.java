@@ -1,6 +1,6 @@
 package dev.parley.libp2p.identify;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.keys.KeyType;
 import dev.parley.libp2p.wire.ProtoReader;
@@ -73,7 +73,7 @@ final class IdentifyMessage {
   /** Merges one received frame into the message. */
   void merge(byte[] frame) {
     if (frame.length > MAX_FRAME) {
-      throw new Malformed("a frame of identify has at most " + MAX_FRAME + " bytes");
+      throw new MalformedException("a frame of identify has at most " + MAX_FRAME + " bytes");
     }
     ProtoReader reader = new ProtoReader(frame);
     while (reader.next()) {

@@ -1,6 +1,6 @@
 package dev.parley.libp2p.identify;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
@@ -43,7 +43,7 @@ final class IdentifyReader {
       return;
     }
     if (++frames > IdentifyMessage.MAX_FRAMES) {
-      throw new Malformed("more than " + IdentifyMessage.MAX_FRAMES + " frames");
+      throw new MalformedException("more than " + IdentifyMessage.MAX_FRAMES + " frames");
     }
     message.merge(frame.getBytes());
   }
@@ -51,7 +51,7 @@ final class IdentifyReader {
   private void ended(boolean insideFrame) {
     if (insideFrame || frames == 0) {
       stream.reset();
-      failed(new Malformed("the message is truncated"));
+      failed(new MalformedException("the message is truncated"));
       return;
     }
     timeout.cancel();

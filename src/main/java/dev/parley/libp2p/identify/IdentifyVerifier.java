@@ -2,7 +2,7 @@ package dev.parley.libp2p.identify;
 
 import dev.parley.base.BoundedMap;
 import dev.parley.base.Contract;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.PeerInfo;
 import dev.parley.libp2p.address.Multiaddr;
@@ -34,7 +34,7 @@ final class IdentifyVerifier {
   /** Validates an identify response, which unlike a push must contain the public key. */
   PeerInfo answer(Connection connection, IdentifyMessage message) {
     if (message.publicKey == null) {
-      throw new Malformed("identify has no public key");
+      throw new MalformedException("identify has no public key");
     }
     return info(connection.remotePeer(), message, null);
   }
@@ -46,7 +46,7 @@ final class IdentifyVerifier {
 
   private PeerInfo info(PeerId peer, IdentifyMessage message, @Nullable PeerInfo known) {
     if (message.publicKey != null && !PublicKey.decode(message.publicKey).peerId().equals(peer)) {
-      throw new Malformed("the public key is another peer's");
+      throw new MalformedException("the public key is another peer's");
     }
     PeerInfo before =
         known != null ? known : new PeerInfo(peer, List.of(), List.of(), null, "", "");
@@ -68,7 +68,7 @@ final class IdentifyVerifier {
     if (message.signedPeerRecord != null) {
       PeerRecord record = PeerRecord.open(Envelope.decode(message.signedPeerRecord));
       if (!record.peer().equals(peer)) {
-        throw new Malformed("the peer record is another peer's");
+        throw new MalformedException("the peer record is another peer's");
       }
       return AddressList.of(peer, newer(record).addresses());
     }

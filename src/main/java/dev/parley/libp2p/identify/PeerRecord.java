@@ -1,6 +1,6 @@
 package dev.parley.libp2p.identify;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.keys.PeerId;
 import dev.parley.libp2p.keys.PrivateKey;
@@ -37,14 +37,15 @@ public record PeerRecord(PeerId peer, long seq, List<Multiaddr> addresses) {
   /** Reads a record and verifies that its peer signed it. */
   public static PeerRecord open(Envelope envelope) {
     if (!Arrays.equals(envelope.payloadType(), PAYLOAD_TYPE)) {
-      throw new Malformed("an envelope holds something else than a peer record");
+      throw new MalformedException("an envelope holds something else than a peer record");
     }
     PeerRecord record = decode(envelope.payload());
     if (!record.peer.equals(envelope.key().peerId())) {
-      throw new Malformed("a peer record is about another peer than the one that signed it");
+      throw new MalformedException(
+          "a peer record is about another peer than the one that signed it");
     }
     if (!envelope.isSignedFor(DOMAIN)) {
-      throw new Malformed("the signature of a peer record is wrong");
+      throw new MalformedException("the signature of a peer record is wrong");
     }
     return record;
   }
@@ -68,7 +69,7 @@ public record PeerRecord(PeerId peer, long seq, List<Multiaddr> addresses) {
       }
     }
     if (peer == null) {
-      throw new Malformed("a peer record names its peer");
+      throw new MalformedException("a peer record names its peer");
     }
     return new PeerRecord(peer, seq, addresses);
   }

@@ -2,7 +2,7 @@ package dev.parley.libp2p.kad;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Libp2pException;
@@ -138,13 +138,13 @@ final class KademliaClient {
       try {
         KademliaMessage message = KademliaMessage.decode(frame.getBytes());
         if (message.type() != KademliaMessage.Type.FIND_NODE) {
-          throw new Malformed("an answer to another question");
+          throw new MalformedException("an answer to another question");
         }
         Connection connection = requireNonNull(stream).connection();
         Multiaddr from = connection.remoteAddress();
         List<PeerAddresses> closer = reported.usable(message.closer(), from);
         succeed(new Answer(from, connection.isInitiator(), closer));
-      } catch (Malformed e) {
+      } catch (MalformedException e) {
         fail(e);
       }
     }

@@ -1,6 +1,6 @@
 package dev.parley.libp2p.kad;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.keys.PeerId;
 import dev.parley.libp2p.wire.ProtoReader;
@@ -60,7 +60,7 @@ record KademliaMessage(Type type, byte[] key, List<Peer> closer) {
 
     static Type of(long number) {
       if (number < 0 || number >= NUMBERED.length) {
-        throw new Malformed("no Kademlia message has the type " + number);
+        throw new MalformedException("no Kademlia message has the type " + number);
       }
       return NUMBERED[(int) number];
     }
@@ -143,7 +143,7 @@ record KademliaMessage(Type type, byte[] key, List<Peer> closer) {
     }
     try {
       return new Peer(PeerId.of(id), List.copyOf(addresses), connected);
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       return null;
     }
   }
@@ -155,7 +155,7 @@ record KademliaMessage(Type type, byte[] key, List<Peer> closer) {
       if (!addresses.contains(address)) {
         addresses.add(address);
       }
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       // Skip this address; the peer's others may be usable.
     }
   }

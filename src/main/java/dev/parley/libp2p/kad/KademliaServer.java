@@ -1,6 +1,6 @@
 package dev.parley.libp2p.kad;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.TokenBucket;
 import dev.parley.base.TokenBuckets;
 import dev.parley.libp2p.Loop;
@@ -105,7 +105,7 @@ final class KademliaServer {
         counters.answers++;
         counters.sentBytes += answer.length;
         frames.write(Buffer.buffer(answer));
-      } catch (Malformed e) {
+      } catch (MalformedException e) {
         refuse();
         return;
       }

@@ -1,6 +1,6 @@
 package dev.parley.libp2p.kad;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.PeerInfo;
@@ -108,7 +108,7 @@ final class Responder {
   private static @Nullable PeerId peer(byte[] name) {
     try {
       return PeerId.of(name);
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       return null;
     }
   }

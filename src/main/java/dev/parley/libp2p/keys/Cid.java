@@ -1,7 +1,7 @@
 package dev.parley.libp2p.keys;
 
 import dev.parley.base.Base58;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import java.util.Arrays;
 
 /** Reads the newer text form of peer ids: a CID of version 1 in base32 or base58btc. */
@@ -19,7 +19,7 @@ final class Cid {
   static byte[] multihash(String text) {
     byte[] cid = bytes(text);
     if (cid.length < 2 || cid[0] != VERSION || cid[1] != LIBP2P_KEY) {
-      throw new Malformed("a CID that names a peer has version 1 and the codec of keys");
+      throw new MalformedException("a CID that names a peer has version 1 and the codec of keys");
     }
     return Arrays.copyOfRange(cid, 2, cid.length);
   }
@@ -31,7 +31,7 @@ final class Cid {
     if (text.startsWith("z")) {
       return Base58.decode(text.substring(1), 2 + PeerId.MAX_LENGTH);
     }
-    throw new Malformed("'" + text + "' is not a peer id");
+    throw new MalformedException("'" + text + "' is not a peer id");
   }
 
   private static byte[] base32(String text) {
@@ -42,7 +42,7 @@ final class Cid {
     for (int i = 0; i < text.length(); i++) {
       int digit = BASE32.indexOf(text.charAt(i));
       if (digit < 0) {
-        throw new Malformed("'" + text.charAt(i) + "' is not a character of base32");
+        throw new MalformedException("'" + text.charAt(i) + "' is not a character of base32");
       }
       value = value << BASE32_BITS | digit;
       bits += BASE32_BITS;
@@ -53,7 +53,7 @@ final class Cid {
       }
     }
     if (bits >= BASE32_BITS || value != 0) {
-      throw new Malformed("a text in base32 ends in bits that are left over");
+      throw new MalformedException("a text in base32 ends in bits that are left over");
     }
     return bytes;
   }

@@ -1,6 +1,6 @@
 package dev.parley.libp2p.keys;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.secp256k1.Secp256k1;
 
 /** ECDSA over secp256k1 and SHA-256, with signatures in DER: s must be low in each. */
@@ -20,7 +20,7 @@ final class DerEcdsa {
     try {
       return curve.publicKey(secret);
     } catch (IllegalArgumentException e) {
-      throw new Malformed("a private key is a number from 1 to the order of the curve");
+      throw new MalformedException("a private key is a number from 1 to the order of the curve");
     }
   }
 

@@ -1,6 +1,6 @@
 package dev.parley.libp2p.keys;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.SecretFile;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -31,7 +31,7 @@ public final class HostKeyFile {
    * Reads the key file, or creates it with a new key of the given type. Two processes that start at
    * the same time get the same key. A file without a valid key is never replaced.
    *
-   * @throws Malformed as {@link #load} does
+   * @throws MalformedException as {@link #load} does
    */
   public static PrivateKey loadOrCreate(Path file, KeyType type, Random random) throws IOException {
     // A dangling symbolic link counts as existing: it is not followed.
@@ -59,7 +59,7 @@ public final class HostKeyFile {
   /**
    * Reads an Ed25519 or secp256k1 private key.
    *
-   * @throws Malformed if the file holds anything else; the message names the file
+   * @throws MalformedException if the file holds anything else; the message names the file
    */
   public static PrivateKey load(Path file) throws IOException {
     byte[] content = SecretFile.read(file, MAX_LENGTH);
@@ -68,8 +68,9 @@ public final class HostKeyFile {
     }
     try {
       return PrivateKey.decode(content);
-    } catch (Malformed e) {
-      throw new Malformed(file + " is not a private key in libp2p's form: " + e.getMessage());
+    } catch (MalformedException e) {
+      throw new MalformedException(
+          file + " is not a private key in libp2p's form: " + e.getMessage());
     }
   }
 }

@@ -1,6 +1,6 @@
 package dev.parley.libp2p.keys;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 
 /**
  * The kinds of keys that peers have; the number is the one on the wire. Hosts here have keys of
@@ -42,6 +42,6 @@ public enum KeyType {
         return type;
       }
     }
-    throw new Malformed("keys of type " + code + " are not supported");
+    throw new MalformedException("keys of type " + code + " are not supported");
   }
 }

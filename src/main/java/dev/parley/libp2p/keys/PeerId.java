@@ -1,7 +1,7 @@
 package dev.parley.libp2p.keys;
 
 import dev.parley.base.Base58;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -32,17 +32,17 @@ public final class PeerId implements Comparable<PeerId> {
     if (multihash.length < 2
         || multihash.length > MAX_LENGTH
         || (multihash[1] & 0xff) != multihash.length - 2) {
-      throw new Malformed("a peer id is a multihash of at most " + MAX_LENGTH + " bytes");
+      throw new MalformedException("a peer id is a multihash of at most " + MAX_LENGTH + " bytes");
     }
     boolean known =
         multihash[0] == IDENTITY || multihash[0] == SHA_256 && multihash[1] == SHA_256_LENGTH;
     if (!known) {
-      throw new Malformed("a peer id is an identity or a SHA-256 multihash");
+      throw new MalformedException("a peer id is an identity or a SHA-256 multihash");
     }
     PeerId peer = new PeerId(multihash.clone());
     PublicKey key = peer.publicKey();
     if (key != null && !peer.equals(of(key))) {
-      throw new Malformed("the key in a peer id is not in its canonical form");
+      throw new MalformedException("the key in a peer id is not in its canonical form");
     }
     return peer;
   }
@@ -61,7 +61,7 @@ public final class PeerId implements Comparable<PeerId> {
   /** Reads either text form: base58btc, or a CID of version 1 in base32 or base58btc. */
   public static PeerId parse(String text) {
     if (text.length() > 2 * MAX_LENGTH) {
-      throw new Malformed("a peer id is shorter than that");
+      throw new MalformedException("a peer id is shorter than that");
     }
     boolean bare = text.startsWith("1") || text.startsWith("Qm");
     return of(bare ? Base58.decode(text, MAX_LENGTH) : Cid.multihash(text));

@@ -1,6 +1,6 @@
 package dev.parley.libp2p.keys;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
@@ -14,7 +14,8 @@ public final class PeerSignatures {
     return switch (type) {
       case ED25519 -> Ed25519.publicKey(secret);
       case SECP256K1 -> DerEcdsa.FASTEST.publicKey(secret);
-      case RSA, ECDSA -> throw new Malformed("hosts here have no private keys of type " + type);
+      case RSA, ECDSA ->
+          throw new MalformedException("hosts here have no private keys of type " + type);
     };
   }
 

@@ -1,6 +1,6 @@
 package dev.parley.libp2p.keys;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.wire.ProtoReader;
 import dev.parley.libp2p.wire.ProtoWriter;
 import java.util.Arrays;
@@ -26,11 +26,11 @@ public final class PrivateKey {
   /**
    * Creates a key from 32 secret bytes.
    *
-   * @throws Malformed if they are not a private key of that type
+   * @throws MalformedException if they are not a private key of that type
    */
   public static PrivateKey of(KeyType type, byte[] secret) {
     if (secret.length != SECRET_LENGTH) {
-      throw new Malformed("a private key has " + SECRET_LENGTH + " bytes");
+      throw new MalformedException("a private key has " + SECRET_LENGTH + " bytes");
     }
     return new PrivateKey(type, secret.clone());
   }
@@ -41,7 +41,7 @@ public final class PrivateKey {
       random.nextBytes(secret);
       try {
         return of(type, secret);
-      } catch (Malformed outsideTheCurve) {
+      } catch (MalformedException outsideTheCurve) {
         // Retry: the random bytes were not a valid key, which happens about once in 2^127 draws.
       }
     }
@@ -60,17 +60,19 @@ public final class PrivateKey {
       }
     }
     if (type == null || data == null) {
-      throw new Malformed("a private key has a type and data");
+      throw new MalformedException("a private key has a type and data");
     }
     if (type == KeyType.SECP256K1) {
       return of(type, data);
     }
     if (data.length != 2 * SECRET_LENGTH) {
-      throw new Malformed("an Ed25519 private key is written with its public half behind it");
+      throw new MalformedException(
+          "an Ed25519 private key is written with its public half behind it");
     }
     PrivateKey key = of(type, Arrays.copyOf(data, SECRET_LENGTH));
     if (!Arrays.equals(key.publicKey.bytes(), 0, SECRET_LENGTH, data, SECRET_LENGTH, data.length)) {
-      throw new Malformed("the two halves of an Ed25519 private key do not belong together");
+      throw new MalformedException(
+          "the two halves of an Ed25519 private key do not belong together");
     }
     return key;
   }

@@ -1,6 +1,6 @@
 package dev.parley.libp2p.keys;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.wire.ProtoReader;
 import dev.parley.libp2p.wire.ProtoWriter;
 import java.util.Arrays;
@@ -22,10 +22,11 @@ public final class PublicKey {
   /** A key in its raw form: 32 bytes of Ed25519, a compressed point of secp256k1, or DER. */
   public static PublicKey of(KeyType type, byte[] data) {
     if (!type.isLength(data.length)) {
-      throw new Malformed("a public key of type " + type + " has not " + data.length + " bytes");
+      throw new MalformedException(
+          "a public key of type " + type + " has not " + data.length + " bytes");
     }
     if (type == KeyType.SECP256K1 && data[0] != 2 && data[0] != 3) {
-      throw new Malformed("a secp256k1 key is a compressed point");
+      throw new MalformedException("a secp256k1 key is a compressed point");
     }
     return new PublicKey(type, data.clone());
   }
@@ -43,7 +44,7 @@ public final class PublicKey {
       }
     }
     if (type == null || data == null) {
-      throw new Malformed("a public key has a type and data");
+      throw new MalformedException("a public key has a type and data");
     }
     return of(type, data);
   }

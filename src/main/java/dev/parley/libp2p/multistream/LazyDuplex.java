@@ -1,6 +1,6 @@
 package dev.parley.libp2p.multistream;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.transport.Duplex;
@@ -45,7 +45,7 @@ final class LazyDuplex implements ForwardingDuplex {
       while (!answered && (message = MultistreamMessage.tryRead(bytes)) != null) {
         onMessage(message);
       }
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       close(new Libp2pException(Reason.VIOLATION, e.getMessage()));
     } catch (Libp2pException e) {
       close(e);

@@ -1,6 +1,6 @@
 package dev.parley.libp2p.multistream;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.wire.Varint;
 import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +29,7 @@ final class MultistreamMessage {
       return null;
     }
     if (length == 0 || length > MAX_LENGTH) {
-      throw new Malformed("a message of a negotiation has 1 to " + MAX_LENGTH + " bytes");
+      throw new MalformedException("a message of a negotiation has 1 to " + MAX_LENGTH + " bytes");
     }
     int size = (int) length;
     if (source.readableBytes() < size) {
@@ -38,7 +38,7 @@ final class MultistreamMessage {
     }
     int text = source.readerIndex();
     if (source.getByte(text + size - 1) != '\n') {
-      throw new Malformed("a message of a negotiation is one line");
+      throw new MalformedException("a message of a negotiation is one line");
     }
     source.skipBytes(size);
     return source.toString(text, size - 1, StandardCharsets.UTF_8);

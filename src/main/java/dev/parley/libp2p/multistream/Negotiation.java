@@ -1,7 +1,7 @@
 package dev.parley.libp2p.multistream;
 
 import dev.parley.base.LateInit;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
@@ -91,7 +91,7 @@ final class Negotiation {
           && (message = MultistreamMessage.tryRead(bytes)) != null) {
         side.onMessage(message, this);
       }
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       refuse(Reason.VIOLATION, e.getMessage());
     }
   }

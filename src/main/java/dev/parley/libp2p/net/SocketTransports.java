@@ -1,7 +1,7 @@
 package dev.parley.libp2p.net;
 
 import dev.parley.base.HttpsProxy;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
@@ -70,7 +70,7 @@ public final class SocketTransports implements Transport {
       return loop.context()
           .executeBlocking(tls)
           .compose(loaded -> dial(server, proxy, loaded, deadline));
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       return Future.failedFuture(new Libp2pException(Reason.UNREACHABLE, e.getMessage()));
     }
   }

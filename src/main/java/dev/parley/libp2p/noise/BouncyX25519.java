@@ -1,6 +1,6 @@
 package dev.parley.libp2p.noise;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 
 /** X25519 by BouncyCastle: 80 µs for a key agreement; the portable fallback. */
 final class BouncyX25519 implements X25519.Pair {
@@ -23,7 +23,7 @@ final class BouncyX25519 implements X25519.Pair {
     byte[] shared = new byte[X25519.LENGTH];
     if (!org.bouncycastle.math.ec.rfc7748.X25519.calculateAgreement(
         secret, 0, other, 0, shared, 0)) {
-      throw new Malformed("the key is a low-order point");
+      throw new MalformedException("the key is a low-order point");
     }
     return shared;
   }

@@ -2,7 +2,7 @@ package dev.parley.libp2p.noise;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.security.GeneralSecurityException;
@@ -96,7 +96,7 @@ final class ChaChaPoly {
   /** Decrypts bytes in place and removes the tag. */
   void open(SecretKey key, long counter, byte[] associated, byte[] bytes, int from, int count) {
     if (count < TAG_LENGTH) {
-      throw new Malformed("an encrypted message is shorter than its tag");
+      throw new MalformedException("an encrypted message is shorter than its tag");
     }
     try {
       opening.init(Cipher.DECRYPT_MODE, key, nonce(counter));
@@ -105,7 +105,7 @@ final class ChaChaPoly {
       }
       opening.doFinal(bytes, from, count, bytes, from);
     } catch (GeneralSecurityException e) {
-      throw new Malformed("an encrypted message was changed or has the wrong key");
+      throw new MalformedException("an encrypted message was changed or has the wrong key");
     }
   }
 

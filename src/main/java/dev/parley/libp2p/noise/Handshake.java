@@ -1,7 +1,7 @@
 package dev.parley.libp2p.noise;
 
 import dev.parley.base.LateInit;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.keys.PeerId;
@@ -55,7 +55,7 @@ final class Handshake {
       while (!done && bytes.readableBytes() >= LENGTH_BYTES) {
         int length = bytes.getUnsignedShort(bytes.readerIndex());
         if (length > MAX_MESSAGE) {
-          throw new Malformed("a handshake message of " + length + " bytes");
+          throw new MalformedException("a handshake message of " + length + " bytes");
         }
         if (bytes.readableBytes() < LENGTH_BYTES + length) {
           return;
@@ -64,7 +64,7 @@ final class Handshake {
         bytes.skipBytes(LENGTH_BYTES).readBytes(message);
         take(message);
       }
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       fail(new Libp2pException(Reason.VIOLATION, "no handshake: " + e.getMessage(), e));
     } catch (Libp2pException e) {
       fail(e);

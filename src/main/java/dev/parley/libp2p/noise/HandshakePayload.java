@@ -1,6 +1,6 @@
 package dev.parley.libp2p.noise;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.keys.KeyType;
 import dev.parley.libp2p.keys.PrivateKey;
@@ -59,7 +59,7 @@ record HandshakePayload(byte[] identityKey, byte[] signature, List<String> muxer
       }
     }
     if (key == null || signature == null) {
-      throw new Malformed("the handshake has no signed key");
+      throw new MalformedException("the handshake has no signed key");
     }
     return new HandshakePayload(key, signature, muxers);
   }
@@ -72,7 +72,7 @@ record HandshakePayload(byte[] identityKey, byte[] signature, List<String> muxer
         continue;
       }
       if (muxers.size() == MAX_MUXERS) {
-        throw new Malformed("a handshake names more than " + MAX_MUXERS + " muxers");
+        throw new MalformedException("a handshake names more than " + MAX_MUXERS + " muxers");
       }
       muxers.add(extensions.text(MAX_MUXER_NAME));
     }

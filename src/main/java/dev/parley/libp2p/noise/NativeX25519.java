@@ -2,7 +2,7 @@ package dev.parley.libp2p.noise;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import java.security.GeneralSecurityException;
 import java.security.InvalidKeyException;
 import java.security.KeyFactory;
@@ -86,7 +86,7 @@ final class NativeX25519 implements X25519 {
       agreement.doPhase(other, true);
       return agreement.generateSecret();
     } catch (InvalidKeyException e) {
-      throw new Malformed("the key is a low-order point");
+      throw new MalformedException("the key is a low-order point");
     }
   }
 

@@ -1,6 +1,6 @@
 package dev.parley.libp2p.noise;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import io.netty.buffer.ByteBuf;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +56,7 @@ final class NoiseFrameBuffer {
         firstByte == NONE ? bytes.readUnsignedShort() : firstByte << 8 | bytes.readUnsignedByte();
     firstByte = NONE;
     if (length < ChaChaPoly.TAG_LENGTH) {
-      throw new Malformed("an encrypted message is shorter than its tag");
+      throw new MalformedException("an encrypted message is shorter than its tag");
     }
     return true;
   }

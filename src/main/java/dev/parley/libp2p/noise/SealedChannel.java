@@ -1,6 +1,6 @@
 package dev.parley.libp2p.noise;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
@@ -124,7 +124,7 @@ final class SealedChannel implements Duplex {
   }
 
   private void fail(RuntimeException failure) {
-    if (failure instanceof Malformed) {
+    if (failure instanceof MalformedException) {
       shut(new Libp2pException(Reason.VIOLATION, failure.getMessage(), failure));
     } else if (failure instanceof Libp2pException) {
       shut(failure);

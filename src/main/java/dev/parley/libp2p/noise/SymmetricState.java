@@ -1,6 +1,6 @@
 package dev.parley.libp2p.noise;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +54,7 @@ final class SymmetricState {
 
   byte[] decryptAndHash(byte[] bytes, int from, int count) {
     if (count < overhead()) {
-      throw new Malformed("a handshake message is too short");
+      throw new MalformedException("a handshake message is too short");
     }
     byte[] opened = Arrays.copyOfRange(bytes, from, from + count);
     if (state != null) {

@@ -2,7 +2,7 @@ package dev.parley.libp2p.noise;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 
 /** Diffie-Hellman over Curve25519 (RFC 7748). */
 interface X25519 {
@@ -19,8 +19,8 @@ interface X25519 {
     /**
      * Computes the shared secret with another public key.
      *
-     * @throws Malformed if the other key is a low-order point: every secret would give zero, so the
-     *     shared secret would be known to everybody
+     * @throws MalformedException if the other key is a low-order point: every secret would give
+     *     zero, so the shared secret would be known to everybody
      */
     byte[] agree(byte[] other);
   }

@@ -1,7 +1,7 @@
 package dev.parley.libp2p.noise;
 
 import dev.parley.base.LateInit;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import java.util.Arrays;
 
 /**
@@ -97,7 +97,7 @@ final class XxPattern {
 
   private void readEphemeral(byte[] message) {
     if (message.length < KEY) {
-      throw new Malformed("a handshake message is too short");
+      throw new MalformedException("a handshake message is too short");
     }
     remoteEphemeral = Arrays.copyOf(message, KEY);
     state.mixHash(message, 0, KEY);
@@ -110,7 +110,7 @@ final class XxPattern {
 
   private void readStatic(byte[] message, int at) {
     if (message.length < at + SEALED_KEY) {
-      throw new Malformed("a handshake message is too short");
+      throw new MalformedException("a handshake message is too short");
     }
     remoteStatic = state.decryptAndHash(message, at, SEALED_KEY);
   }

@@ -2,7 +2,7 @@ package dev.parley.libp2p.peers;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.SecretFile;
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.keys.PeerId;
@@ -141,7 +141,7 @@ public final class PeersFile {
       return usable
           ? new Entry(requireNonNull(address.peer()), address.withoutPeer(), lastSeen, proven)
           : null;
-    } catch (DateTimeParseException | ArithmeticException | Malformed e) {
+    } catch (DateTimeParseException | ArithmeticException | MalformedException e) {
       return null;
     }
   }

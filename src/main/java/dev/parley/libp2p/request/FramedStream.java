@@ -2,7 +2,7 @@ package dev.parley.libp2p.request;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.netty.Buffers;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Length-prefixed messages on a stream. The length is checked before memory is allocated, and the
  * buffer grows with the bytes that have really arrived. A malformed message resets the stream, also
- * if the handler finds it {@link Malformed}.
+ * if the handler finds it {@link MalformedException}.
  */
 public final class FramedStream {
 
@@ -244,7 +244,7 @@ public final class FramedStream {
       if (ended && !paused && !stopped && !finished) {
         finish();
       }
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       reset();
       failed.handle(e);
     } finally {
@@ -254,7 +254,7 @@ public final class FramedStream {
 
   private void finish() {
     if (isInsideMessage()) {
-      throw new Malformed("a stream ended inside a message");
+      throw new MalformedException("a stream ended inside a message");
     }
     finished = true;
     requireNonNull(endHandler).handle(null);
@@ -302,7 +302,7 @@ public final class FramedStream {
     long declared = skip() ? declaredLength() : Varint.INCOMPLETE;
     while (declared > maxLength) {
       if (declared > maxSkipped) {
-        throw new Malformed("a message of " + declared + " bytes, above " + maxLength);
+        throw new MalformedException("a message of " + declared + " bytes, above " + maxLength);
       }
       toSkip = declared;
       skipped.handle(declared);

@@ -1,6 +1,6 @@
 package dev.parley.libp2p.wire;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -49,7 +49,7 @@ public final class ProtoReader {
     }
     long tag = varint();
     if (tag < 0 || tag > 0xffff_ffffL || tag >>> 3 == 0) {
-      throw new Malformed("a protobuf tag is out of range");
+      throw new MalformedException("a protobuf tag is out of range");
     }
     field = (int) (tag >>> 3);
     wireType = (int) (tag & 7);
@@ -98,7 +98,7 @@ public final class ProtoReader {
     try {
       return StandardCharsets.UTF_8.newDecoder().decode(utf8).toString();
     } catch (CharacterCodingException e) {
-      throw new Malformed("a protobuf text is not UTF-8");
+      throw new MalformedException("a protobuf text is not UTF-8");
     }
   }
 
@@ -117,7 +117,7 @@ public final class ProtoReader {
       case FIXED64 -> advance(8);
       case LENGTH_DELIMITED -> advance(length(end - position));
       case FIXED32 -> advance(4);
-      default -> throw new Malformed("a protobuf field has wire type " + wireType);
+      default -> throw new MalformedException("a protobuf field has wire type " + wireType);
     }
   }
 
@@ -129,23 +129,24 @@ public final class ProtoReader {
     expect(LENGTH_DELIMITED);
     long length = varint();
     if (length < 0 || length > end - position) {
-      throw new Malformed("protobuf field " + field + " reaches beyond the message");
+      throw new MalformedException("protobuf field " + field + " reaches beyond the message");
     }
     if (length > maxLength) {
-      throw new Malformed("protobuf field " + field + " is longer than " + maxLength + " bytes");
+      throw new MalformedException(
+          "protobuf field " + field + " is longer than " + maxLength + " bytes");
     }
     return (int) length;
   }
 
   private void expect(int type) {
     if (wireType != type) {
-      throw new Malformed("protobuf field " + field + " has wire type " + wireType);
+      throw new MalformedException("protobuf field " + field + " has wire type " + wireType);
     }
   }
 
   private void advance(int count) {
     if (count > end - position) {
-      throw new Malformed("protobuf field " + field + " reaches beyond the message");
+      throw new MalformedException("protobuf field " + field + " reaches beyond the message");
     }
     position += count;
   }
@@ -154,7 +155,7 @@ public final class ProtoReader {
     long value = 0;
     for (int shift = 0; shift < 70; shift += 7) {
       if (position == end) {
-        throw new Malformed("a protobuf message ends inside a number");
+        throw new MalformedException("a protobuf message ends inside a number");
       }
       byte next = source[position++];
       if (shift == 63 && next > 1) {
@@ -165,6 +166,6 @@ public final class ProtoReader {
         return value;
       }
     }
-    throw new Malformed("a protobuf number has more than 64 bits");
+    throw new MalformedException("a protobuf number has more than 64 bits");
   }
 }

@@ -1,6 +1,6 @@
 package dev.parley.libp2p.wire;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import io.netty.buffer.ByteBuf;
 
 /** Unsigned varints (LEB128). */
@@ -31,7 +31,7 @@ public final class Varint {
    * Reads a number of at most {@code maxBytes} bytes, at most 9, so never a negative one.
    *
    * @return {@link #INCOMPLETE}, with nothing consumed, if the source ends inside the varint
-   * @throws Malformed if the varint is longer, or longer than its value needs
+   * @throws MalformedException if the varint is longer, or longer than its value needs
    */
   public static long tryRead(ByteBuf source, int maxBytes) {
     long value = 0;
@@ -44,12 +44,12 @@ public final class Varint {
       value |= (long) (next & 0x7f) << (7 * i);
       if (next >= 0) {
         if (next == 0 && i > 0) {
-          throw new Malformed("a varint has a needless byte");
+          throw new MalformedException("a varint has a needless byte");
         }
         source.readerIndex(start + i + 1);
         return value;
       }
     }
-    throw new Malformed("a varint has more than " + maxBytes + " bytes");
+    throw new MalformedException("a varint has more than " + maxBytes + " bytes");
   }
 }

@@ -1,6 +1,6 @@
 package dev.parley.libp2p.yamux;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import io.netty.buffer.ByteBuf;
@@ -31,7 +31,7 @@ final class FrameHandler implements FrameReader.Target {
   public void data(int flags, int id, int length) {
     YamuxStream stream = addressed(flags, id);
     if (stream != null && !stream.incoming().allows(length)) {
-      throw new Malformed("a window was overrun");
+      throw new MalformedException("a window was overrun");
     }
     if (stream != null && length > 0 && stream.incoming().hasEnded()) {
       stream.abort(new Libp2pException(Reason.VIOLATION, "data after the end of the stream"));

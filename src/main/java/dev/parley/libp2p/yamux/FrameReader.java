@@ -1,6 +1,6 @@
 package dev.parley.libp2p.yamux;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import io.netty.buffer.ByteBuf;
 
 /**
@@ -41,7 +41,7 @@ final class FrameReader {
   /**
    * Reads frames until a header is incomplete, and leaves the rest.
    *
-   * @throws Malformed if there is an invalid frame
+   * @throws MalformedException if there is an invalid frame
    */
   void read(ByteBuf bytes) {
     while (!target.isStopped()) {
@@ -67,28 +67,29 @@ final class FrameReader {
     int stream = bytes.readInt();
     long length = bytes.readUnsignedInt();
     if (version != Frame.VERSION) {
-      throw new Malformed("a frame of version " + version);
+      throw new MalformedException("a frame of version " + version);
     }
     if (type == Frame.DATA || type == Frame.WINDOW_UPDATE) {
       if (stream == 0) {
-        throw new Malformed("stream 0 is the session itself");
+        throw new MalformedException("stream 0 is the session itself");
       }
     } else if (stream != 0) {
-      throw new Malformed("a frame for the session names stream " + (stream & 0xffffffffL));
+      throw new MalformedException(
+          "a frame for the session names stream " + (stream & 0xffffffffL));
     }
     switch (type) {
       case Frame.DATA -> data(flags, stream, length);
       case Frame.WINDOW_UPDATE -> target.windowUpdate(flags, stream, length);
       case Frame.PING -> target.ping(flags, (int) length);
       case Frame.GO_AWAY -> target.goAway((int) length);
-      default -> throw new Malformed("a frame of type " + type);
+      default -> throw new MalformedException("a frame of type " + type);
     }
   }
 
   private void data(int flags, int stream, long length) {
     // Reject a data frame larger than any window, even for a stream that no longer exists.
     if (length > Frame.MAX_WINDOW) {
-      throw new Malformed("a data frame of " + length + " bytes");
+      throw new MalformedException("a data frame of " + length + " bytes");
     }
     bodyLeft = (int) length;
     target.data(flags, stream, bodyLeft);

@@ -2,7 +2,7 @@ package dev.parley.libp2p.yamux;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.TokenBucket;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.transport.Duplex;
@@ -54,13 +54,13 @@ final class InboundStreamLimiter {
 
   void opened(int id) {
     if ((id & 1) != parity) {
-      throw new Malformed("a stream was opened with a number of this side");
+      throw new MalformedException("a stream was opened with a number of this side");
     }
     if (streams.has(id)) {
-      throw new Malformed("a stream was opened twice");
+      throw new MalformedException("a stream was opened twice");
     }
     if (over) {
-      throw new Malformed("a stream was opened after the goodbye");
+      throw new MalformedException("a stream was opened after the goodbye");
     }
     if (handler == null || streams.isFull()) {
       sender.control(Frame.WINDOW_UPDATE, Frame.RST, id, 0);

@@ -2,7 +2,7 @@ package dev.parley.libp2p.yamux;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.TokenBucket;
 import dev.parley.libp2p.Loop;
 import org.jspecify.annotations.Nullable;
@@ -60,14 +60,14 @@ final class KeepAlive {
 
   void asked(int question) {
     if (!questions.tryTake(loop.now())) {
-      throw new Malformed("too many pings");
+      throw new MalformedException("too many pings");
     }
     sender.control(Frame.PING, Frame.ACK, 0, question);
   }
 
   void answered(int answer) {
     if (!waiting || answer != value) {
-      throw new Malformed("a ping was answered that was not sent");
+      throw new MalformedException("a ping was answered that was not sent");
     }
     waiting = false;
     roundTrip = loop.now() - sentAt;

@@ -1,6 +1,6 @@
 package dev.parley.libp2p.yamux;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
@@ -164,7 +164,7 @@ public final class YamuxSession {
     sender.hold();
     try {
       frames.read(bytes);
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       violated(e.getMessage());
     } finally {
       sender.release();

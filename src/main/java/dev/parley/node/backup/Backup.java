@@ -1,6 +1,6 @@
 package dev.parley.node.backup;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.node.backup.Manifest.Entry;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -56,7 +56,7 @@ public record Backup(Path folder, int number) {
   public Manifest manifest() {
     try {
       return Manifest.read(folder);
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       throw damaged(e.getMessage());
     } catch (IOException e) {
       throw unreadable(e);
@@ -66,7 +66,7 @@ public record Backup(Path folder, int number) {
   public Optional<Manifest> manifestIfSound() {
     try {
       return Optional.of(Manifest.read(folder));
-    } catch (IOException | Malformed e) {
+    } catch (IOException | MalformedException e) {
       return Optional.empty();
     }
   }

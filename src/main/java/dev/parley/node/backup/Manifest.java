@@ -1,6 +1,6 @@
 package dev.parley.node.backup;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.node.backup.Transfer.Content;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -67,18 +67,18 @@ public record Manifest(
     return folder.resolve(NAME);
   }
 
-  /** Throws {@link Malformed} if the manifest is damaged. */
+  /** Throws {@link MalformedException} if the manifest is damaged. */
   static Manifest read(Path folder) throws IOException {
     byte[] json = bytesOf(in(folder));
     if (!Arrays.equals(checksum(json), bytesOf(folder.resolve(CHECKSUM)))) {
-      throw new Malformed(NAME + " does not match " + CHECKSUM);
+      throw new MalformedException(NAME + " does not match " + CHECKSUM);
     }
     try {
       return fromJson(new JsonObject(new String(json, StandardCharsets.UTF_8)));
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       throw e;
     } catch (RuntimeException e) {
-      throw new Malformed(NAME + " is not the description of a backup");
+      throw new MalformedException(NAME + " is not the description of a backup");
     }
   }
 
@@ -117,7 +117,7 @@ public record Manifest(
     // Prevent path traversal: root restores backups that another user may have written.
     for (String part : path.split("[/\\\\]", -1)) {
       if (part.isEmpty() || part.equals("..") || Path.of(part).getRoot() != null) {
-        throw new Malformed(NAME + " names a file outside of the data directory");
+        throw new MalformedException(NAME + " names a file outside of the data directory");
       }
     }
     return new Entry(

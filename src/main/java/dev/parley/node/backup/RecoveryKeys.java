@@ -2,12 +2,12 @@ package dev.parley.node.backup;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.SecretFile;
 import dev.parley.crypto.HexSecretFile;
-import dev.parley.crypto.InvalidKey;
 import dev.parley.crypto.Mnemonic;
 import dev.parley.crypto.SigningKey;
+import dev.parley.crypto.UnusableKeyException;
 import dev.parley.libp2p.keys.HostKeyFile;
 import dev.parley.libp2p.keys.KeyType;
 import dev.parley.libp2p.keys.PrivateKey;
@@ -85,7 +85,7 @@ public record RecoveryKeys(Hash network, PrivateKey node, @Nullable SigningKey r
       return parse(new String(SecretFile.read(file, MAX_TEXT_BYTES), StandardCharsets.UTF_8));
     } catch (IOException e) {
       throw new BackupException("cannot read the keys", e);
-    } catch (InvalidKey | Malformed e) {
+    } catch (UnusableKeyException | MalformedException e) {
       throw new BackupException("cannot use the keys in " + file + ": " + e.getMessage());
     }
   }
@@ -96,10 +96,10 @@ public record RecoveryKeys(Hash network, PrivateKey node, @Nullable SigningKey r
     byte[] nodeSecret = secret(sections, NODE);
     byte[] id = secret(sections, NETWORK);
     if (nodeSecret == null) {
-      throw new Malformed("the heading \"" + NODE + ":\" is missing");
+      throw new MalformedException("the heading \"" + NODE + ":\" is missing");
     }
     if (rootSecret == null && id == null) {
-      throw new Malformed(
+      throw new MalformedException(
           String.format(Locale.ROOT, "the heading \"%s:\" or \"%s:\" is missing", ROOT, NETWORK));
     }
     SigningKey root = rootSecret == null ? null : SigningKey.of(rootSecret);
@@ -117,7 +117,7 @@ public record RecoveryKeys(Hash network, PrivateKey node, @Nullable SigningKey r
       int end = i + 1 < headings.size() ? headings.get(i + 1).start() : text.length();
       if (sections.put(headings.get(i).group(1), text.substring(headings.get(i).end(), end))
           != null) {
-        throw new Malformed("a heading is there twice; give the keys of one node only");
+        throw new MalformedException("a heading is there twice; give the keys of one node only");
       }
     }
     return sections;
@@ -131,11 +131,12 @@ public record RecoveryKeys(Hash network, PrivateKey node, @Nullable SigningKey r
     try {
       byte[] bytes = Mnemonic.parse(sections.get(heading)).entropy();
       if (bytes.length != Hash.LENGTH) {
-        throw new InvalidKey("12 of the 24 words are missing");
+        throw new UnusableKeyException("12 of the 24 words are missing");
       }
       return bytes;
-    } catch (InvalidKey e) {
-      throw new Malformed(String.format(Locale.ROOT, "below \"%s:\", %s", heading, e.getMessage()));
+    } catch (UnusableKeyException e) {
+      throw new MalformedException(
+          String.format(Locale.ROOT, "below \"%s:\", %s", heading, e.getMessage()));
     }
   }
 

@@ -4,7 +4,7 @@ import static dev.parley.client.Procedures.await;
 import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.Backoff;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.node.certificates.Challenges.Way;
 import dev.parley.node.certificates.Diagnosis.Rejection;
 import dev.parley.node.http.tls.CertifiedKey;
@@ -113,7 +113,7 @@ final class AcmeClient {
       return diagnosis.unreachable(cause);
     } else if (failure instanceof AcmeException
         || failure instanceof AcmeProtocolException
-        || failure instanceof Malformed) {
+        || failure instanceof MalformedException) {
       return diagnosis.unreadable(String.valueOf(failure.getMessage()));
     }
     LOG.error("the order of a certificate ended in an unexpected error", failure);

@@ -3,7 +3,7 @@ package dev.parley.node.certificates;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.SecretFile;
 import dev.parley.node.config.FailureText;
 import dev.parley.node.http.tls.CertifiedKey;
@@ -89,7 +89,7 @@ final class AcmeFiles {
       other.read(requireNonNull(options.domain()));
       Files.createDirectories(certificateFile.getParent());
       Files.move(other.certificateFile, certificateFile, StandardCopyOption.ATOMIC_MOVE);
-    } catch (NoSuchFileException | Malformed e) {
+    } catch (NoSuchFileException | MalformedException e) {
       // No certificate is stored for this domain.
     } catch (IOException e) {
       throw CertificateFailure.ofFile("move", other.certificateFile, e);
@@ -114,13 +114,13 @@ final class AcmeFiles {
           Pem.blocks(text).stream()
               .filter(block -> block.label().equals("PUBLIC KEY"))
               .findFirst()
-              .orElseThrow(() -> new Malformed("it has no public key"));
+              .orElseThrow(() -> new MalformedException("it has no public key"));
       return new KeyPair(
           KeyFactory.getInstance("EC").generatePublic(new X509EncodedKeySpec(publicKey.bytes())),
           Pem.privateKey(text));
     } catch (NoSuchFileException e) {
       return newAccountKey();
-    } catch (Malformed | GeneralSecurityException e) {
+    } catch (MalformedException | GeneralSecurityException e) {
       LOG.warn("{} is damaged, so the node makes a new account at the authority", accountFile);
       return newAccountKey();
     } catch (IOException e) {
@@ -142,7 +142,7 @@ final class AcmeFiles {
       return read(requireNonNull(options.domain()));
     } catch (NoSuchFileException e) {
       return null;
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       LOG.warn(
           "the node needs a new certificate in place of {}: {}", certificateFile, e.getMessage());
       return null;

@@ -3,7 +3,7 @@ package dev.parley.node.certificates;
 import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.LateInit;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.node.bus.Warning;
 import dev.parley.node.http.tls.Certificates;
 import dev.parley.node.http.tls.CertifiedKey;
@@ -88,7 +88,7 @@ final class AcmeSource implements CertificateSource {
       return options.acmeRoot() == null
           ? List.of()
           : Pem.certificates(Pem.read(options.acmeRoot()));
-    } catch (IOException | Malformed e) {
+    } catch (IOException | MalformedException e) {
       throw CertificateFailure.ofFile(
           "read https.acme_root", requireNonNull(options.acmeRoot()), e);
     }

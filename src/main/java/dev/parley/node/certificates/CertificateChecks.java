@@ -1,6 +1,6 @@
 package dev.parley.node.certificates;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.node.http.tls.CertifiedKey;
 import io.netty.util.NetUtil;
 import java.security.GeneralSecurityException;
@@ -25,14 +25,14 @@ final class CertificateChecks {
 
   private CertificateChecks() {}
 
-  /** Throws {@link Malformed} unless the certificate is for its key and for the domain. */
+  /** Throws {@link MalformedException} unless the certificate is for its key and for the domain. */
   static CertifiedKey requireFit(CertifiedKey certified, String domain) {
     if (!keyMatches(certified)) {
-      throw new Malformed("its first certificate does not belong to the private key");
+      throw new MalformedException("its first certificate does not belong to the private key");
     }
     List<String> names = names(certified.certificate());
     if (names.stream().noneMatch(name -> covers(name, domain))) {
-      throw new Malformed(
+      throw new MalformedException(
           names.isEmpty()
               ? "the certificate has no subject alternative name, which browsers need"
               : "the certificate is for " + String.join(", ", names) + ", not for " + domain);
@@ -66,7 +66,7 @@ final class CertificateChecks {
               .map(name -> name.get(1).toString().toLowerCase(Locale.ROOT))
               .toList();
     } catch (CertificateParsingException e) {
-      throw new Malformed("the names in the certificate are damaged");
+      throw new MalformedException("the names in the certificate are damaged");
     }
   }
 

@@ -2,7 +2,7 @@ package dev.parley.node.certificates;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.node.CannotStart;
+import dev.parley.node.CannotStartException;
 import dev.parley.node.bus.Warning;
 import dev.parley.node.config.FailureText;
 import dev.parley.node.http.server.FormerUrls;
@@ -120,7 +120,8 @@ public final class CertificateVerticle extends VerticleBase {
       confirmUrl();
       return created;
     } catch (CertificateFailure e) {
-      throw new CannotStart(CannotStart.Reason.CERTIFICATE, String.valueOf(e.getMessage()), e);
+      throw new CannotStartException(
+          CannotStartException.Reason.CERTIFICATE, String.valueOf(e.getMessage()), e);
     }
   }
 

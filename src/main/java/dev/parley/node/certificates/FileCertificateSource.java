@@ -2,7 +2,7 @@ package dev.parley.node.certificates;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.node.bus.Warning;
 import dev.parley.node.http.tls.Certificates;
 import dev.parley.node.http.tls.CertifiedKey;
@@ -62,7 +62,7 @@ final class FileCertificateSource implements CertificateSource {
   private static String read(Path file) throws CertificateFailure {
     try {
       return Pem.read(file);
-    } catch (IOException | Malformed e) {
+    } catch (IOException | MalformedException e) {
       throw CertificateFailure.ofFile("read", file, e);
     }
   }
@@ -71,7 +71,7 @@ final class FileCertificateSource implements CertificateSource {
     PrivateKey key;
     try {
       key = Pem.privateKey(keyText);
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       throw CertificateFailure.ofFile("use", requireNonNull(options.key()), e);
     }
     try {
@@ -79,7 +79,7 @@ final class FileCertificateSource implements CertificateSource {
       CertificateChecks.requireFit(found, requireNonNull(options.domain()));
       requireNotWorse(found);
       return found;
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       throw CertificateFailure.ofFile("use", requireNonNull(options.certificate()), e);
     }
   }
@@ -89,7 +89,7 @@ final class FileCertificateSource implements CertificateSource {
     if (current != null
         && CertificateChecks.isValid(current, lastRead)
         && !CertificateChecks.isValid(found, lastRead)) {
-      throw new Malformed(
+      throw new MalformedException(
           String.format(
               Locale.ROOT,
               "the certificate is valid only from %s to %s",

@@ -2,7 +2,7 @@ package dev.parley.node.certificates;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,7 +28,7 @@ import org.bouncycastle.asn1.sec.ECPrivateKey;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 
-/** Reads and writes keys and certificates as PEM. Bad content throws {@link Malformed}. */
+/** Reads and writes keys and certificates as PEM. Bad content throws {@link MalformedException}. */
 final class Pem {
 
   static final int MAX_FILE_BYTES = 1 << 20;
@@ -42,7 +42,7 @@ final class Pem {
       try {
         return Base64.getDecoder().decode(body.replaceAll("\\s", ""));
       } catch (IllegalArgumentException e) {
-        throw new Malformed("its " + label + " is damaged");
+        throw new MalformedException("its " + label + " is damaged");
       }
     }
   }
@@ -53,7 +53,7 @@ final class Pem {
     try (InputStream in = Files.newInputStream(file)) {
       byte[] content = in.readNBytes(MAX_FILE_BYTES + 1);
       if (content.length > MAX_FILE_BYTES) {
-        throw new Malformed("it is too large for a PEM file");
+        throw new MalformedException("it is too large for a PEM file");
       }
       return new String(content, ISO_8859_1);
     }
@@ -75,7 +75,7 @@ final class Pem {
       String label = begin.group(1);
       end = text.indexOf("-----END " + label + "-----", begin.end());
       if (end < 0) {
-        throw new Malformed("it ends in the middle of a " + label);
+        throw new MalformedException("it ends in the middle of a " + label);
       }
       blocks.add(new Block(label, text.substring(begin.end(), end)));
     }
@@ -90,7 +90,7 @@ final class Pem {
             .map(Pem::certificate)
             .toList();
     if (found.isEmpty()) {
-      throw new Malformed("it has no certificate in the PEM format");
+      throw new MalformedException("it has no certificate in the PEM format");
     }
     return found;
   }
@@ -101,7 +101,7 @@ final class Pem {
           CertificateFactory.getInstance("X.509")
               .generateCertificate(new ByteArrayInputStream(block.bytes()));
     } catch (CertificateException e) {
-      throw new Malformed("its CERTIFICATE is damaged");
+      throw new MalformedException("its CERTIFICATE is damaged");
     }
   }
 
@@ -111,9 +111,10 @@ final class Pem {
         blocks(text).stream()
             .filter(one -> one.label().endsWith("PRIVATE KEY"))
             .findFirst()
-            .orElseThrow(() -> new Malformed("it has no private key in the PEM format"));
+            .orElseThrow(() -> new MalformedException("it has no private key in the PEM format"));
     if (block.label().startsWith("ENCRYPTED") || block.body().contains(",ENCRYPTED")) {
-      throw new Malformed("its key has a password; `openssl pkey` writes a copy without one");
+      throw new MalformedException(
+          "its key has a password; `openssl pkey` writes a copy without one");
     }
     try {
       PrivateKeyInfo key = pkcs8(block);
@@ -123,7 +124,7 @@ final class Pem {
           .generatePrivate(new PKCS8EncodedKeySpec(key.getEncoded()));
     } catch (IOException | GeneralSecurityException | RuntimeException e) {
       // The ASN.1 parser reports bad input with many kinds of unchecked exceptions.
-      throw new Malformed("its key is damaged, or is neither an RSA nor an EC key");
+      throw new MalformedException("its key is damaged, or is neither an RSA nor an EC key");
     }
   }
 

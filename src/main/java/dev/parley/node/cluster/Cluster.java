@@ -1,7 +1,7 @@
 package dev.parley.node.cluster;
 
 import dev.parley.base.netty.PortUnavailableException;
-import dev.parley.node.CannotStart;
+import dev.parley.node.CannotStartException;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -70,8 +70,8 @@ public final class Cluster {
     try {
       new ServerSocket(port, 1, InetAddress.getByName(host)).close();
     } catch (IOException e) {
-      throw new CannotStart(
-          CannotStart.Reason.PORT_UNAVAILABLE,
+      throw new CannotStartException(
+          CannotStartException.Reason.PORT_UNAVAILABLE,
           String.format(
               Locale.ROOT,
               "cannot listen on %s:%d (cluster.host and %s): %s",

@@ -2,7 +2,7 @@ package dev.parley.node.config;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.crypto.InvalidKey;
+import dev.parley.crypto.UnusableKeyException;
 import dev.parley.node.cluster.ClusterOptions;
 import dev.parley.node.cluster.ClusterSecret;
 import java.io.IOException;
@@ -60,7 +60,7 @@ final class ClusterSettings {
       return ClusterSecret.read(requireNonNull(file));
     } catch (IOException e) {
       throw settings.wrong(SECRET_FILE, "cannot be read: " + FailureText.of(e));
-    } catch (InvalidKey | IllegalArgumentException e) {
+    } catch (UnusableKeyException | IllegalArgumentException e) {
       throw settings.wrong(SECRET_FILE, "cannot be used: " + e.getMessage());
     }
   }

@@ -3,7 +3,7 @@ package dev.parley.node.config;
 import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.Contract;
-import dev.parley.node.InvalidSetting;
+import dev.parley.node.InvalidSettingException;
 import dev.parley.node.backup.BackupJob;
 import dev.parley.node.backup.BackupOptions;
 import dev.parley.node.store.db.StoreOptions;
@@ -31,7 +31,7 @@ public final class DataSettings {
   private static final long MIB = 1 << 20;
 
   private final Settings settings = new Settings();
-  private final List<InvalidSetting> mistakes = new ArrayList<>();
+  private final List<InvalidSettingException> mistakes = new ArrayList<>();
   private final Path data;
   private final Path keyFile;
   private final BackupOptions backup;
@@ -75,7 +75,7 @@ public final class DataSettings {
   private void check(Runnable reading) {
     try {
       reading.run();
-    } catch (InvalidSetting e) {
+    } catch (InvalidSettingException e) {
       mistakes.add(e);
     }
   }
@@ -84,7 +84,7 @@ public final class DataSettings {
   private <T> @Nullable T valid(Supplier<T> reading, @Nullable T otherwise) {
     try {
       return reading.get();
-    } catch (InvalidSetting e) {
+    } catch (InvalidSettingException e) {
       mistakes.add(e);
       return otherwise;
     }
@@ -99,7 +99,7 @@ public final class DataSettings {
   }
 
   /** Returns the first invalid setting, which would abort a node's startup. */
-  public @Nullable InvalidSetting mistake() {
+  public @Nullable InvalidSettingException mistake() {
     return mistakes.isEmpty() ? null : mistakes.get(0);
   }
 

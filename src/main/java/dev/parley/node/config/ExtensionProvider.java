@@ -1,6 +1,6 @@
 package dev.parley.node.config;
 
-import dev.parley.node.InvalidSetting;
+import dev.parley.node.InvalidSettingException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +27,7 @@ public interface ExtensionProvider {
    *
    * @param roles the roles of the process
    * @return empty if none of the roles belongs to the extension
-   * @throws InvalidSetting for the first invalid setting
+   * @throws InvalidSettingException for the first invalid setting
    */
   Optional<Extension> read(Settings settings, List<String> roles);
 

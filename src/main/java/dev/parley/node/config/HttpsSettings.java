@@ -1,8 +1,8 @@
 package dev.parley.node.config;
 
 import dev.parley.base.netty.PortUnavailableException;
-import dev.parley.node.CannotStart;
-import dev.parley.node.InvalidSetting;
+import dev.parley.node.CannotStartException;
+import dev.parley.node.InvalidSettingException;
 import dev.parley.node.http.HttpOptions;
 import dev.parley.node.http.tls.HttpsOptions;
 import dev.parley.node.push.PushOptions;
@@ -102,7 +102,7 @@ public final class HttpsSettings {
 
   private static void requireNoConflict(HttpOptions http) {
     if (http.trustForwardedFor()) {
-      throw new InvalidSetting(
+      throw new InvalidSettingException(
           "domain cannot be combined with http.trust_forwarded_for: clients reach the node"
               + " directly, and could forge their address. Behind a proxy, set http.url and no"
               + " domain; without one, turn http.trust_forwarded_for off");
@@ -110,7 +110,7 @@ public final class HttpsSettings {
     int port = http.https().port();
     boolean isMetrics = http.operations() != null && http.operations().port() == port;
     if (port != 0 && (isMetrics || http.listens() && http.port() == port)) {
-      throw new InvalidSetting(
+      throw new InvalidSettingException(
           String.format(
               Locale.ROOT,
               "https.port and %s are both %d: each needs a port of its own",
@@ -120,7 +120,7 @@ public final class HttpsSettings {
   }
 
   /** Says why the HTTPS port cannot be opened, and what to do. */
-  public static CannotStart cannotListen(PortUnavailableException failure) {
+  public static CannotStartException cannotListen(PortUnavailableException failure) {
     String reason =
         switch (failure.reason()) {
           case PRIVILEGED ->
@@ -137,8 +137,8 @@ public final class HttpsSettings {
                   failure.port());
           case UNKNOWN_HOST, FOREIGN_ADDRESS, OTHER -> FailureText.of(failure);
         };
-    return new CannotStart(
-        CannotStart.Reason.PORT_UNAVAILABLE,
+    return new CannotStartException(
+        CannotStartException.Reason.PORT_UNAVAILABLE,
         String.format(
             Locale.ROOT,
             "cannot listen for HTTPS on %s:%d: %s",

@@ -1,9 +1,9 @@
 package dev.parley.node.config;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.VisibleCharacters;
 import dev.parley.crypto.JoinLink;
-import dev.parley.node.InvalidSetting;
+import dev.parley.node.InvalidSettingException;
 import dev.parley.node.membership.MembershipOptions;
 import dev.parley.protocol.Access;
 import java.net.URI;
@@ -43,8 +43,8 @@ final class MembershipSettings {
   private static @Nullable JoinLink join(String text) {
     try {
       return text.isEmpty() ? null : JoinLink.parse(text);
-    } catch (Malformed e) {
-      throw new InvalidSetting("join: the " + e.getMessage());
+    } catch (MalformedException e) {
+      throw new InvalidSettingException("join: the " + e.getMessage());
     }
   }
 

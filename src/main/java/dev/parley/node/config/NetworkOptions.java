@@ -1,6 +1,6 @@
 package dev.parley.node.config;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.ConnectionRules;
 import dev.parley.libp2p.Host;
@@ -103,7 +103,7 @@ public record NetworkOptions(
           Duration.ofSeconds(5),
           256);
 
-  /** Throws {@link Malformed} for an address that cannot be used. */
+  /** Throws {@link MalformedException} for an address that cannot be used. */
   public NetworkOptions {
     listen = listen.stream().map(NetworkOptions::listening).toList();
     announce = announce.stream().map(NetworkOptions::announced).toList();
@@ -112,7 +112,7 @@ public record NetworkOptions(
     if (listen.size() > MAX_ADDRESSES
         || announce.size() > MAX_ADDRESSES
         || bootstrap.size() > MAX_ADDRESSES) {
-      throw new Malformed("a node has at most " + MAX_ADDRESSES + " addresses of a kind");
+      throw new MalformedException("a node has at most " + MAX_ADDRESSES + " addresses of a kind");
     }
     if (limits.lowWater() < MIN_CONNECTIONS) {
       throw new IllegalArgumentException(
@@ -149,7 +149,7 @@ public record NetworkOptions(
 
   private static Multiaddr require(Multiaddr address, boolean holds, String like) {
     if (!holds) {
-      throw new Malformed(address + " is not an address like " + like);
+      throw new MalformedException(address + " is not an address like " + like);
     }
     return address;
   }

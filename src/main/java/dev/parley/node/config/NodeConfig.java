@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
-import dev.parley.node.InvalidSetting;
+import dev.parley.node.InvalidSettingException;
 import dev.parley.node.backup.BackupOptions;
 import dev.parley.node.cluster.ClusterOptions;
 import dev.parley.node.http.HttpOptions;
@@ -104,7 +104,7 @@ public record NodeConfig(
    *     if there is one
    * @param environment environment variables; only {@code PARLEY_…} and declared aliases are used
    * @param flags values by the name of the setting, such as {@code http.port}
-   * @throws InvalidSetting for the first invalid setting
+   * @throws InvalidSettingException for the first invalid setting
    */
   public static NodeConfig load(
       @Nullable Path file, Map<String, String> environment, Map<String, String> flags) {
@@ -142,7 +142,7 @@ public record NodeConfig(
   static NodeOptions options(JsonObject json) {
     for (String table : PROCESS_TABLES) {
       if (json.fieldNames().stream().anyMatch(name -> (name + ".").startsWith(table + "."))) {
-        throw new InvalidSetting(
+        throw new InvalidSettingException(
             String.format(
                 Locale.ROOT,
                 "%s (JSON) is not a setting of an embedded node: the application sets up logging and"
@@ -167,7 +167,7 @@ public record NodeConfig(
     }
     try {
       if (Files.size(file) > MAX_FILE_BYTES) {
-        throw new InvalidSetting(file + " is too large for a configuration file");
+        throw new InvalidSettingException(file + " is too large for a configuration file");
       }
       String toml = Files.readString(file);
       // Windows editors write a byte order mark.
@@ -176,10 +176,10 @@ public record NodeConfig(
     } catch (JsonProcessingException e) {
       int line = e.getLocation() == null ? 0 : e.getLocation().getLineNr();
       String problem = e.getOriginalMessage().lines().findFirst().orElse("");
-      throw new InvalidSetting(
+      throw new InvalidSettingException(
           String.format(Locale.ROOT, "%s, line %d: %s; %s", file, line, problem, advice(problem)));
     } catch (IOException e) {
-      throw new InvalidSetting("cannot read " + file + ": " + FailureText.of(e));
+      throw new InvalidSettingException("cannot read " + file + ": " + FailureText.of(e));
     }
     settings.refuseUnknown();
   }
@@ -200,7 +200,7 @@ public record NodeConfig(
       boolean isSetting = settings.known().contains(name);
       boolean isKnown = isSetting || settings.isTable(name);
       if (value.isObject() && isSetting) {
-        throw new InvalidSetting(
+        throw new InvalidSettingException(
             String.format(Locale.ROOT, "%s (%s) must not be a table", name, source));
       } else if (value.isObject() && (isKnown || !value.isEmpty())) {
         flatten(name + ".", value, source, settings);
@@ -216,7 +216,7 @@ public record NodeConfig(
     List<String> items = new ArrayList<>();
     for (JsonNode item : array) {
       if (item.isNull() || item.asText().isBlank()) {
-        throw new InvalidSetting(
+        throw new InvalidSettingException(
             String.format(
                 Locale.ROOT, "%s (%s) must be a list of strings that are not empty", name, source));
       }
@@ -246,7 +246,7 @@ public record NodeConfig(
         SpellingSuggestion.typo(name, variables)
             .ifPresent(
                 meant -> {
-                  throw new InvalidSetting(
+                  throw new InvalidSettingException(
                       String.format(
                           Locale.ROOT,
                           "%s (environment) is not a setting; did you mean %s?",
@@ -362,7 +362,7 @@ public record NodeConfig(
     int drain = settings.integer("http.drain_seconds", 0, 0, 300);
     String secret = settings.text("http.pool_secret", "").strip();
     if (!secret.isEmpty() && secret.length() < PoolOptions.MIN_SECRET_CHARS) {
-      throw new InvalidSetting(
+      throw new InvalidSettingException(
           String.format(
               Locale.ROOT,
               "http.pool_secret must have at least %d characters: make one with `openssl rand -hex 32`",

@@ -1,10 +1,10 @@
 package dev.parley.node.config;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.keys.HostKeyFile;
 import dev.parley.libp2p.keys.KeyType;
 import dev.parley.libp2p.keys.PrivateKey;
-import dev.parley.node.CannotStart;
+import dev.parley.node.CannotStartException;
 import dev.parley.node.backup.Restore;
 import dev.parley.node.store.db.Repair;
 import java.io.IOException;
@@ -28,8 +28,8 @@ public final class NodeFiles {
   /** Creates the data directory if it is missing. Only its owner may read the messages in it. */
   public static void requireDirectory(Path data) {
     if (Restore.isUnfinished(data)) {
-      throw new CannotStart(
-          CannotStart.Reason.STORAGE,
+      throw new CannotStartException(
+          CannotStartException.Reason.STORAGE,
           String.format(
               Locale.ROOT,
               "a restore into %s is not finished. If it was interrupted, empty the directory and run"
@@ -46,8 +46,8 @@ public final class NodeFiles {
       }
       Files.createDirectories(data, ownerOnly(data));
     } catch (IOException e) {
-      throw new CannotStart(
-          CannotStart.Reason.STORAGE,
+      throw new CannotStartException(
+          CannotStartException.Reason.STORAGE,
           "cannot use the data directory " + data + ": " + FailureText.of(e),
           e);
     }
@@ -84,7 +84,7 @@ public final class NodeFiles {
               ? HostKeyFile.loadOrCreate(file, KeyType.SECP256K1, new SecureRandom())
               : HostKeyFile.load(file);
       if (key.type() != KeyType.SECP256K1) {
-        throw new Malformed(file + " holds a key that is not of secp256k1");
+        throw new MalformedException(file + " holds a key that is not of secp256k1");
       }
       if (lost) {
         LOG.warn(
@@ -95,17 +95,17 @@ public final class NodeFiles {
             key.peerId());
       }
       return key;
-    } catch (Malformed e) {
-      throw new CannotStart(
-          CannotStart.Reason.NODE_KEY,
+    } catch (MalformedException e) {
+      throw new CannotStartException(
+          CannotStartException.Reason.NODE_KEY,
           String.format(
               Locale.ROOT,
               "cannot use the node's key: %s; restore it from a backup, or delete it to get a new one",
               e.getMessage()),
           e);
     } catch (AccessDeniedException e) {
-      throw new CannotStart(
-          CannotStart.Reason.NODE_KEY,
+      throw new CannotStartException(
+          CannotStartException.Reason.NODE_KEY,
           String.format(
               Locale.ROOT,
               "cannot use the node's key %s: %s; give it to the node's user with chown",
@@ -117,8 +117,8 @@ public final class NodeFiles {
           NodeRole.standAlone(options.roles())
               ? ""
               : "; without the role store a node needs a copy of the key of the one that has it";
-      throw new CannotStart(
-          CannotStart.Reason.NODE_KEY,
+      throw new CannotStartException(
+          CannotStartException.Reason.NODE_KEY,
           "cannot use the node's key " + file + ": " + FailureText.of(e) + hint,
           e);
     }

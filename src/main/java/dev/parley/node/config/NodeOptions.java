@@ -1,7 +1,7 @@
 package dev.parley.node.config;
 
 import dev.parley.crypto.JoinLink;
-import dev.parley.node.InvalidSetting;
+import dev.parley.node.InvalidSettingException;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
 import dev.parley.node.backup.BackupOptions;
@@ -175,7 +175,8 @@ public record NodeOptions(
   @Override
   public NodeOptions withUrl(URI url) {
     if (!MembershipSettings.isBaseUrl(url)) {
-      throw new InvalidSetting(url + " is not an address such as https://chat.example.org");
+      throw new InvalidSettingException(
+          url + " is not an address such as https://chat.example.org");
     }
     return withMembership(membership.withUrl(url));
   }
@@ -184,7 +185,7 @@ public record NodeOptions(
   public NodeOptions withDomain(String domain) {
     String name = HttpsSettings.domain(domain);
     if (name == null) {
-      throw new InvalidSetting("the domain " + domain + " " + HttpsSettings.DOMAIN_RULE);
+      throw new InvalidSettingException("the domain " + domain + " " + HttpsSettings.DOMAIN_RULE);
     }
     return withHttp(
         http.withHttps(http.https().withDomain(name)).withLimits(http.limits().forTls()));

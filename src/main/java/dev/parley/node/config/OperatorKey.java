@@ -1,10 +1,10 @@
 package dev.parley.node.config;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.SecretFile;
 import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.keys.PrivateKey;
-import dev.parley.node.CannotStart;
+import dev.parley.node.CannotStartException;
 import dev.parley.protocol.Blake3;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -47,7 +47,7 @@ public final class OperatorKey {
   public static SigningKey readOrCreate(PrivateKey node, Path data) {
     try {
       return derive(node, readSecret(data.resolve(SECRET_FILE)));
-    } catch (IOException | Malformed unusable) {
+    } catch (IOException | MalformedException unusable) {
       byte[] secret = new byte[SECRET_BYTES];
       new SecureRandom().nextBytes(secret);
       saveSecret(data, secret);
@@ -61,7 +61,7 @@ public final class OperatorKey {
     try {
       NodeFiles.requireDirectory(data);
       SecretFile.replaceConcurrently(file, out -> out.write(ByteBuffer.wrap(secret)));
-    } catch (IOException | CannotStart e) {
+    } catch (IOException | CannotStartException e) {
       LOG.warn(
           "cannot write {}, so commands such as `parley doctor` need --key: {}",
           file,
@@ -72,7 +72,7 @@ public final class OperatorKey {
   private static byte[] readSecret(Path file) throws IOException {
     byte[] secret = SecretFile.read(file, SECRET_BYTES);
     if (secret.length != SECRET_BYTES) {
-      throw new Malformed(file + " is damaged: restart the node");
+      throw new MalformedException(file + " is damaged: restart the node");
     }
     return secret;
   }

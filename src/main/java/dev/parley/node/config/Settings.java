@@ -2,8 +2,8 @@ package dev.parley.node.config;
 
 import dev.parley.base.Contract;
 import dev.parley.base.Durations;
-import dev.parley.base.Malformed;
-import dev.parley.node.InvalidSetting;
+import dev.parley.base.MalformedException;
+import dev.parley.node.InvalidSettingException;
 import dev.parley.protocol.Access;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -124,7 +124,7 @@ public final class Settings {
       if (!value.isZero() && value.compareTo(max) <= 0) {
         return compared(name, value, otherwise);
       }
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       // Reported below, like a time out of range.
     }
     throw wrong(
@@ -179,7 +179,7 @@ public final class Settings {
     }
     try {
       return compared(name, texts.stream().map(parse).toList(), otherwise);
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       throw wrong(name, "must list " + kind + ": " + e.getMessage());
     }
   }
@@ -204,9 +204,9 @@ public final class Settings {
   }
 
   /** Returns the error for a setting. It quotes the value, unless that is a secret. */
-  public InvalidSetting wrong(String name, @Nullable String what) {
+  public InvalidSettingException wrong(String name, @Nullable String what) {
     Entry entry = entries.get(name);
-    return new InvalidSetting(
+    return new InvalidSettingException(
         entry == null || name.endsWith("secret")
             ? name + " " + what
             : String.format(
@@ -299,7 +299,7 @@ public final class Settings {
                 : SpellingSuggestion.of(name, known)
                     .map(similar -> "; did you mean " + similar + "?")
                     .orElse("");
-        throw new InvalidSetting(
+        throw new InvalidSettingException(
             String.format(
                 Locale.ROOT, "%s (%s) is not a setting%s", name, entry.getValue().source(), meant));
       }

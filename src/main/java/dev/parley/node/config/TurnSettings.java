@@ -2,7 +2,7 @@ package dev.parley.node.config;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.parley.node.InvalidSetting;
+import dev.parley.node.InvalidSettingException;
 import dev.parley.node.turn.TurnOptions;
 import dev.parley.node.turn.TurnUrl;
 import dev.parley.protocol.Access;
@@ -73,13 +73,13 @@ public final class TurnSettings {
       String secret = new String(input.readNBytes(MAX_FILE_BYTES), UTF_8).strip();
       return new TurnOptions(options.urls(), options.backend(), checked(secret, setting), null);
     } catch (IOException e) {
-      throw new InvalidSetting(setting + " cannot be read: " + FailureText.of(e));
+      throw new InvalidSettingException(setting + " cannot be read: " + FailureText.of(e));
     }
   }
 
   private static String checked(String secret, String setting) {
     if (!SECRET_FORM.matcher(secret).matches()) {
-      throw new InvalidSetting(
+      throw new InvalidSettingException(
           setting
               + " must have one line of 16 to 256 ASCII characters: make one with `openssl rand -hex 32`");
     }

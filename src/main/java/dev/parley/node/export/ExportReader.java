@@ -1,6 +1,6 @@
 package dev.parley.node.export;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.SignedRecord;
 import java.io.IOException;
@@ -28,7 +28,7 @@ public final class ExportReader {
   /**
    * Reads the header.
    *
-   * @throws Malformed if this is no export file that this version can read
+   * @throws MalformedException if this is no export file that this version can read
    */
   public ExportReader(InputStream in) throws IOException {
     lines = new LineReader(in);
@@ -37,18 +37,18 @@ public final class ExportReader {
     try {
       byte[] line = lines.next();
       if (line == null) {
-        throw new Malformed("it is missing");
+        throw new MalformedException("it is missing");
       }
       header = LineFields.parse(line);
       header.oneOf(RecordLine.TYPE, new String[] {ExportWriter.HEADER});
       format = header.number("format");
       network = header.has("network") ? header.parsed("network", Hash::parse) : null;
       hash(line);
-    } catch (Malformed e) {
-      throw new Malformed("the input does not begin with the header of `parley export`");
+    } catch (MalformedException e) {
+      throw new MalformedException("the input does not begin with the header of `parley export`");
     }
     if (format != ExportWriter.FORMAT) {
-      throw new Malformed(
+      throw new MalformedException(
           String.format(
               Locale.ROOT,
               "the file has format %d, and this version reads format %d",
@@ -83,7 +83,7 @@ public final class ExportReader {
         return null;
       }
       return new Line(lines.number(), RecordLine.decode(type, fields), null);
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       return new Line(lines.number(), null, e.getMessage());
     } finally {
       if (line != null) {
@@ -112,7 +112,7 @@ public final class ExportReader {
   private boolean hasMore() throws IOException {
     try {
       return lines.next() != null;
-    } catch (Malformed tooLong) {
+    } catch (MalformedException tooLong) {
       return true;
     }
   }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.Utf8;
 import dev.parley.protocol.Limits;
 import java.io.IOException;
@@ -16,7 +16,7 @@ import java.util.function.Function;
 
 /**
  * The fields of one line: a JSON object of strings, integers and short arrays of strings. Each
- * field can be taken once. All methods throw {@link Malformed}.
+ * field can be taken once. All methods throw {@link MalformedException}.
  */
 final class LineFields {
 
@@ -55,12 +55,12 @@ final class LineFields {
 
   private void put(String name, Object value) {
     if (values.size() == MAX_FIELDS) {
-      throw new Malformed("it has too many fields");
+      throw new MalformedException("it has too many fields");
     }
     // Reject duplicate JSON keys: another parser could read a different value than the verified
     // one.
     if (values.put(name, value) != null) {
-      throw new Malformed(name, "is there twice");
+      throw new MalformedException(name, "is there twice");
     }
   }
 
@@ -80,7 +80,7 @@ final class LineFields {
         throw wrongType(name);
       }
       if (items.size() == Limits.PREV_OPS) {
-        throw new Malformed(name, "has too many entries");
+        throw new MalformedException(name, "has too many entries");
       }
       items.add(in.getText());
     }
@@ -114,7 +114,7 @@ final class LineFields {
         return constant;
       }
     }
-    throw new Malformed(name, "is unknown");
+    throw new MalformedException(name, "is unknown");
   }
 
   long number(String name) {
@@ -124,7 +124,7 @@ final class LineFields {
   int oneByte(String name) {
     long value = number(name);
     if (value < 0 || value > 255) {
-      throw new Malformed(name, "must be 0 to 255");
+      throw new MalformedException(name, "must be 0 to 255");
     }
     return (int) value;
   }
@@ -132,14 +132,14 @@ final class LineFields {
   /** Rejects unread fields, since no signature covers them. */
   void end() {
     if (!values.isEmpty()) {
-      throw new Malformed(values.keySet().iterator().next(), "is an unknown field");
+      throw new MalformedException(values.keySet().iterator().next(), "is an unknown field");
     }
   }
 
   private <T> T take(String name, Class<T> type) {
     Object value = values.remove(name);
     if (value == null) {
-      throw new Malformed(name, "is missing");
+      throw new MalformedException(name, "is missing");
     }
     if (!type.isInstance(value)) {
       throw wrongType(name);
@@ -150,16 +150,16 @@ final class LineFields {
   private static <T> T convert(String name, String text, Function<String, T> parser) {
     try {
       return parser.apply(text);
-    } catch (Malformed | IllegalArgumentException e) {
-      throw new Malformed(name, "is invalid");
+    } catch (MalformedException | IllegalArgumentException e) {
+      throw new MalformedException(name, "is invalid");
     }
   }
 
-  private static Malformed wrongType(String name) {
-    return new Malformed(name, "has the wrong type");
+  private static MalformedException wrongType(String name) {
+    return new MalformedException(name, "has the wrong type");
   }
 
-  private static Malformed notJson() {
-    return new Malformed("it is not one JSON object");
+  private static MalformedException notJson() {
+    return new MalformedException("it is not one JSON object");
   }
 }

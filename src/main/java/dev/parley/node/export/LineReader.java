@@ -1,6 +1,6 @@
 package dev.parley.node.export;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
@@ -36,7 +36,7 @@ final class LineReader {
   /**
    * The next line without its line feed; null at the end.
    *
-   * @throws Malformed if it is too long; the next call reads the line after it
+   * @throws MalformedException if it is too long; the next call reads the line after it
    */
   byte @Nullable [] next() throws IOException {
     int searched = 0;
@@ -56,7 +56,7 @@ final class LineReader {
       } else if (end - start == buffer.length) {
         number++;
         skipping = true;
-        throw new Malformed("it is longer than " + MAX_LINE_BYTES + " bytes");
+        throw new MalformedException("it is longer than " + MAX_LINE_BYTES + " bytes");
       } else {
         searched = end - start;
         if (!fill()) {

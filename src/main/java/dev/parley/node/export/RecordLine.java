@@ -1,6 +1,6 @@
 package dev.parley.node.export;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.Utf8;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -97,7 +97,7 @@ public final class RecordLine {
   /**
    * Reads a record as the HTTP API lists it. That is its line without the type.
    *
-   * @throws Malformed if its sizes or ids are wrong. The signature is not checked
+   * @throws MalformedException if its sizes or ids are wrong. The signature is not checked
    */
   public static SignedRecord decode(Domain domain, byte[] json) {
     return decode(domain.kind(), LineFields.parse(json));
@@ -167,7 +167,7 @@ public final class RecordLine {
 
   private static SignedRecord withId(LineFields in, String name, SignedRecord record) {
     if (!in.parsed(name, Hash::parse).equals(record.key())) {
-      throw new Malformed(name, "does not match the rest of the line");
+      throw new MalformedException(name, "does not match the rest of the line");
     }
     return record;
   }

@@ -3,7 +3,7 @@ package dev.parley.node.gossip;
 import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.Contract;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
@@ -65,7 +65,7 @@ final class GossipCodec {
   static GossipMessage decode(byte[] encoded) {
     try (CborInput in = new CborInput(encoded)) {
       if (in.map() != 1) {
-        throw new Malformed("gossip", "is not a map of one entry");
+        throw new MalformedException("gossip", "is not a map of one entry");
       }
       GossipMessage message = read(in.key(), in);
       in.end();
@@ -169,7 +169,7 @@ final class GossipCodec {
 
     private static void requireFirst(boolean isFirst, String key) {
       if (!isFirst) {
-        throw new Malformed(key, "is there twice");
+        throw new MalformedException(key, "is there twice");
       }
     }
   }
@@ -177,7 +177,7 @@ final class GossipCodec {
   @Contract("false -> fail")
   private static void require(boolean condition) {
     if (!condition) {
-      throw new Malformed("gossip", "has fields that are missing or out of bounds");
+      throw new MalformedException("gossip", "has fields that are missing or out of bounds");
     }
   }
 }

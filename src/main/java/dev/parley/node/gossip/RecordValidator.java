@@ -2,7 +2,7 @@ package dev.parley.node.gossip;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.keys.PeerId;
 import dev.parley.libp2p.pubsub.PubSubMessage;
 import dev.parley.libp2p.pubsub.Validation;
@@ -77,7 +77,7 @@ final class RecordValidator {
         .compose(Supplier::get)
         .recover(
             failure -> {
-              if (failure instanceof Malformed) {
+              if (failure instanceof MalformedException) {
                 return Future.succeededFuture(Validation.REJECT);
               }
               LOG.debug("a message was not validated: {}", failure.toString());

@@ -1,6 +1,6 @@
 package dev.parley.node.gossip;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.TokenBucket;
 import dev.parley.base.TokenBuckets;
 import dev.parley.libp2p.Loop;
@@ -86,7 +86,7 @@ public final class SignalGossip {
     Signal signal;
     try {
       signal = decode(message.data().getBytes());
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       return Future.succeededFuture(Validation.REJECT);
     }
     if (signal == null || !signal.isFresh(verifier.nowMs()) || !gate.isOpenFor(signal)) {
@@ -126,7 +126,7 @@ public final class SignalGossip {
   private static @Nullable Signal decode(byte[] encoded) {
     try (CborInput in = new CborInput(encoded)) {
       if (in.map() != 1) {
-        throw new Malformed("gossip", "is not a map of one entry");
+        throw new MalformedException("gossip", "is not a map of one entry");
       }
       if (!in.key().equals(VARIANT)) {
         return null;

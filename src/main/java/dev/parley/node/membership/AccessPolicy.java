@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.address.WebSocketAddress;
-import dev.parley.node.CannotStart;
+import dev.parley.node.CannotStartException;
 import dev.parley.protocol.Access;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -25,8 +25,8 @@ public record AccessPolicy(@Nullable String reason, @Nullable Multiaddr bootstra
   Access decide(MembershipOptions options, Access remembered) {
     Access wanted = options.access();
     if (options.join() != null && wanted != null && wanted != Access.PRIVATE) {
-      throw new CannotStart(
-          CannotStart.Reason.ACCESS,
+      throw new CannotStartException(
+          CannotStartException.Reason.ACCESS,
           String.format(
               Locale.ROOT,
               "a node that joins by a link is private, so it cannot be %s: leave out one of the two",
@@ -39,8 +39,8 @@ public record AccessPolicy(@Nullable String reason, @Nullable Multiaddr bootstra
       return Access.OPEN;
     }
     if (bootstrap != null) {
-      throw new CannotStart(
-          CannotStart.Reason.ACCESS,
+      throw new CannotStartException(
+          CannotStartException.Reason.ACCESS,
           String.format(
               Locale.ROOT,
               "the bootstrap address %s is on another machine. To join a private network, start with"
@@ -50,8 +50,8 @@ public record AccessPolicy(@Nullable String reason, @Nullable Multiaddr bootstra
                   : bootstrap));
     }
     if (wanted == Access.LOCAL && reason != null) {
-      throw new CannotStart(
-          CannotStart.Reason.ACCESS,
+      throw new CannotStartException(
+          CannotStartException.Reason.ACCESS,
           String.format(
               Locale.ROOT, "access is local, but %s. Start with --private or --open", reason));
     }
@@ -62,8 +62,8 @@ public record AccessPolicy(@Nullable String reason, @Nullable Multiaddr bootstra
   void requireFit(MembershipOptions options, Access node) {
     String found = "the process with the role store runs a node that is " + node;
     if (node == Access.LOCAL && (reason != null || bootstrap != null)) {
-      throw new CannotStart(
-          CannotStart.Reason.ACCESS,
+      throw new CannotStartException(
+          CannotStartException.Reason.ACCESS,
           String.format(
               Locale.ROOT,
               "%s, but %s. Start that process with --private or --open",
@@ -73,8 +73,8 @@ public record AccessPolicy(@Nullable String reason, @Nullable Multiaddr bootstra
     boolean wantsPrivate = options.access() == Access.PRIVATE || options.join() != null;
     if (wantsPrivate && node != Access.PRIVATE
         || options.access() == Access.LOCAL && node == Access.OPEN) {
-      throw new CannotStart(
-          CannotStart.Reason.ACCESS,
+      throw new CannotStartException(
+          CannotStartException.Reason.ACCESS,
           found + ". It decides for the whole cluster: give --private or --join to that process");
     }
   }

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.SecretFile;
 import dev.parley.crypto.SigningKey;
-import dev.parley.node.CannotStart;
+import dev.parley.node.CannotStartException;
 import dev.parley.node.config.FailureText;
 import dev.parley.node.membership.NetworkFile.Stage;
 import dev.parley.node.store.Store;
@@ -69,8 +69,8 @@ public final class MembershipSetup {
     boolean hasRecords = hasRecords();
     if (options.join() != null) {
       if (hasRecords) {
-        throw new CannotStart(
-            CannotStart.Reason.ACCESS,
+        throw new CannotStartException(
+            CannotStartException.Reason.ACCESS,
             String.format(
                 Locale.ROOT,
                 "users have written in %s, and joining would give their records to the network: use a"
@@ -127,9 +127,9 @@ public final class MembershipSetup {
     return file;
   }
 
-  private CannotStart cannotSaveRootKey(IOException e) {
-    return new CannotStart(
-        CannotStart.Reason.STORAGE,
+  private CannotStartException cannotSaveRootKey(IOException e) {
+    return new CannotStartException(
+        CannotStartException.Reason.STORAGE,
         "cannot write " + RootKeyFile.in(node.data()) + ": " + FailureText.of(e),
         e);
   }
@@ -155,8 +155,8 @@ public final class MembershipSetup {
     Path file = NetworkFile.in(node.data());
     Path root = RootKeyFile.in(node.data());
     if (network == null && (Files.exists(mark()) || Files.exists(root))) {
-      throw new CannotStart(
-          CannotStart.Reason.STORAGE,
+      throw new CannotStartException(
+          CannotStartException.Reason.STORAGE,
           String.format(
               Locale.ROOT,
               "%s belongs to a private network, but %s %s. Restore that file from a backup, or use a"
@@ -167,8 +167,8 @@ public final class MembershipSetup {
     }
     try {
       if (Files.exists(mark()) && !readMark().equals(requireNonNull(network).toHex())) {
-        throw new CannotStart(
-            CannotStart.Reason.STORAGE,
+        throw new CannotStartException(
+            CannotStartException.Reason.STORAGE,
             String.format(
                 Locale.ROOT,
                 "%s and %s name different networks: restore both from the same backup",
@@ -176,8 +176,10 @@ public final class MembershipSetup {
                 mark()));
       }
     } catch (IOException e) {
-      throw new CannotStart(
-          CannotStart.Reason.STORAGE, "cannot read " + mark() + ": " + FailureText.of(e), e);
+      throw new CannotStartException(
+          CannotStartException.Reason.STORAGE,
+          "cannot read " + mark() + ": " + FailureText.of(e),
+          e);
     }
   }
 

@@ -1,7 +1,7 @@
 package dev.parley.node.membership;
 
 import dev.parley.base.SecretFile;
-import dev.parley.node.CannotStart;
+import dev.parley.node.CannotStartException;
 import dev.parley.node.config.FailureText;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
@@ -83,11 +83,11 @@ public record NetworkFile(
     } catch (NoSuchFileException e) {
       return of(NodeMembership.LOCAL, Stage.DONE);
     } catch (IOException e) {
-      throw new CannotStart(
-          CannotStart.Reason.STORAGE, "cannot read " + file + ": " + FailureText.of(e), e);
+      throw new CannotStartException(
+          CannotStartException.Reason.STORAGE, "cannot read " + file + ": " + FailureText.of(e), e);
     } catch (RuntimeException e) {
-      throw new CannotStart(
-          CannotStart.Reason.STORAGE,
+      throw new CannotStartException(
+          CannotStartException.Reason.STORAGE,
           file + " is damaged. It says who may use this node: restore it from a backup",
           e);
     }
@@ -115,8 +115,10 @@ public record NetworkFile(
             file, (toJson().encodePrettily() + "\n").getBytes(StandardCharsets.UTF_8));
       }
     } catch (IOException e) {
-      throw new CannotStart(
-          CannotStart.Reason.STORAGE, "cannot write " + file + ": " + FailureText.of(e), e);
+      throw new CannotStartException(
+          CannotStartException.Reason.STORAGE,
+          "cannot write " + file + ": " + FailureText.of(e),
+          e);
     }
   }
 

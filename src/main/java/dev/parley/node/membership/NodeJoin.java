@@ -2,7 +2,7 @@ package dev.parley.node.membership;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ParleyClientImpl;
@@ -16,7 +16,7 @@ import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.keys.PeerId;
 import dev.parley.libp2p.peers.Reach;
-import dev.parley.node.CannotStart;
+import dev.parley.node.CannotStartException;
 import dev.parley.node.membership.NetworkFile.Stage;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.NodeId;
@@ -144,7 +144,7 @@ final class NodeJoin {
   private static Stream<Multiaddr> parse(String text) {
     try {
       return Stream.of(Multiaddr.parseOrUrl(text).withoutPeer());
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       return Stream.empty();
     }
   }
@@ -184,12 +184,14 @@ final class NodeJoin {
 
   private Future<NetworkFile> explain(Throwable failure) {
     return Future.failedFuture(
-        failure instanceof CannotStart ? failure : cannotJoin(failure.getMessage(), failure));
+        failure instanceof CannotStartException
+            ? failure
+            : cannotJoin(failure.getMessage(), failure));
   }
 
-  private CannotStart cannotJoin(@Nullable String why, @Nullable Throwable cause) {
-    return new CannotStart(
-        CannotStart.Reason.JOIN_FAILED,
+  private CannotStartException cannotJoin(@Nullable String why, @Nullable Throwable cause) {
+    return new CannotStartException(
+        CannotStartException.Reason.JOIN_FAILED,
         "cannot join the network at " + link.node() + ": " + why,
         cause);
   }

@@ -2,7 +2,7 @@ package dev.parley.node.peers;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.SecretFile;
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.keys.PeerId;
@@ -84,13 +84,13 @@ record OperatorPeers(List<Multiaddr> bootstrap, List<PeerId> blocked) {
       if (line.startsWith(BOOTSTRAP)) {
         Multiaddr address = Multiaddr.parse(line.substring(BOOTSTRAP.length()));
         if (address.peer() == null) {
-          throw new Malformed(address + " has no peer id");
+          throw new MalformedException(address + " has no peer id");
         }
         bootstrap.add(NetworkOptions.bootstrapPeer(address));
       } else if (line.startsWith(BLOCKED)) {
         blocked.add(PeerId.parse(line.substring(BLOCKED.length())));
       }
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       LOG.warn("a line of the operators' peers is damaged: {}", e.getMessage());
     }
   }

@@ -2,7 +2,7 @@ package dev.parley.node.peers;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.ConnectionRules;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.address.Multiaddr;
@@ -77,7 +77,7 @@ final class PeerCommands {
     Future<?> done;
     try {
       done = run(message.body());
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       done = refused(Refused.INVALID, e.getMessage());
     }
     done.onComplete(

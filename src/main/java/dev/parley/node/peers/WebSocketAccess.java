@@ -1,8 +1,8 @@
 package dev.parley.node.peers;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.address.Multiaddr;
-import dev.parley.node.InvalidSetting;
+import dev.parley.node.InvalidSettingException;
 import dev.parley.node.config.Exposure;
 import dev.parley.node.config.NetworkOptions;
 import dev.parley.node.config.NetworkOptions.WebSocketMode;
@@ -80,8 +80,8 @@ enum WebSocketAccess {
     }
     try {
       return Multiaddr.ofUrl(url);
-    } catch (Malformed e) {
-      throw new InvalidSetting("http.url cannot be used by peers: " + e.getMessage());
+    } catch (MalformedException e) {
+      throw new InvalidSettingException("http.url cannot be used by peers: " + e.getMessage());
     }
   }
 }

@@ -2,7 +2,7 @@ package dev.parley.node.push;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.node.bus.Notification;
 import dev.parley.node.http.authentication.AuthenticatedCall;
 import dev.parley.node.http.authentication.Handlers;
@@ -97,7 +97,7 @@ public final class PushApi {
     try {
       long nowMs = clock.millis();
       answer(call, push.subscriptions().add(user, endpoint, ip, network, nowMs).id());
-    } catch (Malformed malformed) {
+    } catch (MalformedException malformed) {
       throw HttpError.invalid(malformed);
     } catch (TooMany full) {
       throw HttpError.tooManySubscriptions(String.valueOf(full.getMessage()));

@@ -1,6 +1,6 @@
 package dev.parley.node.push;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;
@@ -38,14 +38,14 @@ final class PushServices {
   URI check(String endpoint) {
     URI uri = parse(endpoint);
     if (!"https".equals(uri.getScheme()) || uri.getHost() == null || uri.getRawPath() == null) {
-      throw new Malformed(FIELD, "must be an https URL");
+      throw new MalformedException(FIELD, "must be an https URL");
     }
     boolean isPlain = uri.getRawUserInfo() == null && uri.getRawFragment() == null;
     if (!isPlain || uri.getPort() != -1 && uri.getPort() != PushNetwork.HTTPS) {
-      throw new Malformed(FIELD, "must have no user, port or fragment");
+      throw new MalformedException(FIELD, "must have no user, port or fragment");
     }
     if (!knows(uri.getHost()) && !isOfChromium(endpoint)) {
-      throw new Malformed(
+      throw new MalformedException(
           FIELD,
           "is not of a push service that this node knows; its operator can add the host to the"
               + " setting http.push_hosts");
@@ -55,16 +55,16 @@ final class PushServices {
 
   private static URI parse(String endpoint) {
     if (endpoint.length() > MAX_LENGTH) {
-      throw new Malformed(FIELD, "must have at most " + MAX_LENGTH + " characters");
+      throw new MalformedException(FIELD, "must have at most " + MAX_LENGTH + " characters");
     }
     // A URI may contain non-ASCII letters, which are invalid in a header or request line.
     if (!endpoint.chars().allMatch(c -> c > ' ' && c < 0x7f)) {
-      throw new Malformed(FIELD, "must be an https URL");
+      throw new MalformedException(FIELD, "must be an https URL");
     }
     try {
       return new URI(endpoint);
     } catch (URISyntaxException e) {
-      throw new Malformed(FIELD, "must be an https URL");
+      throw new MalformedException(FIELD, "must be an https URL");
     }
   }
 

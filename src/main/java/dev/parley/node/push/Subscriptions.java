@@ -3,7 +3,7 @@ package dev.parley.node.push;
 import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.BoundedMap;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.node.bus.Notification;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.clock.Hlc;
@@ -114,7 +114,7 @@ public final class Subscriptions {
 
   /**
    * Adds a browser, or renews it. Above {@link #PER_USER}, it replaces the user's least recently
-   * renewed one. Throws {@link Malformed} or {@link TooMany}.
+   * renewed one. Throws {@link MalformedException} or {@link TooMany}.
    *
    * @param ip the key of the client's IP address
    * @param network the networks of that address
@@ -387,7 +387,7 @@ public final class Subscriptions {
           setMutes(requireNonNull(owners.get(saved.user())), Mutes.decode(parts[5]));
         }
       }
-    } catch (Malformed | IllegalArgumentException e) {
+    } catch (MalformedException | IllegalArgumentException e) {
       // Drop the line. The user subscribes again at the next visit.
       changed = true;
     }

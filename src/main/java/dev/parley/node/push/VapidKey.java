@@ -1,6 +1,6 @@
 package dev.parley.node.push;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.SecretFile;
 import dev.parley.protocol.codec.JsonWriter;
 import java.io.IOException;
@@ -58,13 +58,13 @@ public final class VapidKey {
       String text = new String(SecretFile.read(file, MAX_FILE_BYTES), StandardCharsets.US_ASCII);
       String[] lines = text.split("\n");
       if (lines.length != 2 || Base64.getUrlDecoder().decode(lines[1]).length != POINT_BYTES) {
-        throw new Malformed(file + " is damaged");
+        throw new MalformedException(file + " is damaged");
       }
       byte[] secret = Base64.getUrlDecoder().decode(lines[0]);
       KeyFactory factory = KeyFactory.getInstance("EC");
       return new VapidKey(factory.generatePrivate(new PKCS8EncodedKeySpec(secret)), lines[1]);
     } catch (GeneralSecurityException | IllegalArgumentException e) {
-      throw new Malformed(file + " is damaged: " + e.getMessage());
+      throw new MalformedException(file + " is damaged: " + e.getMessage());
     }
   }
 

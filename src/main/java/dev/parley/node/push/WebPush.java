@@ -1,6 +1,6 @@
 package dev.parley.node.push;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.node.pool.PoolOptions;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,7 +36,7 @@ public record WebPush(
             pool.secret() == null
                 ? VapidKey.loadOrCreate(file)
                 : VapidKey.of(pool.derive("push key"));
-      } catch (IOException | Malformed e) {
+      } catch (IOException | MalformedException e) {
         LOG.warn(
             "browsers get no notifications: {} or the file `push` beside it cannot be used; delete"
                 + " what is damaged, and restart: {}",

@@ -3,7 +3,7 @@ package dev.parley.node.startup;
 import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.netty.PortUnavailableException;
-import dev.parley.node.CannotStart;
+import dev.parley.node.CannotStartException;
 import dev.parley.node.bus.Warning;
 import dev.parley.node.certificates.CertificateVerticle;
 import dev.parley.node.certificates.CertificateVerticle.Listener;
@@ -226,8 +226,8 @@ public final class HttpPart implements NodePart {
         unavailable.reason() == PortUnavailableException.Reason.IN_USE
             ? ", perhaps by another node"
             : "";
-    return new CannotStart(
-        CannotStart.Reason.PORT_UNAVAILABLE,
+    return new CannotStartException(
+        CannotStartException.Reason.PORT_UNAVAILABLE,
         "cannot listen on " + where + ": " + FailureText.of(failure) + hint,
         failure);
   }

@@ -3,7 +3,7 @@ package dev.parley.node.startup;
 import dev.parley.base.LateInit;
 import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.keys.PrivateKey;
-import dev.parley.node.InvalidSetting;
+import dev.parley.node.InvalidSettingException;
 import dev.parley.node.config.NodeFiles;
 import dev.parley.node.config.NodeOptions;
 import dev.parley.node.config.NodeRole;
@@ -35,7 +35,7 @@ public final class KeyPart implements NodePart {
   @Override
   public Future<?> start(Closers closers) {
     if (options.roles().isEmpty() && options.extensions().isEmpty()) {
-      return Future.failedFuture(new InvalidSetting("roles must name at least one role"));
+      return Future.failedFuture(new InvalidSettingException("roles must name at least one role"));
     }
     OpenFilesWatch.start(vertx, OpenFiles::limit, OpenFiles::open);
     return vertx.executeBlocking(this::load);

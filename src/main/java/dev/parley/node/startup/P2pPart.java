@@ -2,7 +2,7 @@ package dev.parley.node.startup;
 
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.address.Multiaddr;
-import dev.parley.node.CannotStart;
+import dev.parley.node.CannotStartException;
 import dev.parley.node.config.FailureText;
 import dev.parley.node.config.NodeOptions;
 import dev.parley.node.config.NodeRole;
@@ -54,16 +54,17 @@ public final class P2pPart implements NodePart {
         .recover(failure -> Future.failedFuture(explain(failure)));
   }
 
-  private static CannotStart explain(Throwable failure) {
+  private static CannotStartException explain(Throwable failure) {
     String text = FailureText.of(failure);
     if (failure instanceof Libp2pException error
         && error.reason() == Libp2pException.Reason.UNREACHABLE) {
-      return new CannotStart(
-          CannotStart.Reason.PORT_UNAVAILABLE,
+      return new CannotStartException(
+          CannotStartException.Reason.PORT_UNAVAILABLE,
           text.replaceFirst("listen on", "listen for peers on") + "; see the setting p2p.listen",
           failure);
     }
-    return new CannotStart(CannotStart.Reason.OTHER, "cannot start the role p2p: " + text, failure);
+    return new CannotStartException(
+        CannotStartException.Reason.OTHER, "cannot start the role p2p: " + text, failure);
   }
 
   /** Publishes the node's public URL to peers; null if this process does not know it. */

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.Signatures;
-import dev.parley.node.CannotStart;
+import dev.parley.node.CannotStartException;
 import dev.parley.node.backup.BackupSchedule;
 import dev.parley.node.backup.RecoveryNotes;
 import dev.parley.node.bus.Addresses;
@@ -115,8 +115,8 @@ public final class StorePart implements NodePart {
                 answer.failed()
                     ? Future.succeededFuture()
                     : Future.failedFuture(
-                        new CannotStart(
-                            CannotStart.Reason.ALREADY_RUNNING,
+                        new CannotStartException(
+                            CannotStartException.Reason.ALREADY_RUNNING,
                             "another node with the key "
                                 + options.keyFile()
                                 + " keeps records in this process or cluster")));

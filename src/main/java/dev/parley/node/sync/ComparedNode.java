@@ -1,6 +1,6 @@
 package dev.parley.node.sync;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
@@ -98,7 +98,7 @@ final class ComparedNode {
       SignedRecord record;
       try {
         record = RecordCodec.decode(domain, encoded);
-      } catch (Malformed e) {
+      } catch (MalformedException e) {
         throw violation("it has a malformed record: " + e.getMessage());
       }
       Copy copy = new Copy(record.hlc(), record.author(), record.signed().origin());

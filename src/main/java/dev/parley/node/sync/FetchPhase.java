@@ -1,7 +1,7 @@
 package dev.parley.node.sync;
 
 import dev.parley.base.LateInit;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.sync.wire.SyncCodec;
 import dev.parley.node.sync.wire.SyncRequest;
@@ -54,7 +54,7 @@ final class FetchPhase implements RequestWindow.Source {
   private Future<Future<Void>> received(SyncResponse.Records answer) {
     List<byte[]> records = answer.records();
     if (records.size() > requested.length) {
-      throw new Malformed("records", "are more than were asked for");
+      throw new MalformedException("records", "are more than were asked for");
     }
     SyncContext.requireSize(records);
     if (!answer.more() || records.isEmpty()) {

@@ -1,6 +1,6 @@
 package dev.parley.node.sync;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.node.bus.SyncResponse;
@@ -27,7 +27,7 @@ final class LoopbackChannel implements SyncChannel {
               SyncResponse answer;
               try {
                 answer = SyncCodec.decodeAnswer(request, encoded);
-              } catch (Malformed e) {
+              } catch (MalformedException e) {
                 throw new Libp2pException(Reason.VIOLATION, e.getMessage());
               }
               if (answer instanceof SyncResponse.Error error) {

@@ -1,7 +1,7 @@
 package dev.parley.node.sync;
 
 import dev.parley.base.LateInit;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.node.sync.wire.SyncRequest;
 import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.sync.Range;
@@ -80,7 +80,7 @@ final class RangePages {
     record = page.next();
     try {
       position = RecordPosition.of(domain, record);
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       throw node.violation("it has a malformed record: " + e.getMessage());
     }
     if (!rest.contains(position.number())) {

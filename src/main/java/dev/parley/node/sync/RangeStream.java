@@ -1,6 +1,6 @@
 package dev.parley.node.sync;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.sync.wire.SyncRequest;
 import dev.parley.protocol.sync.Range;
@@ -76,7 +76,7 @@ final class RangeStream {
   private Future<Void> received(SyncResponse.Records answer) {
     List<byte[]> records = answer.records();
     if (records.isEmpty() && answer.more()) {
-      throw new Malformed("records", "continue after a response without any");
+      throw new MalformedException("records", "continue after a response without any");
     }
     SyncContext.requireSize(records);
     Range requested = rest;
@@ -95,7 +95,8 @@ final class RangeStream {
     for (byte[] record : records) {
       BigInteger position = position(record);
       if (!allowed.contains(position)) {
-        throw new Malformed("records", "are out of order, or of another range than requested");
+        throw new MalformedException(
+            "records", "are out of order, or of another range than requested");
       }
       allowed = allowed.after(position);
     }

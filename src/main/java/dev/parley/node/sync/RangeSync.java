@@ -1,7 +1,7 @@
 package dev.parley.node.sync;
 
 import dev.parley.base.LateInit;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.async.AsyncLoop;
 import dev.parley.node.bus.SyncQuery;
 import dev.parley.node.bus.SyncResponse;
@@ -150,7 +150,7 @@ final class RangeSync implements DomainSync {
     for (RangeTask whole : wholes) {
       List<Range> split = whole.range().split();
       if (split.size() == 1) {
-        throw new Malformed("digests", "count several records at one position");
+        throw new MalformedException("digests", "count several records at one position");
       }
       split.forEach(part -> parts.add(RangeTask.compare(part, false)));
     }
@@ -186,7 +186,7 @@ final class RangeSync implements DomainSync {
   private void addDifferences(
       List<RangeTask> batch, List<RangeDigest> own, List<RangeDigest> theirs) {
     if (theirs.size() != batch.size()) {
-      throw new Malformed("digests", "are not as many as were asked for");
+      throw new MalformedException("digests", "are not as many as were asked for");
     }
     for (int i = 0; i < batch.size(); i++) {
       if (!own.get(i).equals(theirs.get(i)) && !batch.get(i).range().isEmpty()) {

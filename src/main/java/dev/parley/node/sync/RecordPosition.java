@@ -1,6 +1,6 @@
 package dev.parley.node.sync;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.codec.CborReader;
 import dev.parley.protocol.records.Domain;
@@ -42,7 +42,7 @@ record RecordPosition(long hlc, Hash key) {
       }
     }
     if (key == null || hlc < 0) {
-      throw new Malformed("record", "has no id or no HLC timestamp");
+      throw new MalformedException("record", "has no id or no HLC timestamp");
     }
     return new RecordPosition(hlc, key);
   }

@@ -1,6 +1,6 @@
 package dev.parley.node.sync;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.node.replication.verification.Replica.Stored;
 import dev.parley.protocol.records.Domain;
 import io.vertx.core.Future;
@@ -88,13 +88,13 @@ final class SessionStats {
   /**
    * Counts records of the peer.
    *
-   * @throws Malformed if one of them is forged, which ends the session
+   * @throws MalformedException if one of them is forged, which ends the session
    */
   void fetched(Stored records) {
     fetched = fetched.plus(records);
     listener.stored(records);
     if (records.forged() > 0) {
-      throw new Malformed("records", "have invalid signatures");
+      throw new MalformedException("records", "have invalid signatures");
     }
   }
 

@@ -1,6 +1,6 @@
 package dev.parley.node.sync;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.SipHash;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
@@ -31,7 +31,7 @@ final class ShortKeys {
 
   static long[] decode(Bytes encoded) {
     if (encoded.length() % Long.BYTES != 0) {
-      throw new Malformed("short", "must be keys of 8 bytes");
+      throw new MalformedException("short", "must be keys of 8 bytes");
     }
     long[] keys = new long[encoded.length() / Long.BYTES];
     ByteBuffer.wrap(encoded.view()).asLongBuffer().get(keys);

@@ -1,6 +1,6 @@
 package dev.parley.node.sync;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
@@ -119,7 +119,7 @@ final class StreamChannel implements SyncChannel {
     SyncResponse answer;
     try {
       answer = SyncCodec.decodeAnswer(next.request(), FramedStream.bytes(frame));
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       abort(new Libp2pException(Reason.VIOLATION, "a response is malformed: " + e.getMessage()));
       return;
     }

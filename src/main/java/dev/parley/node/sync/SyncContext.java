@@ -1,6 +1,6 @@
 package dev.parley.node.sync;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.node.bus.SyncQuery;
 import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.replication.verification.Replica;
@@ -42,7 +42,7 @@ record SyncContext(
   /** Rejects a response that exceeds the memory reserved for it. */
   static void requireSize(List<byte[]> records) {
     if (records.stream().mapToLong(record -> record.length).sum() > MAX_ANSWER_BYTES) {
-      throw new Malformed(
+      throw new MalformedException(
           "records", String.format(Locale.ROOT, "are more than %d bytes", MAX_ANSWER_BYTES));
     }
   }

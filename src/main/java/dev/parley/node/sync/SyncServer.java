@@ -3,7 +3,7 @@ package dev.parley.node.sync;
 import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.LateInit;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.keys.PeerId;
 import dev.parley.node.bus.SyncQuery;
@@ -115,7 +115,7 @@ final class SyncServer {
             default -> shared.reads().run(peer, this, task);
           };
       return answer.otherwise(SyncServer::error);
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       return Future.succeededFuture(error(e));
     }
   }
@@ -137,7 +137,7 @@ final class SyncServer {
           new SyncResponse.Error("unavailable", String.valueOf(limit.getMessage())));
     }
     return SyncCodec.encode(
-        failure instanceof Malformed
+        failure instanceof MalformedException
             ? new SyncResponse.Error(MALFORMED, String.valueOf(failure.getMessage()))
             : new SyncResponse.Error("unavailable", "the store cannot answer now"));
   }

@@ -1,7 +1,7 @@
 package dev.parley.node.sync;
 
 import dev.parley.base.LateInit;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.keys.PeerId;
 import dev.parley.node.bus.Addresses;
@@ -67,7 +67,7 @@ public final class SyncVerticle extends HostVerticle {
     PeerId peer;
     try {
       peer = PeerId.parse(request.body());
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       request.fail(Refused.INVALID.ordinal(), e.getMessage());
       return;
     }

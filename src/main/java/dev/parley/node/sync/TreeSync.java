@@ -1,6 +1,6 @@
 package dev.parley.node.sync;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.async.AsyncLoop;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
@@ -139,7 +139,7 @@ final class TreeSync implements DomainSync {
     byte[] one = own.hashes();
     byte[] other = theirs.hashes();
     if (other.length != count * HASH) {
-      throw new Malformed("hashes", "are not as many as were asked for");
+      throw new MalformedException("hashes", "are not as many as were asked for");
     }
     List<Integer> differing = new ArrayList<>();
     for (int i = 0; i < count; i++) {
@@ -180,7 +180,7 @@ final class TreeSync implements DomainSync {
     own.items().forEach(item -> surplus.add(Bytes.of(item)));
     for (byte[] item : theirs.items()) {
       if (!asked.contains((item[0] & 0xff) << 8 | item[1] & 0xff)) {
-        throw new Malformed("items", "are of other buckets than were asked for");
+        throw new MalformedException("items", "are of other buckets than were asked for");
       }
       Bytes there = Bytes.of(item);
       if (!surplus.remove(there)) {
@@ -208,7 +208,7 @@ final class TreeSync implements DomainSync {
         .compose(
             answer -> {
               if (answer.records().size() > some.size()) {
-                throw new Malformed("records", "are more than were asked for");
+                throw new MalformedException("records", "are more than were asked for");
               }
               SyncContext.requireSize(answer.records());
               removeAnswered(keys, some, answer);

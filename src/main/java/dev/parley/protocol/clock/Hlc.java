@@ -1,6 +1,6 @@
 package dev.parley.protocol.clock;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 
 /**
  * A hybrid logical timestamp in a {@code long}: 48 bits of milliseconds since the epoch, then 16
@@ -21,7 +21,7 @@ public final class Hlc {
 
   public static long of(long physicalMs, int logical) {
     if (physicalMs < 0 || physicalMs > MAX_PHYSICAL_MS) {
-      throw new Malformed("hlc", "is out of range");
+      throw new MalformedException("hlc", "is out of range");
     }
     return physicalMs << 16 | logical & MAX_LOGICAL;
   }
@@ -37,12 +37,12 @@ public final class Hlc {
   /** Reads the decimal string that JSON uses, since a JSON number would lose bits. */
   public static long parse(String text, String field) {
     if (text.isEmpty() || text.length() > 19 || !text.chars().allMatch(c -> c >= '0' && c <= '9')) {
-      throw new Malformed(field, "must be a decimal string");
+      throw new MalformedException(field, "must be a decimal string");
     }
     try {
       return Long.parseLong(text);
     } catch (NumberFormatException e) {
-      throw new Malformed(field, "is out of range");
+      throw new MalformedException(field, "is out of range");
     }
   }
 }

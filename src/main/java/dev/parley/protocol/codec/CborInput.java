@@ -7,7 +7,7 @@ import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
 import com.fasterxml.jackson.dataformat.cbor.CBORParser;
 import com.fasterxml.jackson.dataformat.cbor.CBORReadContext;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
@@ -81,7 +81,7 @@ public final class CborInput implements AutoCloseable {
   public int uint(int max) {
     long value = uint();
     if (value > max) {
-      throw new Malformed("cbor", "has a number above " + max);
+      throw new MalformedException("cbor", "has a number above " + max);
     }
     return (int) value;
   }
@@ -153,15 +153,15 @@ public final class CborInput implements AutoCloseable {
     try {
       return call.from(parser);
     } catch (StreamConstraintsException e) {
-      throw new Malformed("cbor", "is nested too deep");
+      throw new MalformedException("cbor", "is nested too deep");
     } catch (IOException e) {
-      throw new Malformed("cbor", "has an item that the protocol does not use");
+      throw new MalformedException("cbor", "has an item that the protocol does not use");
     }
   }
 
   private static void require(boolean isExpectedType) {
     if (!isExpectedType) {
-      throw new Malformed("cbor", "has an item of another type than expected");
+      throw new MalformedException("cbor", "has an item of another type than expected");
     }
   }
 }

@@ -1,6 +1,6 @@
 package dev.parley.protocol.codec;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.Utf8;
 import java.util.Arrays;
 
@@ -264,7 +264,7 @@ public final class CborReader {
     return value;
   }
 
-  private static Malformed malformed(String reason) {
-    return new Malformed("cbor", reason);
+  private static MalformedException malformed(String reason) {
+    return new MalformedException("cbor", reason);
   }
 }

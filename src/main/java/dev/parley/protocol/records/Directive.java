@@ -1,6 +1,6 @@
 package dev.parley.protocol.records;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
@@ -41,13 +41,13 @@ public record Directive(List<Address> to, List<Hash> erases, long until) {
     to = checked(to, "to");
     erases = checked(erases, "erases");
     if (until < 0 || until > MAX_UNTIL) {
-      throw new Malformed("until", "must be 1 to " + MAX_UNTIL);
+      throw new MalformedException("until", "must be 1 to " + MAX_UNTIL);
     }
     if (!to.isEmpty() && !erases.isEmpty()) {
-      throw new Malformed("erases", "must not be combined with to");
+      throw new MalformedException("erases", "must not be combined with to");
     }
     if (until != 0 && !erases.isEmpty()) {
-      throw new Malformed("until", "must not be combined with erases");
+      throw new MalformedException("until", "must not be combined with erases");
     }
   }
 
@@ -73,11 +73,12 @@ public record Directive(List<Address> to, List<Hash> erases, long until) {
 
   private static <T extends Bytes> List<T> checked(List<T> list, String field) {
     if (list.size() > Limits.DIRECTIVE_ENTRIES) {
-      throw new Malformed(field, "must have at most " + Limits.DIRECTIVE_ENTRIES + " entries");
+      throw new MalformedException(
+          field, "must have at most " + Limits.DIRECTIVE_ENTRIES + " entries");
     }
     for (int i = 1; i < list.size(); i++) {
       if (list.get(i - 1).compareTo(list.get(i)) >= 0) {
-        throw new Malformed(field, "must be ascending, without duplicates");
+        throw new MalformedException(field, "must be ascending, without duplicates");
       }
     }
     return List.copyOf(list);
@@ -144,7 +145,7 @@ public record Directive(List<Address> to, List<Hash> erases, long until) {
     long until = skipTag(in, UNTIL) ? expect(in, Long.BYTES).getLong() : 0;
     Directive directive = new Directive(to, erases, until);
     if (directive.encodedLength() != encoded.length) {
-      throw new Malformed("directive", "has an unknown or empty field");
+      throw new MalformedException("directive", "has an unknown or empty field");
     }
     return directive;
   }
@@ -171,7 +172,7 @@ public record Directive(List<Address> to, List<Hash> erases, long until) {
 
   private static ByteBuffer expect(ByteBuffer in, int bytes) {
     if (in.remaining() < bytes) {
-      throw new Malformed("directive", "has a wrong length");
+      throw new MalformedException("directive", "has a wrong length");
     }
     return in;
   }

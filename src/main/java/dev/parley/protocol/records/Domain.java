@@ -1,6 +1,6 @@
 package dev.parley.protocol.records;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -56,12 +56,12 @@ public enum Domain {
         return domain;
       }
     }
-    throw new Malformed("type", "names no kind of record");
+    throw new MalformedException("type", "names no kind of record");
   }
 
   public static Domain of(int number) {
     if (!isKnown(number)) {
-      throw new Malformed("domain", "must be 0 to " + (ALL.length - 1));
+      throw new MalformedException("domain", "must be 0 to " + (ALL.length - 1));
     }
     return ALL[number];
   }

@@ -1,6 +1,6 @@
 package dev.parley.protocol.records;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.ChatKind;
@@ -42,7 +42,7 @@ public record FileRecord(
   public static FileRecord of(
       Hash chat, ChatKind kind, @Nullable Address peer, Hash fileId, long size, Signed signed) {
     if (size < 0 || size > Pieces.MAX_SIZE) {
-      throw new Malformed("size", "must be 0 to " + Pieces.MAX_SIZE);
+      throw new MalformedException("size", "must be 0 to " + Pieces.MAX_SIZE);
     }
     Message.checkChat(chat, kind, peer, signed.author());
     ByteBuffer content = ByteBuffer.allocate(2 * Hash.LENGTH + 1 + Address.LENGTH + Long.BYTES);

@@ -1,6 +1,6 @@
 package dev.parley.protocol.records;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
@@ -31,7 +31,7 @@ public record Identity(Bytes blob, Signed signed, Hash digest, Hash key) impleme
   /** Checks the blob and derives digest and key. */
   public static Identity of(Bytes blob, Signed signed) {
     if (blob.length() > Limits.BLOB_BYTES) {
-      throw new Malformed("blob", "must be at most " + Limits.BLOB_BYTES + " bytes");
+      throw new MalformedException("blob", "must be at most " + Limits.BLOB_BYTES + " bytes");
     }
     return new Identity(blob, signed, digestOf(blob), Ids.identity(signed.author()));
   }

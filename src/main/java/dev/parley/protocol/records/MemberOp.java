@@ -1,6 +1,6 @@
 package dev.parley.protocol.records;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.Utf8;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Blake3;
@@ -88,37 +88,38 @@ public record MemberOp(
 
   private static void check(OpType type, ChatKind kind, Bytes nonce, byte[] title) {
     if (kind == ChatKind.DM) {
-      throw new Malformed("kind", "must be 1 (group), 2 (channel) or 3 (network)");
+      throw new MalformedException("kind", "must be 1 (group), 2 (channel) or 3 (network)");
     }
     if (nonce.length() != (type == OpType.CREATE ? Limits.NONCE_BYTES : 0)) {
-      throw new Malformed("nonce", "must be 16 bytes in a create and absent elsewhere");
+      throw new MalformedException("nonce", "must be 16 bytes in a create and absent elsewhere");
     }
     if (title.length > Limits.TITLE_BYTES) {
-      throw new Malformed("title", "must be at most " + Limits.TITLE_BYTES + " bytes of UTF-8");
+      throw new MalformedException(
+          "title", "must be at most " + Limits.TITLE_BYTES + " bytes of UTF-8");
     }
     if (title.length > 0 && type != OpType.CREATE && type != OpType.SET_TITLE) {
-      throw new Malformed("title", "belongs to create and set_title only");
+      throw new MalformedException("title", "belongs to create and set_title only");
     }
   }
 
   private static void checkPrev(OpType type, List<Hash> prev) {
     if (type == OpType.CREATE ? !prev.isEmpty() : prev.isEmpty() || prev.size() > Limits.PREV_OPS) {
-      throw new Malformed(
+      throw new MalformedException(
           "prev", "must have 1 to " + Limits.PREV_OPS + " op ids, and be absent in a create");
     }
     for (int i = 1; i < prev.size(); i++) {
       if (prev.get(i - 1).compareTo(prev.get(i)) >= 0) {
-        throw new Malformed("prev", "must be in ascending order, without repetition");
+        throw new MalformedException("prev", "must be in ascending order, without repetition");
       }
     }
   }
 
   private static void checkTarget(OpType type, Role role, Address target, Address author) {
     if (role.isLimited() && type != OpType.ADD && type != OpType.REMOVE) {
-      throw new Malformed("role", "can be " + role + " only in an add or a remove");
+      throw new MalformedException("role", "can be " + role + " only in an add or a remove");
     }
     if ((type == OpType.CONFIGURE || type == OpType.PURGE) && !target.equals(author)) {
-      throw new Malformed("target", "must be the author of a " + type);
+      throw new MalformedException("target", "must be the author of a " + type);
     }
   }
 
@@ -126,17 +127,18 @@ public record MemberOp(
     boolean hasTitle = type == OpType.CREATE || type == OpType.SET_TITLE;
     int max = hasTitle ? Limits.TITLE_TERMS_BYTES : Limits.TERMS_BYTES;
     if (terms.bytes().length() > max) {
-      throw new Malformed("terms", "must be at most " + max + " bytes");
+      throw new MalformedException("terms", "must be at most " + max + " bytes");
     }
   }
 
   private static void checkCreator(
       Hash chat, Address target, ChatKind kind, Bytes nonce, Address author) {
     if (!target.equals(author)) {
-      throw new Malformed("target", "must be the author of a create");
+      throw new MalformedException("target", "must be the author of a create");
     }
     if (!chat.equals(Ids.groupChat(author, kind, nonce))) {
-      throw new Malformed("chat_id", "must derive from the creator, the kind and the nonce");
+      throw new MalformedException(
+          "chat_id", "must derive from the creator, the kind and the nonce");
     }
   }
 

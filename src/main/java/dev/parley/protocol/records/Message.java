@@ -1,6 +1,6 @@
 package dev.parley.protocol.records;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.Utf8;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Blake3;
@@ -130,28 +130,29 @@ public final class Message implements SignedRecord, SignedMessage {
 
   private static void check(int type, byte[] text, Bytes control, Directive directive) {
     if (type < 0 || type > 255) {
-      throw new Malformed("msg_type", "must be 0 to 255");
+      throw new MalformedException("msg_type", "must be 0 to 255");
     }
     if (text.length > Limits.TEXT_BYTES) {
-      throw new Malformed("text", "must be at most " + Limits.TEXT_BYTES + " bytes of UTF-8");
+      throw new MalformedException(
+          "text", "must be at most " + Limits.TEXT_BYTES + " bytes of UTF-8");
     }
     if (control.length() > Limits.CONTROL_BYTES) {
-      throw new Malformed("control", "must be at most " + Limits.CONTROL_BYTES + " bytes");
+      throw new MalformedException("control", "must be at most " + Limits.CONTROL_BYTES + " bytes");
     }
     if (text.length == 0 && control.isEmpty() && directive.erases().isEmpty()) {
-      throw new Malformed("text", "must not be empty without control");
+      throw new MalformedException("text", "must not be empty without control");
     }
   }
 
   static void checkChat(Hash chat, ChatKind kind, @Nullable Address peer, Address author) {
     if (kind == ChatKind.NETWORK) {
-      throw new Malformed("kind", "must not be 3: a network's roster has no messages");
+      throw new MalformedException("kind", "must not be 3: a network's roster has no messages");
     }
     if ((kind == ChatKind.DM) != (peer != null)) {
-      throw new Malformed("peer", "must be there for a dm and only for a dm");
+      throw new MalformedException("peer", "must be there for a dm and only for a dm");
     }
     if (peer != null && !chat.equals(Ids.dmChat(author, peer))) {
-      throw new Malformed("chat_id", "must derive from author and peer");
+      throw new MalformedException("chat_id", "must derive from author and peer");
     }
   }
 

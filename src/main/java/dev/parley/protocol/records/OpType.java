@@ -1,6 +1,6 @@
 package dev.parley.protocol.records;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import java.util.Locale;
 
 /** What a membership op does; the ordinal is its number on the wire. */
@@ -20,7 +20,7 @@ public enum OpType {
 
   public static OpType of(int number) {
     if (number < 0 || number >= ALL.length) {
-      throw new Malformed("op_type", "must be 0 to 5");
+      throw new MalformedException("op_type", "must be 0 to 5");
     }
     return ALL[number];
   }

@@ -1,6 +1,6 @@
 package dev.parley.protocol.records;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Ids;
@@ -15,7 +15,7 @@ public record ReadMark(Hash chat, long position, Signed signed, Hash digest, Has
   /** Creates a read mark, and derives its digest and key. */
   public static ReadMark of(Hash chat, long position, Signed signed) {
     if (position < 0) {
-      throw new Malformed("position", "is out of range");
+      throw new MalformedException("position", "is out of range");
     }
     ByteBuffer content = ByteBuffer.allocate(Hash.LENGTH + 8);
     content.put(chat.view()).putLong(position);

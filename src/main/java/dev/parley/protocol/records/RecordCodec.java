@@ -1,7 +1,7 @@
 package dev.parley.protocol.records;
 
 import com.fasterxml.jackson.core.io.SerializedString;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
@@ -160,7 +160,7 @@ public final class RecordCodec {
     SignedRecord record = read(domain, in);
     in.end();
     if (!Arrays.equals(encoded, encode(record))) {
-      throw new Malformed("cbor", "is not in canonical form");
+      throw new MalformedException("cbor", "is not in canonical form");
     }
     return record;
   }
@@ -191,7 +191,7 @@ public final class RecordCodec {
                 values.has(Field.UNTIL) ? values.uint(Field.UNTIL) : 0),
             values.signed());
     if (!Arrays.equals(values.array(Field.MSG_ID), message.key().view())) {
-      throw new Malformed("msg_id", "does not belong to the message");
+      throw new MalformedException("msg_id", "does not belong to the message");
     }
     return message;
   }
@@ -321,7 +321,7 @@ public final class RecordCodec {
         }
         Field field = layout.fields[index];
         if (has(field)) {
-          throw new Malformed(field.key.getValue(), "is there twice");
+          throw new MalformedException(field.key.getValue(), "is there twice");
         }
         hint = index + 1;
         values[field.ordinal()] =
@@ -338,7 +338,8 @@ public final class RecordCodec {
     private static byte[][] readList(CborReader in, Field field) {
       int count = in.array();
       if (count == 0 || count > field.max) {
-        throw new Malformed(field.key.getValue(), "must have 1 to " + field.max + " entries");
+        throw new MalformedException(
+            field.key.getValue(), "must have 1 to " + field.max + " entries");
       }
       byte[][] entries = new byte[count][];
       for (int i = 0; i < count; i++) {
@@ -383,7 +384,7 @@ public final class RecordCodec {
 
     private Object required(Field field) {
       if (!has(field)) {
-        throw new Malformed(field.key.getValue(), "is missing");
+        throw new MalformedException(field.key.getValue(), "is missing");
       }
       return values[field.ordinal()];
     }

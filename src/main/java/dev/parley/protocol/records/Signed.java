@@ -2,7 +2,7 @@ package dev.parley.protocol.records;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.NodeId;
 import dev.parley.protocol.Signature;
@@ -28,10 +28,10 @@ public record Signed(
 
   public Signed {
     if (originTs < 0) {
-      throw new Malformed("ts", "must not be negative");
+      throw new MalformedException("ts", "must not be negative");
     }
     if (version != SigningString.PLAIN && version != SigningString.PERSONAL_SIGN) {
-      throw new Malformed("sv", "must be 1 or 2");
+      throw new MalformedException("sv", "must be 1 or 2");
     }
   }
 

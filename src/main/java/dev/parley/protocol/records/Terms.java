@@ -1,6 +1,6 @@
 package dev.parley.protocol.records;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
@@ -139,15 +139,16 @@ public record Terms(Bytes bytes) {
     SortedMap<Integer, byte[]> items = new TreeMap<>();
     for (ByteBuffer in = ByteBuffer.wrap(bytes.view()); in.hasRemaining(); ) {
       if (in.remaining() < HEAD) {
-        throw new Malformed("terms", "is truncated");
+        throw new MalformedException("terms", "is truncated");
       }
       int type = in.get() & 0xff;
       int length = in.getShort() & 0xffff;
       if (length > in.remaining()) {
-        throw new Malformed("terms", "is truncated");
+        throw new MalformedException("terms", "is truncated");
       }
       if (!items.isEmpty() && type <= items.lastKey()) {
-        throw new Malformed("terms", "must be in ascending order of type, without repetition");
+        throw new MalformedException(
+            "terms", "must be in ascending order of type, without repetition");
       }
       byte[] value = new byte[length];
       in.get(value);

@@ -1,6 +1,6 @@
 package dev.parley.protocol.signal;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Hash;
@@ -27,7 +27,7 @@ public record Signal(Hash chat, @Nullable Address peer, Signed signed) {
 
   public Signal {
     if (peer != null && !chat.equals(Ids.dmChat(signed.author(), peer))) {
-      throw new Malformed("chat_id", "must derive from author and peer");
+      throw new MalformedException("chat_id", "must derive from author and peer");
     }
   }
 

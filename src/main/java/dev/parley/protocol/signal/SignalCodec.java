@@ -2,7 +2,7 @@ package dev.parley.protocol.signal;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.NodeId;
@@ -56,7 +56,7 @@ public final class SignalCodec {
     for (int entries = in.map(); entries > 0; entries--) {
       String key = in.key();
       if (!keys.add(key)) {
-        throw new Malformed("signal", "has a field twice");
+        throw new MalformedException("signal", "has a field twice");
       }
       switch (key) {
         case "chat_id" -> chat = Hash.of(in.bytes(FIELD_BYTES));
@@ -70,7 +70,7 @@ public final class SignalCodec {
       }
     }
     if (!keys.containsAll(REQUIRED)) {
-      throw new Malformed("signal", "lacks a field");
+      throw new MalformedException("signal", "lacks a field");
     }
     return new Signal(
         requireNonNull(chat),

@@ -15,9 +15,9 @@ import dev.parley.client.e2ee.MissingKeysException;
 import dev.parley.client.e2ee.OwnKeys;
 import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.client.store.TestStorage;
-import dev.parley.crypto.InvalidKey;
 import dev.parley.crypto.SigningKey;
 import dev.parley.crypto.TestWallet;
+import dev.parley.crypto.UnusableKeyException;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -223,6 +223,6 @@ class AccountTest {
     Files.writeString(file, new JsonObject(Files.readString(file)).put("parley_node", 7).encode());
     assertThatThrownBy(() -> open(file).node()).hasMessageContaining("parley_node");
     Files.writeString(file, "{\"version\":");
-    assertThatThrownBy(() -> open(file)).isInstanceOf(InvalidKey.class);
+    assertThatThrownBy(() -> open(file)).isInstanceOf(UnusableKeyException.class);
   }
 }

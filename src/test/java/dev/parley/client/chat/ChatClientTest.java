@@ -4,7 +4,7 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.MessageFilter;
@@ -105,7 +105,7 @@ class ChatClientTest {
   @Test
   void an_empty_text_is_not_sent() {
     assertThatThrownBy(() -> await(alice.chat.send(bob.dialog, "")))
-        .hasCauseInstanceOf(Malformed.class);
+        .hasCauseInstanceOf(MalformedException.class);
   }
 
   @Test

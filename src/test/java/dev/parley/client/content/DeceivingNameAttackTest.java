@@ -3,7 +3,7 @@ package dev.parley.client.content;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.client.content.IdentityBlob.Item;
 import dev.parley.protocol.Bytes;
 import java.nio.charset.StandardCharsets;
@@ -44,7 +44,8 @@ class DeceivingNameAttackTest {
   @ParameterizedTest
   @ValueSource(strings = {"Ada\u001b[2J", "\u202eadA", "A\u200bda", "Ada\ud83d"})
   void a_client_does_not_publish_an_invalid_name(String name) {
-    assertThatThrownBy(() -> IdentityBlob.EMPTY.withName(name)).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> IdentityBlob.EMPTY.withName(name))
+        .isInstanceOf(MalformedException.class);
   }
 
   @Test

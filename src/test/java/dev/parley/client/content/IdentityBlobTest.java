@@ -3,7 +3,7 @@ package dev.parley.client.content;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.client.content.IdentityBlob.Item;
 import dev.parley.protocol.Bytes;
 import java.util.HexFormat;
@@ -60,7 +60,7 @@ class IdentityBlobTest {
   void a_name_has_at_most_64_bytes() {
     assertThat(IdentityBlob.EMPTY.withName("é".repeat(32)).name()).contains("é".repeat(32));
     assertThatThrownBy(() -> IdentityBlob.EMPTY.withName("é".repeat(32) + "a"))
-        .isInstanceOf(Malformed.class)
+        .isInstanceOf(MalformedException.class)
         .hasMessage("name must be at most 64 bytes of UTF-8");
   }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.client.cipher.PaddedContent;
 import dev.parley.client.content.Draft;
 import dev.parley.client.content.Drafts;
@@ -171,13 +171,13 @@ class EncryptionVectorsTest {
     }
     for (JsonNode vector : all("refused")) {
       assertThatThrownBy(() -> open(vector), vector.get("name").asText())
-          .isInstanceOf(Malformed.class);
+          .isInstanceOf(MalformedException.class);
     }
   }
 
   private static Draft open(JsonNode vector) {
     return SealedControl.parse(hex(vector.get("control")))
-        .orElseThrow(() -> new Malformed("not parsed"))
+        .orElseThrow(() -> new MalformedException("not parsed"))
         .open(key(vector), hash(vector.get("chat")), address(vector.get("author")));
   }
 

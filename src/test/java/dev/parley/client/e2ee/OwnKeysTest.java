@@ -4,7 +4,7 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.client.ApiException;
 import dev.parley.client.ApiNode;
 import dev.parley.client.content.IdentityBlob;
@@ -157,7 +157,7 @@ class OwnKeysTest {
     Mnemonic other = Mnemonic.random(12, new SecureRandom());
 
     assertThatThrownBy(() -> await(phone.client().keys().importMnemonic(other)))
-        .hasCauseInstanceOf(Malformed.class);
+        .hasCauseInstanceOf(MalformedException.class);
   }
 
   @Test

@@ -3,7 +3,7 @@ package dev.parley.client.e2ee;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.client.cipher.PaddedContent;
 import dev.parley.client.content.Draft;
 import dev.parley.crypto.SigningKey;
@@ -30,7 +30,7 @@ class SealedControlTest {
     try {
       return SealedControl.parse(Bytes.of(control))
           .map(parsed -> parsed.open(key, chat, author).text());
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       return Optional.empty();
     }
   }
@@ -59,6 +59,6 @@ class SealedControlTest {
     String text = "x".repeat(PaddedContent.MAX_BYTES - 9);
 
     assertThat(seal(text).length()).isLessThanOrEqualTo(Limits.CONTROL_BYTES);
-    assertThatThrownBy(() -> seal(text + "x")).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> seal(text + "x")).isInstanceOf(MalformedException.class);
   }
 }

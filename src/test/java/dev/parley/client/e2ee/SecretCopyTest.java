@@ -3,7 +3,7 @@ package dev.parley.client.e2ee;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.crypto.SigningKey;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -57,7 +57,7 @@ class SecretCopyTest {
   @Test
   void a_damaged_copy_is_repaired_by_a_device_that_has_the_secret() {
     DeviceStore store = DeviceStore.inMemory();
-    assertThatThrownBy(() -> keep(store, new JsonObject())).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> keep(store, new JsonObject())).isInstanceOf(MalformedException.class);
     OwnKeys.create(store, new SecureRandom());
 
     keep(store, new JsonObject());
@@ -74,9 +74,10 @@ class SecretCopyTest {
     JsonObject copy = SecretCopy.write(UserSecret.random(new SecureRandom()), key, new byte[16]);
 
     assertThatThrownBy(() -> SecretCopy.read(copy, SigningKey.random()))
-        .isInstanceOf(Malformed.class);
+        .isInstanceOf(MalformedException.class);
     assertThatThrownBy(() -> SecretCopy.read(copy.copy().put("epoch", 4), key))
-        .isInstanceOf(Malformed.class);
-    assertThatThrownBy(() -> SecretCopy.read(new JsonObject(), key)).isInstanceOf(Malformed.class);
+        .isInstanceOf(MalformedException.class);
+    assertThatThrownBy(() -> SecretCopy.read(new JsonObject(), key))
+        .isInstanceOf(MalformedException.class);
   }
 }

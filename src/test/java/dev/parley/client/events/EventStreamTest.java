@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.ExpectedErrors;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.LiveEvent;
@@ -334,6 +334,6 @@ class EventStreamTest {
   @Test
   void an_invalid_cursor_is_refused_before_anything_is_sent() {
     ParleyClientImpl client = client(node.url());
-    assertThatThrownBy(() -> client.events("1&x=2")).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> client.events("1&x=2")).isInstanceOf(MalformedException.class);
   }
 }

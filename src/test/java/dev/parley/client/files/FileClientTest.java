@@ -7,7 +7,7 @@ import static dev.parley.client.files.FileUser.reason;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.client.ApiException;
 import dev.parley.client.ApiNode;
 import dev.parley.client.ParleyClientImpl;
@@ -374,7 +374,8 @@ class FileClientTest {
     assertThat(failure(ada.send(withoutKey, small))).isInstanceOf(NoEncryptionException.class);
     proxy.change("/node", json -> json.put("largest_file", 1_999));
     assertThat(failure(ada.send(ben.dialog(), small))).hasMessageContaining("(1999 bytes)");
-    assertThatThrownBy(() -> FileUpload.of("a", new byte[0])).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> FileUpload.of("a", new byte[0]))
+        .isInstanceOf(MalformedException.class);
 
     assertThat(proxy.requests()).noneMatch(path -> path.contains("/files"));
   }

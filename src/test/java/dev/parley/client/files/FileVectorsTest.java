@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.client.cipher.PieceCipher;
 import dev.parley.client.content.Attachment;
 import dev.parley.client.content.AttachmentImpl;
@@ -126,7 +126,7 @@ class FileVectorsTest {
     assertThat(VECTORS.get("refused_pieces")).isNotEmpty();
     for (JsonNode vector : VECTORS.get("refused_pieces")) {
       assertThatThrownBy(() -> CIPHER.open(0, hex(vector.get(1)).view(), 5), vector.get(0).asText())
-          .isInstanceOf(Malformed.class);
+          .isInstanceOf(MalformedException.class);
     }
   }
 

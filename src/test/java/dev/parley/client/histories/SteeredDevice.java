@@ -2,7 +2,7 @@ package dev.parley.client.histories;
 
 import static dev.parley.client.Procedures.await;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.MessageFilter;
@@ -419,7 +419,7 @@ final class SteeredDevice implements Outbox.Listener {
 
   private static <T> Future<T> gone(Throwable failure) {
     return Future.failedFuture(
-        failure instanceof RefusedException || failure instanceof Malformed
+        failure instanceof RefusedException || failure instanceof MalformedException
             ? new NotOffered()
             : failure);
   }

@@ -4,6 +4,7 @@ import static dev.parley.client.store.Chatter.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.client.StorageException;
 import dev.parley.client.content.Draft;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Bytes;

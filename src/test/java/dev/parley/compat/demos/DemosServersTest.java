@@ -18,7 +18,7 @@ import dev.parley.compat.demos.server.l2ps.L2psServerOptions.Network;
 import dev.parley.compat.demos.server.signaling.SignalingServerOptions;
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.node.BlockedLoops;
-import dev.parley.node.CannotStart;
+import dev.parley.node.CannotStartException;
 import dev.parley.node.Parley;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.ReaderClient;
@@ -185,7 +185,7 @@ class DemosServersTest {
     NodeOptions options = options("a", Set.of());
 
     assertThat(failure(Parley.create(vertx, options.withExtensions(List.of(failing)))))
-        .isInstanceOf(CannotStart.class)
+        .isInstanceOf(CannotStartException.class)
         .hasMessageStartingWith("cannot listen for demos-signaling: ");
     await(Parley.create(vertx, options).compose(Parley::close));
   }

@@ -9,7 +9,7 @@ import dev.parley.compat.demos.server.SocketOptions;
 import dev.parley.compat.demos.server.l2ps.L2psServerOptions;
 import dev.parley.compat.demos.server.l2ps.L2psServerOptions.Network;
 import dev.parley.compat.demos.server.signaling.SignalingServerOptions;
-import dev.parley.node.InvalidSetting;
+import dev.parley.node.InvalidSettingException;
 import dev.parley.node.config.NodeConfig;
 import dev.parley.node.config.NodeOptions;
 import dev.parley.node.config.NodeRole;
@@ -114,7 +114,7 @@ class DemosSettingsTest {
   @Test
   void an_invalid_rpc_signaling_port_is_named_in_the_error() {
     assertThatThrownBy(() -> signalingPort(Map.of("RPC_SIGNALING_PORT", "x")))
-        .isInstanceOf(InvalidSetting.class)
+        .isInstanceOf(InvalidSettingException.class)
         .hasMessageStartingWith("demos.signaling.port = x (RPC_SIGNALING_PORT) must ");
   }
 
@@ -138,7 +138,7 @@ class DemosSettingsTest {
       })
   void wrong_roles_and_names_are_explained(String toml, String error) {
     assertThatThrownBy(() -> load(toml))
-        .isInstanceOf(InvalidSetting.class)
+        .isInstanceOf(InvalidSettingException.class)
         .hasMessageContaining(error);
   }
 
@@ -161,7 +161,7 @@ class DemosSettingsTest {
     String setting = name.toLowerCase(Locale.ROOT).replaceFirst("_", ".").replaceFirst("_", ".");
 
     assertThatThrownBy(() -> NodeConfig.load(null, Map.of(variable, value), Map.of()))
-        .isInstanceOf(InvalidSetting.class)
+        .isInstanceOf(InvalidSettingException.class)
         .hasMessageStartingWith(setting + " = " + value + " (" + variable + ") must ");
   }
 }

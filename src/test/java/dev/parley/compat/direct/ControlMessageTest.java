@@ -3,7 +3,7 @@ package dev.parley.compat.direct;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.crypto.SigningKey;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -59,10 +59,11 @@ class ControlMessageTest {
       }
       try {
         assertThat(ControlMessage.decode(text)).isNotNull();
-      } catch (Malformed expected) {
+      } catch (MalformedException expected) {
         assertThat(expected).hasMessageNotContaining("null");
       }
     }
-    assertThatThrownBy(() -> ControlMessage.decode(new byte[0])).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> ControlMessage.decode(new byte[0]))
+        .isInstanceOf(MalformedException.class);
   }
 }

@@ -3,7 +3,7 @@ package dev.parley.libp2p.address;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,7 +36,7 @@ class IpNetworkTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "/", "10.0.0.0/33", "::/129", "10.0.0.0/-1", "10.0.0.0/x", "home/8"})
   void an_invalid_network_is_refused(String text) {
-    assertThatThrownBy(() -> IpNetwork.parse(text)).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> IpNetwork.parse(text)).isInstanceOf(MalformedException.class);
   }
 
   @Test

@@ -3,7 +3,7 @@ package dev.parley.libp2p.address;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -64,7 +64,7 @@ class IpTextTest {
         "1:2:3:4:5:6:7:1.2.3.4"
       })
   void an_invalid_ipv6_address_is_refused(String text) {
-    assertThatThrownBy(() -> IpText.readIp6(text)).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> IpText.readIp6(text)).isInstanceOf(MalformedException.class);
   }
 
   /** Java would ask DNS about some of these. */
@@ -89,7 +89,7 @@ class IpTextTest {
         "localhost"
       })
   void an_invalid_ipv4_address_is_refused(String text) {
-    assertThatThrownBy(() -> IpText.readIp4(text)).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> IpText.readIp4(text)).isInstanceOf(MalformedException.class);
   }
 
   @Test

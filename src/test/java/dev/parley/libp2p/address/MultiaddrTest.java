@@ -3,7 +3,7 @@ package dev.parley.libp2p.address;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.keys.KeyType;
 import dev.parley.libp2p.keys.PeerId;
 import dev.parley.libp2p.keys.PrivateKey;
@@ -81,7 +81,7 @@ class MultiaddrTest {
         "/tls/tls/tls/tls/tls/tls/tls/tls/tls/tls/tls/tls/tls/tls/tls/tls/tls"
       })
   void invalid_text_is_refused(String text) {
-    assertThatThrownBy(() -> Multiaddr.parse(text)).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> Multiaddr.parse(text)).isInstanceOf(MalformedException.class);
   }
 
   @Test
@@ -89,9 +89,9 @@ class MultiaddrTest {
     String name = "ü".repeat(255);
 
     assertThatThrownBy(() -> Multiaddr.parse("/dns/" + name + "/tcp/1"))
-        .isInstanceOf(Malformed.class);
+        .isInstanceOf(MalformedException.class);
     assertThatThrownBy(() -> Multiaddr.parse("/dns/" + "x".repeat(100_000)))
-        .isInstanceOf(Malformed.class);
+        .isInstanceOf(MalformedException.class);
   }
 
   @ParameterizedTest
@@ -117,14 +117,15 @@ class MultiaddrTest {
       })
   void invalid_bytes_are_refused(String hex) {
     assertThatThrownBy(() -> Multiaddr.decode(HexFormat.of().parseHex(hex)))
-        .isInstanceOf(Malformed.class);
+        .isInstanceOf(MalformedException.class);
   }
 
   @Test
   void a_hostile_length_allocates_nothing() {
     assertThatThrownBy(() -> Multiaddr.decode(HexFormat.of().parseHex("36ffffff7f")))
-        .isInstanceOf(Malformed.class);
-    assertThatThrownBy(() -> Multiaddr.decode(new byte[513])).isInstanceOf(Malformed.class);
+        .isInstanceOf(MalformedException.class);
+    assertThatThrownBy(() -> Multiaddr.decode(new byte[513]))
+        .isInstanceOf(MalformedException.class);
   }
 
   @ParameterizedTest

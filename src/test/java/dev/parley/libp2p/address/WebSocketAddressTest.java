@@ -3,7 +3,7 @@ package dev.parley.libp2p.address;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import java.net.URI;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,6 +70,7 @@ class WebSocketAddressTest {
   @ParameterizedTest
   @ValueSource(strings = {"example.org", "ftp://example.org", "https:///a", "https://a.org:70000"})
   void other_urls_are_refused(String url) {
-    assertThatThrownBy(() -> Multiaddr.ofUrl(URI.create(url))).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> Multiaddr.ofUrl(URI.create(url)))
+        .isInstanceOf(MalformedException.class);
   }
 }

@@ -3,7 +3,7 @@ package dev.parley.libp2p.gossipsub;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Fuzz;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.SipHash;
 import dev.parley.libp2p.gossipsub.EncodedMessage.Parts;
 import dev.parley.libp2p.gossipsub.Rpc.PeerHint;
@@ -96,7 +96,7 @@ class RpcFuzzTest {
   void read(byte[] input) {
     try {
       check(reader.read(input, key.peerId()), input.length);
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       assertThat(e.getMessage()).isNotBlank();
     }
   }

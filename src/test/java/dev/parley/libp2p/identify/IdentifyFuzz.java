@@ -1,7 +1,7 @@
 package dev.parley.libp2p.identify;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 
 /**
  * What peers say of themselves under Jazzer; see {@link dev.parley.protocol.DecoderFuzz} for how to
@@ -13,7 +13,7 @@ class IdentifyFuzz {
   void any_bytes_are_a_message_or_refused(byte[] input) {
     try {
       IdentifyFuzzTest.readMessage(input);
-    } catch (Malformed refused) {
+    } catch (MalformedException refused) {
       // The one way to say no.
     }
   }
@@ -22,7 +22,7 @@ class IdentifyFuzz {
   void any_bytes_are_a_record_or_refused(byte[] input) {
     try {
       IdentifyFuzzTest.readRecord(input);
-    } catch (Malformed refused) {
+    } catch (MalformedException refused) {
       // The one way to say no.
     }
   }
@@ -31,7 +31,7 @@ class IdentifyFuzz {
   void no_bytes_are_a_signed_record(byte[] input) {
     try {
       PeerRecord.open(Envelope.decode(input));
-    } catch (Malformed refused) {
+    } catch (MalformedException refused) {
       // Whoever finds a signature by chance has broken more than this decoder.
     }
   }

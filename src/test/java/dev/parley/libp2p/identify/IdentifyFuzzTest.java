@@ -3,7 +3,7 @@ package dev.parley.libp2p.identify;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Fuzz;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.keys.KeyType;
 import dev.parley.libp2p.keys.PrivateKey;
@@ -78,7 +78,7 @@ class IdentifyFuzzTest {
             byte[] mutated = Mutations.mutate(original, random);
             try {
               read.accept(mutated);
-            } catch (Malformed refused) {
+            } catch (MalformedException refused) {
               assertThat(refused.getMessage()).isNotBlank();
             }
           }

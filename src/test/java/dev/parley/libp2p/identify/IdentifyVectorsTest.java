@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.keys.PrivateKey;
 import java.io.IOException;
@@ -74,7 +74,7 @@ class IdentifyVectorsTest {
       changed[bit / 8] ^= (byte) (1 << bit % 8);
       assertThatThrownBy(() -> PeerRecord.open(Envelope.decode(changed)))
           .as("bit %d", bit)
-          .isInstanceOf(Malformed.class);
+          .isInstanceOf(MalformedException.class);
     }
   }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.Fuzz;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.wire.ProtoWriter;
 import java.util.ArrayList;
@@ -63,7 +63,7 @@ class KademliaMessageFuzzTest {
   }
 
   private static void assertRefused(byte[] input) {
-    assertThatThrownBy(() -> KademliaMessage.decode(input)).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> KademliaMessage.decode(input)).isInstanceOf(MalformedException.class);
   }
 
   @Test
@@ -84,7 +84,7 @@ class KademliaMessageFuzzTest {
     KademliaMessage message;
     try {
       message = KademliaMessage.decode(input);
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       assertThat(e.getMessage()).isNotBlank();
       return;
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.keys.PeerId;
 import dev.parley.libp2p.wire.ProtoWriter;
@@ -85,9 +85,9 @@ class KademliaMessageTest {
   @Test
   void a_type_that_does_not_exist_is_refused() {
     assertThatThrownBy(() -> KademliaMessage.decode(new ProtoWriter().number(1, 6).toBytes()))
-        .isInstanceOf(Malformed.class);
+        .isInstanceOf(MalformedException.class);
     assertThatThrownBy(() -> KademliaMessage.decode(new ProtoWriter().number(1, -1).toBytes()))
-        .isInstanceOf(Malformed.class);
+        .isInstanceOf(MalformedException.class);
   }
 
   private static byte[] vector(String name) throws Exception {

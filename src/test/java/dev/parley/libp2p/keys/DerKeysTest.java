@@ -3,7 +3,7 @@ package dev.parley.libp2p.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -74,8 +74,10 @@ class DerKeysTest {
     int length = type == KeyType.RSA ? 294 : 91;
 
     assertThat(PublicKey.of(type, new byte[length]).verify(MESSAGE, new byte[64])).isFalse();
-    assertThatThrownBy(() -> PublicKey.of(type, new byte[20])).isInstanceOf(Malformed.class);
-    assertThatThrownBy(() -> PrivateKey.of(type, new byte[32])).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> PublicKey.of(type, new byte[20]))
+        .isInstanceOf(MalformedException.class);
+    assertThatThrownBy(() -> PrivateKey.of(type, new byte[32]))
+        .isInstanceOf(MalformedException.class);
   }
 
   private static KeyPair pair(String family, int bits) throws GeneralSecurityException {

@@ -3,7 +3,7 @@ package dev.parley.libp2p.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -134,7 +134,7 @@ class HostKeyFileTest {
     Path file = Files.write(directory.resolve("node.key"), HEX.parseHex(content));
 
     assertThatThrownBy(() -> HostKeyFile.loadOrCreate(file, KeyType.SECP256K1, random))
-        .isInstanceOf(Malformed.class)
+        .isInstanceOf(MalformedException.class)
         .hasMessageContaining(file.toString());
     assertThat(file).hasBinaryContent(HEX.parseHex(content));
   }
@@ -144,7 +144,7 @@ class HostKeyFileTest {
     Path file = Files.write(directory.resolve("node.key"), new byte[100_000]);
 
     assertThatThrownBy(() -> HostKeyFile.load(file))
-        .isInstanceOf(Malformed.class)
+        .isInstanceOf(MalformedException.class)
         .hasMessageContaining("too large");
   }
 }

@@ -3,7 +3,7 @@ package dev.parley.libp2p.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import java.util.HexFormat;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -61,7 +61,8 @@ class PeerIdTest {
         "00250802122104" + "7777e994e452c21604f91de093ce415f5432f701dd8cd1a7a6fea0e630bfca99"
       })
   void invalid_bytes_are_refused(String hex) {
-    assertThatThrownBy(() -> PeerId.of(HexFormat.of().parseHex(hex))).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> PeerId.of(HexFormat.of().parseHex(hex)))
+        .isInstanceOf(MalformedException.class);
   }
 
   @ParameterizedTest
@@ -80,11 +81,12 @@ class PeerIdTest {
         " 12D3KooWD3eckifWpRn9wQpMG9R9hX3sD158z7EqHWmweQAJU5SA"
       })
   void invalid_text_is_refused(String text) {
-    assertThatThrownBy(() -> PeerId.parse(text)).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> PeerId.parse(text)).isInstanceOf(MalformedException.class);
   }
 
   @Test
   void a_long_text_is_refused_before_it_is_decoded() {
-    assertThatThrownBy(() -> PeerId.parse("1".repeat(1_000_000))).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> PeerId.parse("1".repeat(1_000_000)))
+        .isInstanceOf(MalformedException.class);
   }
 }

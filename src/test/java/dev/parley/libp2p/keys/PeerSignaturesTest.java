@@ -3,7 +3,7 @@ package dev.parley.libp2p.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Random;
@@ -73,7 +73,7 @@ class PeerSignaturesTest {
       })
   void numbers_outside_the_curve_order_are_refused_as_private_keys(String secret) {
     assertThatThrownBy(() -> PrivateKey.of(KeyType.SECP256K1, HEX.parseHex(secret)))
-        .isInstanceOf(Malformed.class);
+        .isInstanceOf(MalformedException.class);
   }
 
   @Test

@@ -3,7 +3,7 @@ package dev.parley.libp2p.multistream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Fuzz;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.Random;
@@ -85,7 +85,7 @@ class NegotiationFuzzTest {
         read.append(message).append('\n');
       }
       return true;
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       assertThat(e.getMessage()).isNotBlank();
       read.append("malformed");
       return false;

@@ -3,7 +3,7 @@ package dev.parley.libp2p.noise;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import io.netty.buffer.Unpooled;
@@ -58,7 +58,7 @@ class CiphersTest {
                 () ->
                     cipher.open(
                         ChaChaPoly.key(new byte[32], 0), counter, new byte[0], message, 0, 26))
-            .isInstanceOf(Malformed.class);
+            .isInstanceOf(MalformedException.class);
       }
     }
   }

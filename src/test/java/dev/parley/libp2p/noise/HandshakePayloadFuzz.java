@@ -1,7 +1,7 @@
 package dev.parley.libp2p.noise;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.Libp2pException;
 
 /**
@@ -16,7 +16,7 @@ class HandshakePayloadFuzz {
   void any_bytes_are_a_payload_or_refused(byte[] input) {
     try {
       HandshakePayload.decode(input).proven(KEY);
-    } catch (Malformed | Libp2pException refused) {
+    } catch (MalformedException | Libp2pException refused) {
       // The two ways to say no.
     }
   }

@@ -4,7 +4,7 @@ import static dev.parley.libp2p.noise.NoiseTest.reason;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.transport.Security.Secured;
 import io.vertx.core.Future;
@@ -39,7 +39,8 @@ class LowOrderPointAttackTest {
     for (X25519 curve : new X25519[] {BouncyX25519::new, X25519.fastest()}) {
       byte[] secret = new byte[X25519.LENGTH];
       Arrays.fill(secret, (byte) 3);
-      assertThatThrownBy(() -> curve.pair(secret).agree(point)).isInstanceOf(Malformed.class);
+      assertThatThrownBy(() -> curve.pair(secret).agree(point))
+          .isInstanceOf(MalformedException.class);
     }
   }
 

@@ -3,7 +3,7 @@ package dev.parley.libp2p.noise;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Fuzz;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.transport.Security.Secured;
 import io.netty.buffer.ByteBuf;
@@ -35,7 +35,7 @@ class NoiseFuzzTest {
             HandshakePayload payload = HandshakePayload.decode(mutate(good));
             assertThat(payload.muxers()).hasSizeLessThanOrEqualTo(HandshakePayload.MAX_MUXERS);
             payload.proven(noiseKey);
-          } catch (Malformed | Libp2pException refused) {
+          } catch (MalformedException | Libp2pException refused) {
             assertThat(refused.getMessage()).isNotBlank();
           }
         });

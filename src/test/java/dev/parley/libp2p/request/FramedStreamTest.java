@@ -3,7 +3,7 @@ package dev.parley.libp2p.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.LinkPair;
 import dev.parley.libp2p.ManualDuplex;
 import dev.parley.libp2p.Stream;
@@ -147,7 +147,7 @@ class FramedStreamTest {
     receiver.failureHandler(failure -> heard.add(failure.getMessage()));
     receiver.handler(
         message -> {
-          throw new Malformed("what is this");
+          throw new MalformedException("what is this");
         });
     near.write(buffer(message(Prefix.VARINT, "one"), message(Prefix.VARINT, "two")));
     pair.settle();

@@ -1,6 +1,6 @@
 package dev.parley.libp2p.sim;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.keys.PeerId;
@@ -80,7 +80,7 @@ public final class Plaintext implements Security {
       if (expected != null && !expected.equals(peer)) {
         throw Libp2pException.anotherPeer(peer, expected);
       }
-    } catch (Malformed | Libp2pException e) {
+    } catch (MalformedException | Libp2pException e) {
       link.close(e);
       promise.tryFail(e);
       return;
@@ -94,7 +94,7 @@ public final class Plaintext implements Security {
     int start = bytes.readerIndex();
     long length = Varint.tryRead(bytes, MAX_LENGTH_BYTES);
     if (length > MAX_LENGTH) {
-      throw new Malformed("an introduction of " + length + " bytes");
+      throw new MalformedException("an introduction of " + length + " bytes");
     }
     if (length == Varint.INCOMPLETE || bytes.readableBytes() < length) {
       bytes.readerIndex(start);
@@ -118,7 +118,7 @@ public final class Plaintext implements Security {
         default -> reader.skip();
       }
       if (muxers.size() > MAX_MUXERS) {
-        throw new Malformed("more than " + MAX_MUXERS + " muxers");
+        throw new MalformedException("more than " + MAX_MUXERS + " muxers");
       }
     }
     if (key == null || id == null || !id.equals(key.peerId())) {

@@ -3,7 +3,7 @@ package dev.parley.libp2p.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,24 +65,24 @@ class ProtoReaderTest {
     ProtoReader reader = hex(hex);
     reader.next();
 
-    assertThatThrownBy(reader::skip).isInstanceOf(Malformed.class);
+    assertThatThrownBy(reader::skip).isInstanceOf(MalformedException.class);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"00", "07", "80", "ffffffffffffffffff01", "8080808010"})
   void an_invalid_tag_is_refused(String hex) {
-    assertThatThrownBy(() -> hex(hex).next()).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> hex(hex).next()).isInstanceOf(MalformedException.class);
   }
 
   @Test
   void a_field_of_another_type_is_refused() {
     ProtoReader number = reader(new ProtoWriter().number(1, 1));
     number.next();
-    assertThatThrownBy(() -> number.bytes(10)).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> number.bytes(10)).isInstanceOf(MalformedException.class);
 
     ProtoReader bytes = reader(new ProtoWriter().bytes(1, new byte[1]));
     bytes.next();
-    assertThatThrownBy(bytes::number).isInstanceOf(Malformed.class);
+    assertThatThrownBy(bytes::number).isInstanceOf(MalformedException.class);
   }
 
   @Test
@@ -91,7 +91,7 @@ class ProtoReaderTest {
     reader.next();
 
     assertThatThrownBy(() -> reader.bytes(10))
-        .isInstanceOf(Malformed.class)
+        .isInstanceOf(MalformedException.class)
         .hasMessageContaining("longer than 10");
   }
 
@@ -101,7 +101,7 @@ class ProtoReaderTest {
     ProtoReader reader = hex(hex);
     reader.next();
 
-    assertThatThrownBy(() -> reader.text(10)).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> reader.text(10)).isInstanceOf(MalformedException.class);
   }
 
   private static int next(ProtoReader reader) {

@@ -3,7 +3,7 @@ package dev.parley.libp2p.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -56,7 +56,7 @@ class VarintTest {
   @ParameterizedTest
   @ValueSource(strings = {"8000", "ff8000", "ffffff", "80808001"})
   void a_non_minimal_or_overlong_number_is_refused(String hex) {
-    assertThatThrownBy(() -> Varint.tryRead(buffer(hex), 3)).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> Varint.tryRead(buffer(hex), 3)).isInstanceOf(MalformedException.class);
   }
 
   private static ByteBuf buffer(String hex) {

@@ -3,7 +3,7 @@ package dev.parley.libp2p.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Fuzz;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
@@ -32,7 +32,7 @@ class WireFuzzTest {
               Varint.write(written, number);
               assertThat(written).isEqualTo(Unpooled.wrappedBuffer(bytes, 0, source.readerIndex()));
             }
-          } catch (Malformed refused) {
+          } catch (MalformedException refused) {
             assertThat(source.readerIndex()).isZero();
           }
         });
@@ -69,7 +69,7 @@ class WireFuzzTest {
         assertThat(reader.remaining()).isNotNegative().isLessThan(before);
         before = reader.remaining();
       }
-    } catch (Malformed refused) {
+    } catch (MalformedException refused) {
       assertThat(refused.getMessage()).isNotBlank();
     }
   }

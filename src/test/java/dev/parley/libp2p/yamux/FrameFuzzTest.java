@@ -3,7 +3,7 @@ package dev.parley.libp2p.yamux;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Fuzz;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.LinkPair;
 import dev.parley.libp2p.transport.Duplex;
 import io.netty.buffer.ByteBuf;
@@ -97,7 +97,7 @@ class FrameFuzzTest {
         at += count;
         reader.read(unread);
       }
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       recorder.text.append(e.getMessage());
     }
     return recorder.text.toString();

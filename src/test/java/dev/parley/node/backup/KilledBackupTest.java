@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.node.CannotStart;
+import dev.parley.node.CannotStartException;
 import dev.parley.node.config.NodeFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -117,7 +117,7 @@ class KilledBackupTest {
     process.destroyForcibly().waitFor();
 
     assertThatThrownBy(() -> NodeFiles.requireDirectory(restored))
-        .isInstanceOf(CannotStart.class)
+        .isInstanceOf(CannotStartException.class)
         .hasMessageContaining("parley restore");
     Restore.run(first, null, restored, BackupProgress.NONE);
     NodeFiles.requireDirectory(restored);

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.parley.base.netty.PortUnavailableException;
-import dev.parley.node.CannotStart;
-import dev.parley.node.InvalidSetting;
+import dev.parley.node.CannotStartException;
+import dev.parley.node.InvalidSettingException;
 import dev.parley.node.Parley;
 import dev.parley.protocol.Access;
 import io.vertx.core.Vertx;
@@ -109,7 +109,7 @@ class HttpsSettingsTest {
         name.equals("domain") ? Map.of(name, value) : Map.of("domain", NAME, name, value);
 
     assertThatThrownBy(() -> read(flags))
-        .isInstanceOf(InvalidSetting.class)
+        .isInstanceOf(InvalidSettingException.class)
         .hasMessageContainingAll(name, advice);
   }
 
@@ -137,7 +137,7 @@ class HttpsSettingsTest {
       NodeOptions options = withoutCertificate(other.getLocalPort(), "open");
 
       assertThat(failure(Parley.create(vertx, options)))
-          .isInstanceOf(CannotStart.class)
+          .isInstanceOf(CannotStartException.class)
           .hasMessageContainingAll(
               "HTTPS on 127.0.0.1:" + other.getLocalPort(), "another program", "http.url");
     }

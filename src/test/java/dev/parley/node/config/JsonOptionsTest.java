@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
-import dev.parley.node.InvalidSetting;
+import dev.parley.node.InvalidSettingException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -81,7 +81,7 @@ class JsonOptionsTest {
           """)
   void an_invalid_setting_is_refused_by_its_name(String json, String message) {
     assertThatThrownBy(() -> NodeOptions.fromJson(new JsonObject(json)))
-        .isInstanceOf(InvalidSetting.class)
+        .isInstanceOf(InvalidSettingException.class)
         .hasMessageStartingWith(message);
   }
 }

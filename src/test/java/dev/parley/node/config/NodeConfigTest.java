@@ -9,7 +9,7 @@ import dev.parley.libp2p.ConnectionRules;
 import dev.parley.libp2p.address.IpNetwork;
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.keys.PeerId;
-import dev.parley.node.InvalidSetting;
+import dev.parley.node.InvalidSettingException;
 import dev.parley.node.cluster.ClusterOptions;
 import dev.parley.node.http.HttpOptions.OperationsListener;
 import dev.parley.node.http.server.RateLimit;
@@ -58,11 +58,12 @@ class NodeConfigTest {
   }
 
   private String refusal(String toml) {
-    return catchThrowableOfType(InvalidSetting.class, () -> load(toml)).getMessage();
+    return catchThrowableOfType(InvalidSettingException.class, () -> load(toml)).getMessage();
   }
 
   private String refusal(Map<String, String> environment) {
-    return catchThrowableOfType(InvalidSetting.class, () -> load("", environment, Map.of()))
+    return catchThrowableOfType(
+            InvalidSettingException.class, () -> load("", environment, Map.of()))
         .getMessage();
   }
 
@@ -346,7 +347,7 @@ class NodeConfigTest {
 
     assertThat(
             catchThrowableOfType(
-                InvalidSetting.class, () -> NodeConfig.load(file, Map.of(), Map.of())))
+                InvalidSettingException.class, () -> NodeConfig.load(file, Map.of(), Map.of())))
         .hasMessage("cannot read " + file + ": it is not UTF-8");
   }
 
@@ -361,7 +362,7 @@ class NodeConfigTest {
 
     assertThat(
             catchThrowableOfType(
-                InvalidSetting.class, () -> NodeConfig.load(missing, Map.of(), Map.of())))
+                InvalidSettingException.class, () -> NodeConfig.load(missing, Map.of(), Map.of())))
         .hasMessage("cannot read " + missing + ": there is no such file");
   }
 

@@ -3,7 +3,7 @@ package dev.parley.node.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.node.InvalidSetting;
+import dev.parley.node.InvalidSettingException;
 import dev.parley.node.turn.TurnOptions;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -25,7 +25,7 @@ class TurnSettingsTest {
 
   private static void assertRefused(JsonObject turn, String reason) {
     assertThatThrownBy(() -> read(turn))
-        .isInstanceOf(InvalidSetting.class)
+        .isInstanceOf(InvalidSettingException.class)
         .hasMessageContaining(reason)
         .hasMessageNotContaining("hunter2");
   }

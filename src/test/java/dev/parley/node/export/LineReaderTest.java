@@ -3,7 +3,7 @@ package dev.parley.node.export;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,9 +35,9 @@ class LineReaderTest {
 
     assertThat(lines.next()).asString().isEqualTo("a");
     assertThat(lines.next()).hasSize(LONGEST.length());
-    assertThatThrownBy(lines::next).isInstanceOf(Malformed.class);
+    assertThatThrownBy(lines::next).isInstanceOf(MalformedException.class);
     assertThat(lines.next()).isEmpty();
-    assertThatThrownBy(lines::next).isInstanceOf(Malformed.class);
+    assertThatThrownBy(lines::next).isInstanceOf(MalformedException.class);
     assertThat(lines.next()).asString().isEqualTo("last");
     assertThat(lines.next()).isNull();
     assertThat(lines.number()).isEqualTo(6);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.Heap;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.protocol.RawCbor;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
@@ -97,13 +97,13 @@ class CborBombAttackTest {
   }
 
   private static void refused(byte[] bomb) {
-    assertThatThrownBy(() -> GossipCodec.decode(bomb)).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> GossipCodec.decode(bomb)).isInstanceOf(MalformedException.class);
   }
 
   private static void read(byte[] bomb) {
     try {
       assertThat(GossipCodec.decode(bomb)).isInstanceOf(GossipMessage.Ignored.class);
-    } catch (Malformed refused) {
+    } catch (MalformedException refused) {
       assertThat(refused).hasMessageContaining(" ");
     }
   }

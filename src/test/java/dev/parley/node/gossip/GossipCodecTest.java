@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.Fuzz;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.DecoderFuzzTest;
 import dev.parley.protocol.Hash;
@@ -116,13 +116,13 @@ class GossipCodecTest {
   @Test
   void more_than_one_variant_is_refused() {
     byte[] two = new RawCbor(64).map(2).text("Ack").nil().text("Ack").nil().toArray();
-    assertThatThrownBy(() -> GossipCodec.decode(two)).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> GossipCodec.decode(two)).isInstanceOf(MalformedException.class);
   }
 
   @Test
   void an_empty_batch_is_refused() {
     byte[] empty = GossipCodec.encodeBatch(Domain.MESSAGES, List.of());
-    assertThatThrownBy(() -> GossipCodec.decode(empty)).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> GossipCodec.decode(empty)).isInstanceOf(MalformedException.class);
   }
 
   @Test
@@ -130,7 +130,7 @@ class GossipCodecTest {
     Hash key = records.message().key();
     List<Hash> many = Collections.nCopies(GossipCodec.MAX_KEYS + 1, key);
     byte[] sent = GossipCodec.encode(new GossipMessage.Query(ID, Domain.MESSAGES, many));
-    assertThatThrownBy(() -> GossipCodec.decode(sent)).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> GossipCodec.decode(sent)).isInstanceOf(MalformedException.class);
   }
 
   @Test
@@ -138,7 +138,7 @@ class GossipCodecTest {
     byte[] encoded = RecordCodec.encode(records.readMark());
     byte[] longer = Arrays.copyOf(encoded, encoded.length + 1);
     byte[] sent = GossipCodec.encodeResponse(ID, Domain.READS, List.of(longer));
-    assertThatThrownBy(() -> GossipCodec.decode(sent)).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> GossipCodec.decode(sent)).isInstanceOf(MalformedException.class);
   }
 
   private static void assertRecords(
@@ -161,7 +161,7 @@ class GossipCodecTest {
           byte[] other = samples.get(random.nextInt(samples.size()));
           try {
             assertThat(GossipCodec.decode(DecoderFuzzTest.mutate(one, other, random))).isNotNull();
-          } catch (Malformed refused) {
+          } catch (MalformedException refused) {
             assertThat(refused.getMessage()).isNotBlank();
           }
         });

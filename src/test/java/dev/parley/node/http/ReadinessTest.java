@@ -7,7 +7,7 @@ import static dev.parley.node.http.PoolNodes.ready;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.node.InvalidSetting;
+import dev.parley.node.InvalidSettingException;
 import dev.parley.node.Parley;
 import dev.parley.node.TestNetwork;
 import dev.parley.node.config.NodeOptions;
@@ -69,7 +69,7 @@ class ReadinessTest {
     JsonObject settings = JsonObject.of("http", JsonObject.of("pool_secret", "swordfish"));
 
     assertThatThrownBy(() -> NodeOptions.fromJson(settings))
-        .isInstanceOf(InvalidSetting.class)
+        .isInstanceOf(InvalidSettingException.class)
         .hasMessageContaining("http.pool_secret")
         .hasMessageNotContaining("swordfish");
   }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.JoinLinks;
 import dev.parley.libp2p.address.Multiaddr;
-import dev.parley.node.CannotStart;
+import dev.parley.node.CannotStartException;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.Hash;
 import java.net.URI;
@@ -27,7 +27,7 @@ class AccessPolicyTest {
       AccessPolicy exposure, MembershipOptions options, Access remembered) {
     try {
       return exposure.decide(options, remembered).name();
-    } catch (CannotStart e) {
+    } catch (CannotStartException e) {
       return "stop";
     }
   }

@@ -3,7 +3,7 @@ package dev.parley.node.push;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import java.util.ArrayList;
@@ -58,7 +58,7 @@ class SubscriptionsTest {
   void an_invalid_endpoint_replaces_nothing() {
     List.of("a", "b", "c", "d", "e").forEach(this::add);
 
-    assertThatThrownBy(() -> add("not a path")).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> add("not a path")).isInstanceOf(MalformedException.class);
 
     assertThat(browsers()).hasSize(5);
   }

@@ -12,7 +12,7 @@ import dev.parley.client.WriteConcern;
 import dev.parley.client.content.Draft;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.Author;
-import dev.parley.node.CannotStart;
+import dev.parley.node.CannotStartException;
 import dev.parley.node.MissedMessagesException;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
@@ -187,8 +187,9 @@ class EmbeddedNodeTest {
                     .<Throwable>mapEmpty()
                     .otherwise(failure -> failure)))
         .isInstanceOfSatisfying(
-            CannotStart.class,
-            error -> assertThat(error.reason()).isEqualTo(CannotStart.Reason.PORT_UNAVAILABLE));
+            CannotStartException.class,
+            error ->
+                assertThat(error.reason()).isEqualTo(CannotStartException.Reason.PORT_UNAVAILABLE));
   }
 
   @Test

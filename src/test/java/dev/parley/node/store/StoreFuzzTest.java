@@ -3,7 +3,7 @@ package dev.parley.node.store;
 import static dev.parley.node.store.Records.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.node.bus.MessageRange;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Submission.Source;
@@ -62,7 +62,7 @@ class StoreFuzzTest {
       for (Query query : queries()) {
         try {
           store.reads.answer(query);
-        } catch (Malformed | StoreException | RefusedQuery expected) {
+        } catch (MalformedException | StoreException | RefusedQuery expected) {
           assertThat(expected.getMessage()).isNotBlank();
         } catch (RuntimeException e) {
           throw new AssertionError(

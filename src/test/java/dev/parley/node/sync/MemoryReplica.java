@@ -1,6 +1,6 @@
 package dev.parley.node.sync;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.SipHash;
 import dev.parley.node.bus.SyncQuery;
 import dev.parley.node.bus.SyncResponse;
@@ -132,7 +132,7 @@ final class MemoryReplica implements Replica {
     SignedRecord record;
     try {
       record = RecordCodec.decode(domain, encoded);
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       return new Stored(0, 0, 1, 0);
     }
     return switch (Admission.of(record, nowMs, cutoffMs(domain), isPrivate())) {

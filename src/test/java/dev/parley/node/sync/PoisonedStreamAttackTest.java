@@ -2,7 +2,7 @@ package dev.parley.node.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.sync.wire.SyncRequest;
 import dev.parley.protocol.records.Domain;
@@ -136,7 +136,7 @@ class PoisonedStreamAttackTest {
   private void caught(UnaryOperator<SyncResponse.Records> lie) {
     Future<SyncReport> session = session(lie);
     assertThat(session.failed()).isTrue();
-    assertThat(session.cause()).isInstanceOf(Malformed.class);
+    assertThat(session.cause()).isInstanceOf(MalformedException.class);
   }
 
   private Future<SyncReport> session(UnaryOperator<SyncResponse.Records> lie) {

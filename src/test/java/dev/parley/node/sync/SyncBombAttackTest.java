@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.Heap;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.request.FramedStream;
@@ -163,11 +163,12 @@ class SyncBombAttackTest {
   }
 
   private static void refusedAsRequest(byte[] bomb) {
-    assertThatThrownBy(() -> SyncCodec.decodeRequest(bomb)).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> SyncCodec.decodeRequest(bomb)).isInstanceOf(MalformedException.class);
   }
 
   private static void refusedAsAnswer(byte[] bomb) {
-    assertThatThrownBy(() -> SyncCodecTest.decodeAnswer(bomb)).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> SyncCodecTest.decodeAnswer(bomb))
+        .isInstanceOf(MalformedException.class);
   }
 
   private static long allocatedBy(Runnable work) {

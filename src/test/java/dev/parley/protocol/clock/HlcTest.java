@@ -3,7 +3,7 @@ package dev.parley.protocol.clock;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,7 +27,7 @@ class HlcTest {
   @ParameterizedTest
   @ValueSource(longs = {-1, 1L << 47, Long.MAX_VALUE, Long.MIN_VALUE})
   void a_time_that_is_too_large_is_refused(long physicalMs) {
-    assertThatThrownBy(() -> Hlc.of(physicalMs, 0)).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> Hlc.of(physicalMs, 0)).isInstanceOf(MalformedException.class);
   }
 
   @Test
@@ -42,11 +42,12 @@ class HlcTest {
   void invalid_text_is_refused(String text) {
     assertThatThrownBy(() -> Hlc.parse(text, "position"))
         .isInstanceOfSatisfying(
-            Malformed.class, refusal -> assertThat(refusal.field()).isEqualTo("position"));
+            MalformedException.class, refusal -> assertThat(refusal.field()).isEqualTo("position"));
   }
 
   @Test
   void a_long_text_is_refused() {
-    assertThatThrownBy(() -> Hlc.parse("1".repeat(1 << 20), "hlc")).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> Hlc.parse("1".repeat(1 << 20), "hlc"))
+        .isInstanceOf(MalformedException.class);
   }
 }

@@ -3,7 +3,7 @@ package dev.parley.protocol.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.protocol.RawCbor;
 import java.util.HexFormat;
 import java.util.function.Consumer;
@@ -90,7 +90,7 @@ class CborInputTest {
 
   private static void refused(String hex, Consumer<CborInput> read) {
     try (CborInput in = new CborInput(HexFormat.of().parseHex(hex))) {
-      assertThatThrownBy(() -> read.accept(in)).isInstanceOf(Malformed.class);
+      assertThatThrownBy(() -> read.accept(in)).isInstanceOf(MalformedException.class);
     }
   }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.ThreadMXBean;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.RecordCodec;
 import java.lang.management.ManagementFactory;
@@ -240,7 +240,8 @@ class CborTest {
     byte[] around = HEX.parseHex("ff4401020304ff");
 
     assertThat(new CborReader(around, 1, 5).bytes(10)).hasSize(4);
-    assertThatThrownBy(() -> new CborReader(around, 1, 4).bytes(10)).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> new CborReader(around, 1, 4).bytes(10))
+        .isInstanceOf(MalformedException.class);
   }
 
   @Test
@@ -291,13 +292,13 @@ class CborTest {
   }
 
   private static void refused(String hex, Consumer<CborReader> read) {
-    assertThatThrownBy(() -> read.accept(all(hex))).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> read.accept(all(hex))).isInstanceOf(MalformedException.class);
   }
 
   private static void attempt(Runnable read) {
     try {
       read.run();
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       assertThat(e.field()).isNotEmpty();
     }
   }

@@ -3,7 +3,7 @@ package dev.parley.protocol.records;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.node.http.api.MessageBody;
 import dev.parley.node.http.request.HttpError;
 import dev.parley.node.store.Records;
@@ -70,7 +70,8 @@ class DirectiveTest {
   @ParameterizedTest
   @MethodSource("malformed")
   void a_malformed_directive_is_refused(JsonObject request) {
-    assertThatThrownBy(() -> directive(request)).isInstanceOfAny(Malformed.class, HttpError.class);
+    assertThatThrownBy(() -> directive(request))
+        .isInstanceOfAny(MalformedException.class, HttpError.class);
   }
 
   @Test
@@ -87,7 +88,7 @@ class DirectiveTest {
       strings = {"01", "0100", "01ff", "0300", "030000000000000000", "03000000000000000501", "04"})
   void a_malformed_encoding_is_refused(String hex) {
     assertThatThrownBy(() -> Directive.decode(HexFormat.of().parseHex(hex)))
-        .isInstanceOf(Malformed.class);
+        .isInstanceOf(MalformedException.class);
   }
 
   private static Directive directive(JsonObject request) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
@@ -103,7 +103,7 @@ class MemberOpTest {
   private static void refused(String field, Runnable making) {
     assertThatThrownBy(making::run)
         .isInstanceOfSatisfying(
-            Malformed.class, refusal -> assertThat(refusal.field()).isEqualTo(field));
+            MalformedException.class, refusal -> assertThat(refusal.field()).isEqualTo(field));
   }
 
   private static Bytes bytes(int length) {

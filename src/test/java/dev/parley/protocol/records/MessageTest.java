@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
@@ -130,6 +130,6 @@ class MessageTest {
   private static void assertRefused(String field, ThrowingCallable call) {
     assertThatThrownBy(call)
         .isInstanceOfSatisfying(
-            Malformed.class, refusal -> assertThat(refusal.field()).isEqualTo(field));
+            MalformedException.class, refusal -> assertThat(refusal.field()).isEqualTo(field));
   }
 }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.protocol.codec.CborReader;
 import dev.parley.protocol.sync.Fingerprint;
 import java.io.ByteArrayOutputStream;
@@ -87,7 +87,8 @@ class RecordCodecTest {
       byte[] encoded = RecordCodec.encode(records.of(domain));
       for (int length = 0; length < encoded.length; length++) {
         byte[] cut = Arrays.copyOf(encoded, length);
-        assertThatThrownBy(() -> RecordCodec.decode(domain, cut)).isInstanceOf(Malformed.class);
+        assertThatThrownBy(() -> RecordCodec.decode(domain, cut))
+            .isInstanceOf(MalformedException.class);
       }
     }
   }
@@ -119,7 +120,7 @@ class RecordCodecTest {
     SignedRecord decoded;
     try {
       decoded = RecordCodec.decode(domain, input);
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       return;
     }
     assertThat(RecordCodec.encode(decoded)).isEqualTo(input);
@@ -138,7 +139,7 @@ class RecordCodecTest {
 
       assertThat(read(domain, extended)).isEqualTo(encoded);
       assertThatThrownBy(() -> RecordCodec.decode(domain, extended))
-          .isInstanceOf(Malformed.class)
+          .isInstanceOf(MalformedException.class)
           .hasMessageContaining("canonical");
     }
   }
@@ -155,7 +156,7 @@ class RecordCodecTest {
 
       assertThat(read(domain, shuffled)).isEqualTo(encoded);
       assertThatThrownBy(() -> RecordCodec.decode(domain, shuffled))
-          .isInstanceOf(Malformed.class)
+          .isInstanceOf(MalformedException.class)
           .hasMessageContaining("canonical");
     }
   }
@@ -195,7 +196,7 @@ class RecordCodecTest {
   @EnumSource(Domain.class)
   void an_empty_map_is_refused(Domain domain) {
     assertThatThrownBy(() -> RecordCodec.decode(domain, new byte[] {(byte) 0xa0}))
-        .isInstanceOf(Malformed.class);
+        .isInstanceOf(MalformedException.class);
   }
 
   private static byte[] read(Domain domain, byte[] encoded) {

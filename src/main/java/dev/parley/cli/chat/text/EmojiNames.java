@@ -1,7 +1,7 @@
 package dev.parley.cli.chat.text;
 
 import dev.parley.base.Emoji;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import java.util.List;
 import java.util.Map;
 
@@ -31,11 +31,11 @@ public final class EmojiNames {
 
   private EmojiNames() {}
 
-  /** Reads an emoji or its name. Throws {@link Malformed}. */
+  /** Reads an emoji or its name. Throws {@link MalformedException}. */
   public static String parse(String typed) {
     String emoji = BY_NAME.getOrDefault(typed, typed);
     if (!Emoji.isOne(emoji)) {
-      throw new Malformed("write one emoji, or one of " + String.join(" ", NAMES));
+      throw new MalformedException("write one emoji, or one of " + String.join(" ", NAMES));
     }
     return emoji;
   }

@@ -1,6 +1,6 @@
 package dev.parley.cli.chat.text;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.cli.link.LinkFormat;
 import dev.parley.cli.shell.Printable;
 import dev.parley.client.network.GroupListing;
@@ -32,9 +32,10 @@ public final class ListedGroupText {
             .filter(one -> typed.equalsIgnoreCase(isId ? one.chat().toHex() : one.title()))
             .toList();
     if (found.isEmpty()) {
-      throw new Malformed("there is no listed group " + Printable.quoted(typed));
+      throw new MalformedException("there is no listed group " + Printable.quoted(typed));
     } else if (found.size() > 1) {
-      throw new Malformed(found.size() + " groups have this title: give the id of one of them");
+      throw new MalformedException(
+          found.size() + " groups have this title: give the id of one of them");
     }
     return found.get(0);
   }

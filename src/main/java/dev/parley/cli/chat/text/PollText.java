@@ -1,6 +1,6 @@
 package dev.parley.cli.chat.text;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Poll;
 import dev.parley.client.conversation.Votes;
@@ -64,7 +64,8 @@ public final class PollText {
     if (numbers.equals(List.of("0"))) {
       return List.of();
     } else if (!numbers.stream().allMatch(number -> number.matches("[1-9][0-9]?"))) {
-      throw new Malformed("write the numbers of the options, or only 0 to take your vote back");
+      throw new MalformedException(
+          "write the numbers of the options, or only 0 to take your vote back");
     }
     return numbers.stream().map(number -> Integer.parseInt(number) - 1).toList();
   }

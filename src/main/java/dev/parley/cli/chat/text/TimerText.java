@@ -1,7 +1,7 @@
 package dev.parley.cli.chat.text;
 
 import dev.parley.base.Durations;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.client.conversation.ChatTimer;
 import java.time.Duration;
 
@@ -12,11 +12,11 @@ public final class TimerText {
 
   private TimerText() {}
 
-  /** Reads "off", or a time such as 5m or 1d. Throws {@link Malformed}. */
+  /** Reads "off", or a time such as 5m or 1d. Throws {@link MalformedException}. */
   public static Duration parse(String text) {
     Duration timer = text.equals("off") ? Duration.ZERO : Durations.parse(text);
     if (timer.toNanosPart() != 0 || timer.toSeconds() > LONGEST_SECONDS) {
-      throw new Malformed("the timer must be whole seconds, and at most 136 years");
+      throw new MalformedException("the timer must be whole seconds, and at most 136 years");
     }
     return timer;
   }

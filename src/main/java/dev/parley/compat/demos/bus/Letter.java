@@ -1,6 +1,6 @@
 package dev.parley.compat.demos.bus;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.Utf8;
 import dev.parley.protocol.Bytes;
 
@@ -23,7 +23,7 @@ public record Letter(String realm, String from, String to, String hash, Bytes co
   public static final int MAX_CONTENT_BYTES = 16 << 20;
 
   /**
-   * @throws Malformed if a field is too long or isn't valid Unicode
+   * @throws MalformedException if a field is too long or isn't valid Unicode
    */
   public Letter {
     requireName(realm, "realm");
@@ -31,13 +31,13 @@ public record Letter(String realm, String from, String to, String hash, Bytes co
     requireName(to, "to");
     requireName(hash, "hash");
     if (content.length() > MAX_CONTENT_BYTES) {
-      throw new Malformed("content", "must be at most " + MAX_CONTENT_BYTES + " bytes");
+      throw new MalformedException("content", "must be at most " + MAX_CONTENT_BYTES + " bytes");
     }
   }
 
   static void requireName(String name, String field) {
     if (name.length() > MAX_NAME_BYTES || Utf8.encode(name, field).length > MAX_NAME_BYTES) {
-      throw new Malformed(field, "must be at most " + MAX_NAME_BYTES + " bytes");
+      throw new MalformedException(field, "must be at most " + MAX_NAME_BYTES + " bytes");
     }
   }
 

@@ -1,6 +1,6 @@
 package dev.parley.compat.demos.bus;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.compat.demos.bus.MailChange.Done;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.Refusal;
@@ -119,7 +119,7 @@ public final class MailClient {
    */
   public Future<Void> setValue(String realm, String name, Bytes value) {
     if (value.length() > MAX_VALUE_BYTES) {
-      throw new Malformed("value", "must be at most " + MAX_VALUE_BYTES + " bytes");
+      throw new MalformedException("value", "must be at most " + MAX_VALUE_BYTES + " bytes");
     }
     return change(new MailChange.SetValue(realm, name, value)).mapEmpty();
   }

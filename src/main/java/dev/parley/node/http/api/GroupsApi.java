@@ -1,6 +1,6 @@
 package dev.parley.node.http.api;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.node.bus.GroupOpsPage;
 import dev.parley.node.bus.MembersPage;
 import dev.parley.node.bus.Query;
@@ -62,7 +62,7 @@ public final class GroupsApi {
     String text = query.text(name);
     try {
       return text == null ? List.of() : Stream.of(text.split(",", -1)).map(Hash::parse).toList();
-    } catch (Malformed malformed) {
+    } catch (MalformedException malformed) {
       throw HttpError.invalid(name, "must be op ids with commas between them");
     }
   }
@@ -79,7 +79,7 @@ public final class GroupsApi {
           "",
           prev,
           byWhomLeaves);
-    } catch (Malformed malformed) {
+    } catch (MalformedException malformed) {
       throw HttpError.invalid(malformed);
     }
   }

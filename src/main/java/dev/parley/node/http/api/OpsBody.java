@@ -1,6 +1,6 @@
 package dev.parley.node.http.api;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.node.http.request.ErrorCode;
 import dev.parley.node.http.request.HttpError;
 import dev.parley.node.http.request.JsonReader;
@@ -109,7 +109,7 @@ public final class OpsBody {
     Signed signed = new Signed(author, time, node, version, in.required(signature, "sig"), 0);
     try {
       ops.add(MemberOp.of(chat, target, type, role, kind, nonce, title, prev, terms, signed));
-    } catch (Malformed malformed) {
+    } catch (MalformedException malformed) {
       if ("chat_id".equals(malformed.field())) {
         throw HttpError.because(ErrorCode.USER_MISMATCH, "chat_id " + malformed.reason());
       }
@@ -120,7 +120,7 @@ public final class OpsBody {
   public static Terms terms(JsonReader in) {
     try {
       return new Terms(in.base64(Limits.TITLE_TERMS_BYTES));
-    } catch (Malformed malformed) {
+    } catch (MalformedException malformed) {
       throw in.invalid(malformed.reason());
     }
   }

@@ -2,7 +2,7 @@ package dev.parley.node.http.api;
 
 import static dev.parley.node.bus.files.FileRequest.LIST;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.node.bus.LiveFile;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.ReaderClient;
@@ -178,7 +178,7 @@ public final class PiecesApi {
   private static <T> T parse(String field, String text, Function<String, T> parser) {
     try {
       return parser.apply(text);
-    } catch (Malformed malformed) {
+    } catch (MalformedException malformed) {
       throw HttpError.invalid(field, malformed.reason());
     }
   }

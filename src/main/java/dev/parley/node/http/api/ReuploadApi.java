@@ -2,7 +2,7 @@ package dev.parley.node.http.api;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.crypto.Signatures;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Refusal;
@@ -128,7 +128,7 @@ public final class ReuploadApi {
     SignedRecord record;
     try {
       record = RecordLine.decode(entry.domain(), entry.json());
-    } catch (Malformed malformed) {
+    } catch (MalformedException malformed) {
       return new Checked(entry.id(), null, MALFORMED);
     }
     if (record instanceof Message message

@@ -1,6 +1,6 @@
 package dev.parley.node.http.membership;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.node.bus.Conversation;
 import dev.parley.node.bus.ConversationsPage;
 import dev.parley.node.bus.MessagesPage;
@@ -48,7 +48,7 @@ public final class GuestsApi {
     Address address;
     try {
       address = Address.parse(SmallBody.text(call, "address"));
-    } catch (Malformed malformed) {
+    } catch (MalformedException malformed) {
       throw HttpError.invalid("address", malformed.reason());
     }
     if (!guests.open(address, call.user())) {
@@ -70,7 +70,7 @@ public final class GuestsApi {
     Address peer;
     try {
       peer = Address.parse(call.requireParameter());
-    } catch (Malformed malformed) {
+    } catch (MalformedException malformed) {
       return false;
     }
     Address mailbox = guests.messages(user) != null ? user : peer;

@@ -2,7 +2,7 @@ package dev.parley.node.http.membership;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.crypto.ListedGroupOps;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.bus.ListedGroup;
@@ -141,7 +141,7 @@ public final class ListedGroupsApi {
               in.required(title, "title"),
               terms);
       return signer.create(requireNonNull(key), draft, call.user(), clock.millis());
-    } catch (Malformed malformed) {
+    } catch (MalformedException malformed) {
       throw HttpError.invalid(malformed);
     }
   }

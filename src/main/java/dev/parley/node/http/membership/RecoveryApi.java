@@ -1,6 +1,6 @@
 package dev.parley.node.http.membership;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.crypto.Signatures;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.ReaderClient;
@@ -89,7 +89,7 @@ public final class RecoveryApi {
     bytes[32] = (byte) (bytes[32] & 0x7f);
     try {
       return Signature.of(bytes);
-    } catch (Malformed malformed) {
+    } catch (MalformedException malformed) {
       throw HttpError.invalid("token", malformed.reason());
     }
   }

@@ -1,6 +1,6 @@
 package dev.parley.node.http.operator;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.SecretFile;
 import dev.parley.protocol.Address;
 import java.io.IOException;
@@ -55,7 +55,7 @@ public final class BlockedUsers {
   private static void read(String line, Path file, Set<Address> users) {
     try {
       users.add(Address.parse(line.strip()));
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       LOG.warn("a line of {} is no address", file);
     }
   }

@@ -2,7 +2,7 @@ package dev.parley.node.http.operator;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.node.http.authentication.AuthenticatedCall;
 import dev.parley.node.http.authentication.Handlers;
 import dev.parley.node.http.request.Endpoint;
@@ -65,7 +65,7 @@ public final class BlockedUsersApi {
     Address user;
     try {
       user = Address.parse(SmallBody.text(call, "address"));
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       throw HttpError.invalid("address", e.reason());
     }
     if (operators.contains(user)) {

@@ -1,6 +1,6 @@
 package dev.parley.node.http.operator;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.crypto.Signatures;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.Compaction;
@@ -125,8 +125,8 @@ public final class DataApi {
     try {
       Domain domain = Domain.ofKind(entry.substring(0, Math.max(0, colon)));
       return RecordCodec.decode(domain, Base64.getDecoder().decode(entry.substring(colon + 1)));
-    } catch (Malformed | IllegalArgumentException e) {
-      throw new Malformed("is not a well-formed record");
+    } catch (MalformedException | IllegalArgumentException e) {
+      throw new MalformedException("is not a well-formed record");
     }
   }
 

@@ -3,7 +3,7 @@ package dev.parley.node.http.operator;
 import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.BoundedMap;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.SecretFile;
 import dev.parley.node.http.authentication.OneTimeCode;
 import dev.parley.node.http.request.Credentials;
@@ -76,7 +76,7 @@ public final class Operators {
     try {
       String text = new String(SecretFile.read(file, MAX_FILE_BYTES), StandardCharsets.UTF_8);
       return text.lines().map(Address::parse).toList();
-    } catch (IOException | Malformed e) {
+    } catch (IOException | MalformedException e) {
       LOG.warn(
           "the operator cannot be read from {}: name the address in the setting `operators`, or"
               + " delete the file to get a new code: {}",

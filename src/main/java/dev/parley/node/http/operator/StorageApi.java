@@ -1,6 +1,6 @@
 package dev.parley.node.http.operator;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.crypto.Signatures;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.ReaderClient;
@@ -137,7 +137,7 @@ public final class StorageApi {
   private static Optional<Address> addressOf(NetworkState.Contact peer) {
     try {
       return Optional.ofNullable(Signatures.addressOf(NodeId.parse(peer.id())));
-    } catch (Malformed otherKindOfKey) {
+    } catch (MalformedException otherKindOfKey) {
       return Optional.empty();
     }
   }

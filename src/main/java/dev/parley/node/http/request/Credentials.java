@@ -1,6 +1,6 @@
 package dev.parley.node.http.request;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.NodeId;
@@ -95,7 +95,7 @@ public record Credentials(
   private static Address address(String text) {
     try {
       return Address.parse(text);
-    } catch (Malformed malformed) {
+    } catch (MalformedException malformed) {
       throw HttpError.invalid(X_USER.toString(), malformed.reason());
     }
   }
@@ -103,7 +103,7 @@ public record Credentials(
   private static long time(String text) {
     try {
       return Hlc.parse(text, X_TS.toString());
-    } catch (Malformed malformed) {
+    } catch (MalformedException malformed) {
       throw HttpError.invalid(X_TS.toString(), "must be milliseconds since the epoch");
     }
   }
@@ -111,7 +111,7 @@ public record Credentials(
   private static Signature signature(String text) {
     try {
       return Signature.parse(text);
-    } catch (Malformed malformed) {
+    } catch (MalformedException malformed) {
       throw HttpError.because(ErrorCode.BAD_SIGNATURE, "X-Sig " + malformed.reason());
     }
   }

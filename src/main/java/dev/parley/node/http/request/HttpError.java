@@ -2,7 +2,7 @@ package dev.parley.node.http.request;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.node.bus.Conditions;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Refusal;
@@ -73,7 +73,7 @@ public final class HttpError extends RuntimeException {
     return new HttpError(ErrorCode.VALIDATION, field, message, 0);
   }
 
-  public static HttpError invalid(Malformed malformed) {
+  public static HttpError invalid(MalformedException malformed) {
     return invalid(malformed.field(), malformed.reason());
   }
 

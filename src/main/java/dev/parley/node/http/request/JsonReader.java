@@ -6,7 +6,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import dev.parley.base.Contract;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.clock.Hlc;
 import java.io.IOException;
@@ -117,7 +117,7 @@ public final class JsonReader implements AutoCloseable {
       }
       try {
         items.add(parser.apply(text()));
-      } catch (Malformed malformed) {
+      } catch (MalformedException malformed) {
         throw invalid("has an entry that " + malformed.reason());
       }
     }
@@ -156,7 +156,7 @@ public final class JsonReader implements AutoCloseable {
   public <T> T parsed(Function<String, T> parser) {
     try {
       return parser.apply(string());
-    } catch (Malformed malformed) {
+    } catch (MalformedException malformed) {
       throw invalid(malformed.reason());
     }
   }

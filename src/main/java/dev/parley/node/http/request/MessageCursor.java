@@ -1,6 +1,6 @@
 package dev.parley.node.http.request;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.node.bus.MessageRange;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.clock.Hlc;
@@ -45,7 +45,7 @@ public final class MessageCursor {
       }
       ByteBuffer bytes = ByteBuffer.allocate(MessageRange.CURSOR_LENGTH).putLong(hlc).putInt(id);
       return Bytes.of(bytes.array());
-    } catch (Malformed | IllegalArgumentException notCursor) {
+    } catch (MalformedException | IllegalArgumentException notCursor) {
       throw HttpError.invalid(field, "must be the next of the previous page, or an hlc");
     }
   }

@@ -1,6 +1,6 @@
 package dev.parley.node.http.request;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.Utf8;
 
 /** Decodes percent-encoded text. Rejects invalid escapes. */
@@ -30,7 +30,7 @@ public final class Percent {
     }
     try {
       return Utf8.decode(decoded, 0, size, what);
-    } catch (Malformed notUtf8) {
+    } catch (MalformedException notUtf8) {
       throw invalid(what);
     }
   }

@@ -1,6 +1,6 @@
 package dev.parley.node.http.request;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.node.bus.MessageRange;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -121,7 +121,7 @@ public final class QueryParameters {
     String text = text(name);
     try {
       return text == null ? null : Address.parse(text);
-    } catch (Malformed malformed) {
+    } catch (MalformedException malformed) {
       throw HttpError.invalid(name, malformed.reason());
     }
   }
@@ -180,7 +180,7 @@ public final class QueryParameters {
     long value;
     try {
       value = Hlc.parse(text, name);
-    } catch (Malformed notNumber) {
+    } catch (MalformedException notNumber) {
       value = -1;
     }
     if (value < min || value > max) {

@@ -1,6 +1,6 @@
 package dev.parley.node.http.request;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.crypto.Signatures;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.NodeId;
@@ -84,7 +84,7 @@ public final class Siblings {
   private static @Nullable NodeId parse(String peerId) {
     try {
       return NodeId.parse(peerId);
-    } catch (Malformed notAPeerId) {
+    } catch (MalformedException notAPeerId) {
       return null;
     }
   }

@@ -3,7 +3,7 @@ package dev.parley.node.http.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.SecretFile;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -76,7 +76,7 @@ public final class FormerUrls {
           .toList();
     } catch (NoSuchFileException e) {
       return List.of();
-    } catch (IOException | Malformed e) {
+    } catch (IOException | MalformedException e) {
       LOG.warn("ignoring {}: {}", file, e.toString());
       return List.of();
     }

@@ -2,7 +2,7 @@ package dev.parley.node.http.server;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.netty.Buffers;
 import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.request.HttpError;
@@ -103,7 +103,7 @@ public class HttpCall {
   private <T> T parameter(String field, Function<String, T> parser) {
     try {
       return parser.apply(parameter);
-    } catch (Malformed malformed) {
+    } catch (MalformedException malformed) {
       throw HttpError.invalid(field, malformed.reason());
     }
   }

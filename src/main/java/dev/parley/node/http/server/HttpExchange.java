@@ -2,7 +2,7 @@ package dev.parley.node.http.server;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.request.ErrorCode;
@@ -188,7 +188,7 @@ public final class HttpExchange {
       step.run();
     } catch (HttpError error) {
       fail(error);
-    } catch (Malformed malformed) {
+    } catch (MalformedException malformed) {
       fail(HttpError.invalid(malformed));
     } catch (RuntimeException unexpected) {
       fail(internal(unexpected));

@@ -1,6 +1,6 @@
 package dev.parley.node.replication.confirm;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.RecordCodec;
 import dev.parley.protocol.records.SignedRecord;
@@ -51,12 +51,12 @@ final class ConfirmProtocol {
     List<SignedRecord> records = new ArrayList<>();
     while (in.hasRemaining()) {
       if (records.size() == MAX_RECORDS || in.remaining() < HEAD_BYTES) {
-        throw new Malformed("a request has too many records, or is truncated");
+        throw new MalformedException("a request has too many records, or is truncated");
       }
       int domain = Byte.toUnsignedInt(in.get());
       int length = in.getInt();
       if (length < 0 || length > in.remaining()) {
-        throw new Malformed("a record is longer than its request");
+        throw new MalformedException("a record is longer than its request");
       }
       byte[] encoded = new byte[length];
       in.get(encoded);

@@ -1,6 +1,6 @@
 package dev.parley.node.replication.files;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.node.bus.files.FileRequest;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -60,12 +60,12 @@ final class TransferCodec {
             case HAVE -> new TransferRequest.Have(refs(in));
             case LIST -> new TransferRequest.Get(ref(in), FileRequest.LIST);
             case PIECE -> new TransferRequest.Get(ref(in), index(in));
-            default -> throw new Malformed("a request has an unknown type");
+            default -> throw new MalformedException("a request has an unknown type");
           };
       requireEnd(in);
       return request;
     } catch (BufferUnderflowException e) {
-      throw new Malformed("a request is truncated");
+      throw new MalformedException("a request is truncated");
     }
   }
 
@@ -84,7 +84,7 @@ final class TransferCodec {
   private static int index(ByteBuffer in) {
     int index = in.getInt();
     if (index < 0 || index >= Pieces.MAX_PIECES) {
-      throw new Malformed("no file has a piece of that index");
+      throw new MalformedException("no file has a piece of that index");
     }
     return index;
   }
@@ -116,7 +116,7 @@ final class TransferCodec {
         held.add(held(in));
       }
     } catch (BufferUnderflowException e) {
-      throw new Malformed("a response is truncated");
+      throw new MalformedException("a response is truncated");
     }
     requireEnd(in);
     return held;
@@ -129,7 +129,7 @@ final class TransferCodec {
     }
     int length = Short.toUnsignedInt(in.getShort());
     if (hasList != 1 || length > Pieces.MAX_PIECES / Byte.SIZE) {
-      throw new Malformed("a response describes no file");
+      throw new MalformedException("a response describes no file");
     }
     return BitSet.valueOf(bytes(in, length));
   }
@@ -142,7 +142,7 @@ final class TransferCodec {
 
   private static void requireEnd(ByteBuffer in) {
     if (in.hasRemaining()) {
-      throw new Malformed("a message is too long");
+      throw new MalformedException("a message is too long");
     }
   }
 }

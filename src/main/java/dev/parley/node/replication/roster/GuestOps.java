@@ -1,6 +1,6 @@
 package dev.parley.node.replication.roster;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.node.bus.Invitation;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Query;
@@ -73,7 +73,7 @@ final class GuestOps {
   private MemberOp decode(byte[] encoded) {
     MemberOp op = (MemberOp) RecordCodec.decode(Domain.MEMBERS, encoded);
     if (!op.chat().equals(network)) {
-      throw new Malformed("ops", "must belong to the roster");
+      throw new MalformedException("ops", "must belong to the roster");
     }
     return op;
   }
@@ -187,7 +187,7 @@ final class GuestOps {
     for (MemberOp op : ops) {
       RecordVerifier.Verified one = verifier.verify(List.of(op)).get(0);
       if (one.verdict() != RecordVerifier.Verdict.VALID) {
-        throw new Malformed("ops", "are forged, or ahead of this node's clock");
+        throw new MalformedException("ops", "are forged, or ahead of this node's clock");
       }
       verified.put(op.key(), one);
     }

@@ -1,6 +1,6 @@
 package dev.parley.node.replication.roster;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.keys.PeerId;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Hash;
@@ -54,7 +54,7 @@ sealed interface JoinRequest {
 
     static Verdict decode(Buffer answer) {
       if (answer.length() != 1 || answer.getUnsignedByte(0) >= values().length) {
-        throw new Malformed("verdict", "must be one byte from 0 to 2");
+        throw new MalformedException("verdict", "must be one byte from 0 to 2");
       }
       return values()[answer.getByte(0)];
     }
@@ -91,7 +91,7 @@ sealed interface JoinRequest {
 
   static JoinRequest decode(Buffer request) {
     if (request.length() == 0) {
-      throw new Malformed("request", "is empty");
+      throw new MalformedException("request", "is empty");
     }
     Buffer body = request.slice(1, request.length());
     return switch (request.getByte(0)) {
@@ -99,13 +99,13 @@ sealed interface JoinRequest {
       case 1 -> new Has(decodeIds(body));
       case 2 -> decodeOps(body);
       case 3 -> new Show(decodeIds(body));
-      default -> throw new Malformed("request", "has an unknown type");
+      default -> throw new MalformedException("request", "has an unknown type");
     };
   }
 
   private static Hello decodeHello(Buffer body) {
     if (body.length() != Hash.LENGTH + 1) {
-      throw new Malformed("hello", "has a wrong length");
+      throw new MalformedException("hello", "has a wrong length");
     }
     return new Hello(Hash.of(body.getBytes(0, Hash.LENGTH)), body.getByte(Hash.LENGTH) == 1);
   }
@@ -119,7 +119,7 @@ sealed interface JoinRequest {
       ops.add(body.getBytes(start, Math.min(at, body.length())));
     }
     if (at != body.length()) {
-      throw new Malformed("ops", "are truncated, or more than " + MAX_ITEMS);
+      throw new MalformedException("ops", "are truncated, or more than " + MAX_ITEMS);
     }
     return new Ops(ops);
   }
@@ -132,7 +132,7 @@ sealed interface JoinRequest {
 
   static List<Hash> decodeIds(Buffer ids) {
     if (ids.length() % Hash.LENGTH != 0 || ids.length() > MAX_ITEMS * Hash.LENGTH) {
-      throw new Malformed("ids", "must be at most " + MAX_ITEMS + " of 32 bytes each");
+      throw new MalformedException("ids", "must be at most " + MAX_ITEMS + " of 32 bytes each");
     }
     return IntStream.range(0, ids.length() / Hash.LENGTH)
         .mapToObj(i -> Hash.of(ids.getBytes(i * Hash.LENGTH, (i + 1) * Hash.LENGTH)))

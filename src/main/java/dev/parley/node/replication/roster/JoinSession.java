@@ -1,6 +1,6 @@
 package dev.parley.node.replication.roster;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Guest;
 import dev.parley.libp2p.Libp2pException;
@@ -134,7 +134,7 @@ final class JoinSession {
 
   private Future<Buffer> answer(JoinRequest request) {
     if (++requests > MAX_REQUESTS) {
-      throw new Malformed("requests", "are too many");
+      throw new MalformedException("requests", "are too many");
     } else if (request instanceof JoinRequest.Hello hello && !connection.isInitiator()) {
       return greet(hello).map(Verdict::encode);
     } else if (request instanceof JoinRequest.Has has && sameNetwork) {
@@ -144,7 +144,7 @@ final class JoinSession {
     } else if (request instanceof JoinRequest.Show && sameNetwork) {
       return show().map(Buffer.buffer());
     }
-    throw new Malformed("request", "is out of order");
+    throw new MalformedException("request", "is out of order");
   }
 
   private Future<Verdict> greet(JoinRequest.Hello hello) {

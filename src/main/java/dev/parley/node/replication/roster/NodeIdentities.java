@@ -1,6 +1,6 @@
 package dev.parley.node.replication.roster;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.crypto.Signatures;
 import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.address.Multiaddr;
@@ -115,7 +115,7 @@ final class NodeIdentities {
   private static Stream<Multiaddr> parse(String text) {
     try {
       return Stream.of(Multiaddr.parseOrUrl(text));
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       return Stream.empty();
     }
   }

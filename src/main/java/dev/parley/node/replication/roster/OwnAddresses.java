@@ -1,6 +1,6 @@
 package dev.parley.node.replication.roster;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.peers.Reach;
@@ -87,7 +87,7 @@ record OwnAddresses(Host host, RosterOptions options) {
     }
     try {
       return Optional.of(Multiaddr.tcp(url().getHost(), port));
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       return Optional.empty();
     }
   }

@@ -1,7 +1,7 @@
 package dev.parley.node.replication.roster;
 
 import dev.parley.base.BoundedMap;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.crypto.Signatures;
 import dev.parley.libp2p.keys.PeerId;
 import dev.parley.node.bus.Query;
@@ -69,7 +69,7 @@ final class RosterNodes {
   private static Optional<Address> derive(PeerId peer) {
     try {
       return Optional.ofNullable(Signatures.addressOf(NodeId.of(peer.bytes())));
-    } catch (Malformed otherKind) {
+    } catch (MalformedException otherKind) {
       return Optional.empty();
     }
   }

@@ -1,6 +1,6 @@
 package dev.parley.node.replication.roster;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.keys.PeerId;
 import dev.parley.protocol.Hash;
@@ -82,6 +82,6 @@ final class RosterSync {
       String peer = connection.remotePeer().toString();
       return context.verifier().store(Domain.MEMBERS, ops.ops(), peer, false).map(Buffer.buffer());
     }
-    throw new Malformed("request", "is out of order");
+    throw new MalformedException("request", "is out of order");
   }
 }

@@ -3,7 +3,7 @@ package dev.parley.node.replication.verification;
 import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.Chunks;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.crypto.Signatures;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.SyncQuery;
@@ -257,7 +257,7 @@ public final class RecordVerifier implements Replica {
   private Verified verify(Domain domain, byte[] encoded) {
     try {
       return verify(RecordCodec.decode(domain, encoded));
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       return new Verified(null, Verdict.FORGED);
     }
   }

@@ -1,6 +1,6 @@
 package dev.parley.node.store.inbox;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.node.store.rows.Keys;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -85,7 +85,7 @@ public final class InboxKeys {
 
   static long sinceOf(byte[] value) {
     if (value.length != Keys.HLC) {
-      throw new Malformed(
+      throw new MalformedException(
           "inbox", String.format(Locale.ROOT, "must have a timestamp of %d bytes", Keys.HLC));
     }
     return Keys.longAt(value, 0);

@@ -1,6 +1,6 @@
 package dev.parley.node.store.purge;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.group.MemberWrites;
 import dev.parley.node.store.inbox.InboxKeys;
@@ -118,7 +118,7 @@ final class Eraser {
         case FILES -> FileRows.decode(row.value());
         default -> null;
       };
-    } catch (Malformed damaged) {
+    } catch (MalformedException damaged) {
       // Skip the corrupt row, which must not stop the purge; `parley verify` reports it.
       return null;
     }

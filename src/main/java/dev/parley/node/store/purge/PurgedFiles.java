@@ -1,6 +1,6 @@
 package dev.parley.node.store.purge;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.FileRecord;
@@ -101,7 +101,7 @@ public final class PurgedFiles {
         for (int which = 0; which < 3; which++) {
           bits.set(bit(ref, which));
         }
-      } catch (Malformed damaged) {
+      } catch (MalformedException damaged) {
         // Skip the malformed record, which an undo could not restore either.
       }
     }

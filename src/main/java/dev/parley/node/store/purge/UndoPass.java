@@ -1,6 +1,6 @@
 package dev.parley.node.store.purge;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.store.db.Database;
@@ -156,7 +156,7 @@ final class UndoPass {
   private void decode(int domain, byte[] encoded, List<SignedRecord> records) {
     try {
       records.add(RecordCodec.decode(Domain.of(domain), encoded));
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       LOG.warn("{} has a damaged record at byte {}", files.element(), position);
     }
   }

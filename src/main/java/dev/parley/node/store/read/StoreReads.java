@@ -2,7 +2,7 @@ package dev.parley.node.store.read;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.node.bus.Compare;
 import dev.parley.node.bus.Conditions;
 import dev.parley.node.bus.GroupOpsPage;
@@ -393,7 +393,7 @@ public final class StoreReads {
         }
         MemberOp op = groups.op(chat, Hash.of(rows.value()));
         if (op == null) {
-          throw new Malformed("listed", "leads to no op");
+          throw new MalformedException("listed", "leads to no op");
         }
         page.add(op);
         termsBytes += op.contentBytes();

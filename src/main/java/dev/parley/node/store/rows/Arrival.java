@@ -1,6 +1,6 @@
 package dev.parley.node.store.rows;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.MemberOp;
@@ -33,7 +33,7 @@ public record Arrival(long number, Domain domain, Hash key, long version, long t
 
   public static Arrival of(byte[] key, byte[] value) {
     if (value.length != LENGTH) {
-      throw new Malformed("arrival", "must be " + LENGTH + " bytes");
+      throw new MalformedException("arrival", "must be " + LENGTH + " bytes");
     }
     ByteBuffer in = ByteBuffer.wrap(value);
     Domain domain = Domain.of(in.get());

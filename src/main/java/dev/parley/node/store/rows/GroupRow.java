@@ -1,6 +1,6 @@
 package dev.parley.node.store.rows;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.Utf8;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -49,7 +49,7 @@ public record GroupRow(
 
   static GroupRow of(byte[] value) {
     if (value.length < FIXED || value.length < FIXED + value[FIXED - 1] * Hash.LENGTH) {
-      throw new Malformed("group", "has a wrong length");
+      throw new MalformedException("group", "has a wrong length");
     }
     ByteBuffer in = ByteBuffer.wrap(value);
     ChatKind kind = ChatKind.of(in.get());

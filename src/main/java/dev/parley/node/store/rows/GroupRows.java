@@ -1,6 +1,6 @@
 package dev.parley.node.store.rows;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.crypto.Consent;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.store.db.Database;
@@ -145,7 +145,7 @@ public final class GroupRows {
     }
     byte[] value = rows.value();
     if (value.length != 1) {
-      throw new Malformed("standing", "must be one byte");
+      throw new MalformedException("standing", "must be one byte");
     }
     return MemberRow.role(value[0]);
   }

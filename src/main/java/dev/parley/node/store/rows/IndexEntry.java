@@ -1,6 +1,6 @@
 package dev.parley.node.store.rows;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.records.SignedRecord;
 import java.nio.ByteBuffer;
@@ -25,7 +25,8 @@ public record IndexEntry(byte[] keyPrefix, Address author, int bytes, long hlc, 
   public static IndexEntry of(byte[] value) {
     int length = value.length - TAIL;
     if (length < 0) {
-      throw new Malformed("seen", String.format(Locale.ROOT, "must be at least %d bytes", TAIL));
+      throw new MalformedException(
+          "seen", String.format(Locale.ROOT, "must be at least %d bytes", TAIL));
     }
     ByteBuffer numbers = ByteBuffer.wrap(value).position(length + Address.LENGTH);
     return new IndexEntry(

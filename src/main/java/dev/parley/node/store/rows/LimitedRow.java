@@ -1,6 +1,6 @@
 package dev.parley.node.store.rows;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
@@ -42,7 +42,7 @@ public final class LimitedRow {
 
   public static LimitedAdd decode(byte[] key, byte[] value) {
     if (value.length < FIXED || value.length != length(value[0])) {
-      throw new Malformed("limited", "has a wrong length");
+      throw new MalformedException("limited", "has a wrong length");
     }
     ByteBuffer in = ByteBuffer.wrap(value);
     int flags = in.get();

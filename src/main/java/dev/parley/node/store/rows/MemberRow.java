@@ -2,7 +2,7 @@ package dev.parley.node.store.rows;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
@@ -104,7 +104,7 @@ public record MemberRow(
     int grantBytes = value.length - HEAD;
     int number = grantBytes < 0 ? -1 : value[HEAD - 1] & 0xff;
     if (number < 0 || grantBytes != (number >= TOO_MANY_OPEN ? 0 : number * GRANT)) {
-      throw new Malformed("member", "has a wrong length");
+      throw new MalformedException("member", "has a wrong length");
     }
     ByteBuffer in = ByteBuffer.wrap(value);
     Role role = role(in.get());

@@ -1,6 +1,6 @@
 package dev.parley.node.store.rows;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.protocol.Blake3;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -81,7 +81,8 @@ public final class MerkleTree {
         continue;
       }
       if (family.length != FAMILY_BYTES) {
-        throw new Malformed("leaves", String.format(Locale.ROOT, "must be %d bytes", FAMILY_BYTES));
+        throw new MalformedException(
+            "leaves", String.format(Locale.ROOT, "must be %d bytes", FAMILY_BYTES));
       }
       System.arraycopy(family, 0, leaves, parent * FAMILY_BYTES, FAMILY_BYTES);
       dirty.set(parent);

@@ -1,6 +1,6 @@
 package dev.parley.node.store.rows;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.membership.GroupOp;
 import dev.parley.protocol.membership.Seniority;
@@ -42,7 +42,7 @@ public record OpPosition(int depth, long time, Part part, List<Hash> prev) {
     if (value.length < HEAD
         || (value.length - HEAD) % Hash.LENGTH != 0
         || (value[HEAD - 1] & 0xff) >= Part.values().length) {
-      throw new Malformed("place", "has a wrong length or part");
+      throw new MalformedException("place", "has a wrong length or part");
     }
     ByteBuffer in = ByteBuffer.wrap(value);
     List<Hash> prev = new ArrayList<>((value.length - HEAD) / Hash.LENGTH);

@@ -1,6 +1,6 @@
 package dev.parley.node.store.rows;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.Domain;
 import java.nio.ByteBuffer;
@@ -25,7 +25,7 @@ public record RecordChange(Domain domain, byte[] key, long hlc, long fingerprint
 
   static List<RecordChange> decode(byte[] encoded) {
     if (encoded.length % LENGTH != 0) {
-      throw new Malformed(
+      throw new MalformedException(
           "journal", String.format(Locale.ROOT, "must consist of changes of %d bytes", LENGTH));
     }
     List<RecordChange> changes = new ArrayList<>(encoded.length / LENGTH);

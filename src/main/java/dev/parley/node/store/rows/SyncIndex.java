@@ -2,7 +2,7 @@ package dev.parley.node.store.rows;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.StoreException;
 import dev.parley.protocol.records.Domain;
@@ -77,7 +77,7 @@ public final class SyncIndex {
         // A crash may have interrupted a save, which must end before anything else changes.
         index.saveIfDue();
         return index;
-      } catch (Malformed | StoreException e) {
+      } catch (MalformedException | StoreException e) {
         problem = e.getMessage();
       }
     }
@@ -92,7 +92,7 @@ public final class SyncIndex {
   public static MerkleTrees readTrees(Database database) {
     try {
       return load(database).trees;
-    } catch (Malformed | StoreException e) {
+    } catch (MalformedException | StoreException e) {
       return MerkleTrees.compute(database, records -> {});
     }
   }
@@ -100,7 +100,7 @@ public final class SyncIndex {
   private static SyncIndex load(Database database) {
     byte[] saved = database.get(Column.DIGESTS, DigestKeys.HEADER);
     if (saved == null || saved.length != HEADER_BYTES) {
-      throw new Malformed("the header is missing");
+      throw new MalformedException("the header is missing");
     }
     ByteBuffer header = ByteBuffer.wrap(saved);
     SyncIndex index = new SyncIndex(database, new MerkleTrees());
@@ -122,7 +122,7 @@ public final class SyncIndex {
     try (RocksIterator rows = database.scanOnce(Column.DIGESTS)) {
       for (rows.seek(DigestKeys.journal(firstEntry)); rows.isValid(); rows.next()) {
         if (DigestKeys.journalNumber(rows.key()) != nextEntry++) {
-          throw new Malformed("an entry of the journal is missing");
+          throw new MalformedException("an entry of the journal is missing");
         }
         List<RecordChange> changes = RecordChange.decode(rows.value());
         applyToTrees(changes);
@@ -286,7 +286,7 @@ public final class SyncIndex {
     SyncIndex saved;
     try {
       saved = load(database);
-    } catch (Malformed | StoreException e) {
+    } catch (MalformedException | StoreException e) {
       return;
     }
     MerkleTrees computed = MerkleTrees.compute(database, records -> {});

@@ -1,6 +1,6 @@
 package dev.parley.node.sync.sketch;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import java.util.Arrays;
 
 /**
@@ -36,7 +36,7 @@ public final class PeelingDecoder {
   /**
    * Adds the next symbols of the other set.
    *
-   * @throws Malformed if they cannot be the symbols of any set
+   * @throws MalformedException if they cannot be the symbols of any set
    */
   public void add(Symbols theirs) {
     int from = left.size();
@@ -76,7 +76,7 @@ public final class PeelingDecoder {
       }
       // Symbols of real sets never contain more differences than there are symbols.
       if (missingCount + surplusCount > left.size()) {
-        throw new Malformed("symbols", "do not encode a valid set");
+        throw new MalformedException("symbols", "do not encode a valid set");
       }
       long element = left.sums[index];
       int sign = left.counts[index];

@@ -1,6 +1,6 @@
 package dev.parley.node.sync.sketch;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 
@@ -86,20 +86,20 @@ public final class Symbols {
   /** Decodes exactly {@code size} symbols. */
   public static Symbols decode(byte[] encoded, int size) {
     if (encoded.length < (long) size * (FIXED_BYTES + 1)) {
-      throw new Malformed("symbols", "must be " + size);
+      throw new MalformedException("symbols", "must be " + size);
     }
     Symbols symbols = new Symbols(size);
     ByteBuffer in = ByteBuffer.wrap(encoded);
     for (int i = 0; i < size; i++) {
       if (in.remaining() <= FIXED_BYTES) {
-        throw new Malformed("symbols", "must be " + size);
+        throw new MalformedException("symbols", "must be " + size);
       }
       symbols.sums[i] = in.getLong();
       symbols.checks[i] = in.getInt();
       symbols.counts[i] = readCount(in);
     }
     if (in.hasRemaining()) {
-      throw new Malformed("symbols", "must be " + size);
+      throw new MalformedException("symbols", "must be " + size);
     }
     return symbols;
   }
@@ -116,6 +116,6 @@ public final class Symbols {
         return (int) value;
       }
     }
-    throw new Malformed("symbols", "has a count that is not a number");
+    throw new MalformedException("symbols", "has a count that is not a number");
   }
 }

@@ -1,6 +1,6 @@
 package dev.parley.node.sync.wire;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.sync.sketch.Symbols;
 import dev.parley.protocol.codec.CborOutput;
@@ -176,7 +176,7 @@ public final class SyncCodec {
                       new SyncRequest.Fetch(
                           in.domain(), in.ranges(), in.bytes("short", Long.BYTES * MAX_KEYS)));
           case "Scan" -> in.fields(2, () -> new SyncRequest.Scan(in.domain(), in.range()));
-          default -> throw new Malformed("sync", "has no request with this name");
+          default -> throw new MalformedException("sync", "has no request with this name");
         };
     in.end();
     return request;
@@ -197,7 +197,7 @@ public final class SyncCodec {
     } else if (name.equals(name(request))) {
       answer = in.answer(name);
     } else {
-      throw new Malformed("sync", "is not the response to this request");
+      throw new MalformedException("sync", "is not the response to this request");
     }
     in.end();
     return answer;

@@ -1,6 +1,6 @@
 package dev.parley.node.sync.wire;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.sync.sketch.Symbols;
 import dev.parley.protocol.Bytes;
@@ -72,7 +72,7 @@ final class SyncFields implements AutoCloseable {
       case "Digests" -> fields(1, () -> new SyncResponse.Digests(digests()));
       case "Sketch" ->
           fields(1, () -> new SyncResponse.Sketch(bytes("symbols", MAX_SYMBOL_BYTES).toArray()));
-      default -> throw new Malformed("sync", "unknown response type");
+      default -> throw new MalformedException("sync", "unknown response type");
     };
   }
 
@@ -214,7 +214,8 @@ final class SyncFields implements AutoCloseable {
 
   private static void require(boolean condition) {
     if (!condition) {
-      throw new Malformed("sync", "has fields that are missing, out of order or out of bounds");
+      throw new MalformedException(
+          "sync", "has fields that are missing, out of order or out of bounds");
     }
   }
 }

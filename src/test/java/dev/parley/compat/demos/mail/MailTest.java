@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.parley.Copy;
 import dev.parley.ExpectedErrors;
 import dev.parley.Wait;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.compat.demos.bus.Letter;
 import dev.parley.compat.demos.bus.LetterPage;
 import dev.parley.compat.demos.bus.LetterPage.Kept;
@@ -450,9 +450,10 @@ class MailTest {
 
   @Test
   void names_with_invalid_unicode_are_refused() {
-    assertThatThrownBy(() -> letter("\ud800", "bob", "h", "hi")).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> letter("\ud800", "bob", "h", "hi"))
+        .isInstanceOf(MalformedException.class);
     assertThatThrownBy(() -> letter("ann", "b".repeat(4097), "h", "hi"))
-        .isInstanceOf(Malformed.class);
+        .isInstanceOf(MalformedException.class);
   }
 
   @Test

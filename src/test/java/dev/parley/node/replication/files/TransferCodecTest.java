@@ -3,7 +3,7 @@ package dev.parley.node.replication.files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.node.bus.files.FileRequest;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -61,7 +61,7 @@ class TransferCodecTest {
             "02" + NAME + "00002000",
             "03" + NAME)) {
       assertThatThrownBy(() -> TransferCodec.decodeRequest(HEX.parseHex(hex)), hex)
-          .isInstanceOf(Malformed.class);
+          .isInstanceOf(MalformedException.class);
     }
   }
 
@@ -69,7 +69,7 @@ class TransferCodecTest {
   void malformed_answers_are_refused() {
     for (String hex : List.of("", "0000", "020000", "010002ff", "010401" + "ff".repeat(1_025))) {
       assertThatThrownBy(() -> TransferCodec.decodeHeld(HEX.parseHex(hex), 1), hex)
-          .isInstanceOf(Malformed.class);
+          .isInstanceOf(MalformedException.class);
     }
   }
 }

@@ -2,7 +2,7 @@ package dev.parley.node.replication.roster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.crypto.Signatures;
 import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.Connection;
@@ -280,7 +280,7 @@ class JoinAttackTest {
       }
       try {
         assertThat(JoinRequest.decode(Buffer.buffer(request))).isNotNull();
-      } catch (Malformed expected) {
+      } catch (MalformedException expected) {
         assertThat(expected).hasMessageNotContaining("null");
       }
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.Signatures;
@@ -118,7 +118,7 @@ class InvitationVectorsTest {
   void malformed_ops_are_refused(JsonNode vector) {
     byte[] encoded = HEX.parseHex(vector.get("encoded").asText());
     assertThatThrownBy(() -> RecordCodec.decode(Domain.MEMBERS, encoded))
-        .isInstanceOf(Malformed.class);
+        .isInstanceOf(MalformedException.class);
   }
 
   @Test
@@ -142,7 +142,7 @@ class InvitationVectorsTest {
         "https://a.example/#join=BNfRWcJx7In-kZOZDoHlR7l6KJLl09ENUB13erYD4-eP"
       })
   void a_damaged_link_is_refused(String text) {
-    assertThatThrownBy(() -> JoinLink.parse(text)).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> JoinLink.parse(text)).isInstanceOf(MalformedException.class);
   }
 
   private static Stream<Address> having(GroupState state, Role role) {

@@ -5,7 +5,7 @@ import static dev.parley.node.store.Records.user;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Outcome.Status;
 import dev.parley.node.bus.Refusal;
@@ -112,7 +112,8 @@ class FileRecordsAttackTest {
         .isEqualTo(Refusal.FILE_TOO_LARGE);
     assertThat(store.bytesOf(mallory)).isZero();
     assertThat(store.local(file(mallory, 1, allowed)).status()).isEqualTo(Status.STORED);
-    assertThatThrownBy(() -> file(mallory, 2, Pieces.MAX_SIZE + 1)).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> file(mallory, 2, Pieces.MAX_SIZE + 1))
+        .isInstanceOf(MalformedException.class);
   }
 
   @Test

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.SipHash;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -69,10 +69,10 @@ class SketchTest {
   @Test
   void malformed_symbols_are_refused() {
     byte[] encoded = new Sketch(draw(3)).symbols(0, 4).encode();
-    assertThatThrownBy(() -> Symbols.decode(encoded, 5)).isInstanceOf(Malformed.class);
-    assertThatThrownBy(() -> Symbols.decode(encoded, 3)).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> Symbols.decode(encoded, 5)).isInstanceOf(MalformedException.class);
+    assertThatThrownBy(() -> Symbols.decode(encoded, 3)).isInstanceOf(MalformedException.class);
     assertThatThrownBy(() -> Symbols.decode(encoded, Integer.MAX_VALUE))
-        .isInstanceOf(Malformed.class);
+        .isInstanceOf(MalformedException.class);
   }
 
   @Test

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.Fuzz;
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.sync.sketch.Symbols;
 import dev.parley.protocol.Bytes;
@@ -132,7 +132,8 @@ public class SyncCodecTest {
             new RawCbor(64).map(1).text("Level1").map(1).text("day").uint(1).toArray(),
             new RawCbor(64).map(2).text("Roots").map(0).text("Roots").map(0).toArray());
     for (byte[] encoded : wrong) {
-      assertThatThrownBy(() -> SyncCodec.decodeRequest(encoded)).isInstanceOf(Malformed.class);
+      assertThatThrownBy(() -> SyncCodec.decodeRequest(encoded))
+          .isInstanceOf(MalformedException.class);
     }
   }
 
@@ -141,7 +142,8 @@ public class SyncCodecTest {
     SyncRequest<?> greedy =
         new SyncRequest.Sketch(Domain.MESSAGES, List.of(Range.ALL), 0, Symbols.MAX + 1);
     byte[] encoded = SyncCodec.encode(greedy);
-    assertThatThrownBy(() -> SyncCodec.decodeRequest(encoded)).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> SyncCodec.decodeRequest(encoded))
+        .isInstanceOf(MalformedException.class);
   }
 
   @Test
@@ -156,7 +158,8 @@ public class SyncCodecTest {
             Collections.nCopies(SyncCodec.MAX_RANGES + 1, Range.ofMs(0, 0)));
     for (List<Range> ranges : wrong) {
       byte[] encoded = SyncCodec.encode(new SyncRequest.Digests(Domain.READS, ranges));
-      assertThatThrownBy(() -> SyncCodec.decodeRequest(encoded)).isInstanceOf(Malformed.class);
+      assertThatThrownBy(() -> SyncCodec.decodeRequest(encoded))
+          .isInstanceOf(MalformedException.class);
     }
   }
 
@@ -185,7 +188,7 @@ public class SyncCodecTest {
           byte[] other = samples.get(random.nextInt(samples.size()));
           try {
             assertThat(decode.apply(DecoderFuzzTest.mutate(one, other, random))).isNotNull();
-          } catch (Malformed | UnknownDomain refused) {
+          } catch (MalformedException | UnknownDomain refused) {
             assertThat(refused.getMessage()).isNotBlank();
           }
         });

@@ -9,7 +9,7 @@ import static dev.parley.compat.demos.server.l2ps.L2psError.Code.QUEUE_FULL;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.compat.demos.bus.Letter;
 import dev.parley.compat.demos.bus.MailClient;
 import dev.parley.compat.demos.bus.PostResult;
@@ -127,7 +127,7 @@ final class L2psDelivery {
       Member there = room.member(recipient);
       boolean away = there == null || there.takesFromQueue();
       return new Mailing(sender, room, letter, away, request, sender.turns.take());
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       throw INVALID_MESSAGE.because("Invalid messageHash: " + e.getMessage());
     }
   }

@@ -2,7 +2,7 @@ package dev.parley.compat.demos.server.signaling;
 
 import static dev.parley.compat.demos.server.signaling.ErrorType.INVALID_MESSAGE;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.base.Utf8;
 import dev.parley.compat.demos.server.Json;
 
@@ -25,7 +25,7 @@ final class ClientNames {
     try {
       String text = name.text();
       return text.indexOf('\0') < 0 && Utf8.encode(text, "name").length <= maxBytes;
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       return false;
     }
   }

@@ -6,7 +6,7 @@ import static dev.parley.compat.demos.server.signaling.ErrorType.PEER_NOT_FOUND;
 import static dev.parley.compat.demos.server.signaling.ErrorType.REGISTRATION_REQUIRED;
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.Malformed;
+import dev.parley.base.MalformedException;
 import dev.parley.compat.demos.bus.Letter;
 import dev.parley.compat.demos.bus.MailClient;
 import dev.parley.compat.demos.bus.PostResult;
@@ -141,7 +141,7 @@ final class SignalingDelivery {
     try {
       Letter letter = new Letter(SignalingServer.REALM, sender.id(), to, "", message.raw());
       return new Mailing(sender, letter, isAway(clients.get(to)), messageId, sender.turns.take());
-    } catch (Malformed e) {
+    } catch (MalformedException e) {
       throw INTERNAL_ERROR.because("Failed to store message");
     }
   }

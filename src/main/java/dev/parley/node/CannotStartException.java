@@ -1,11 +1,12 @@
 package dev.parley.node;
 
+import dev.parley.base.ParleyException;
 import dev.parley.base.Stable;
 import org.jspecify.annotations.Nullable;
 
 /** The node cannot start. The message is for the operator, and {@link #reason} for programs. */
 @Stable
-public final class CannotStart extends RuntimeException {
+public final class CannotStartException extends ParleyException {
 
   private static final long serialVersionUID = 1;
 
@@ -31,11 +32,11 @@ public final class CannotStart extends RuntimeException {
 
   private final Reason reason;
 
-  public CannotStart(Reason reason, String message) {
+  public CannotStartException(Reason reason, String message) {
     this(reason, message, null);
   }
 
-  public CannotStart(Reason reason, String message, @Nullable Throwable cause) {
+  public CannotStartException(Reason reason, String message, @Nullable Throwable cause) {
     super(message, cause);
     this.reason = reason;
   }

@@ -1,14 +1,15 @@
 package dev.parley.crypto;
 
+import dev.parley.base.ParleyException;
 import dev.parley.base.Stable;
 
 /** An invalid key, key file, wallet or mnemonic; the message is for the user. */
 @Stable
-public final class InvalidKey extends RuntimeException {
+public final class UnusableKeyException extends ParleyException {
 
   private static final long serialVersionUID = 1;
 
-  public InvalidKey(String message) {
+  public UnusableKeyException(String message) {
     super(message);
   }
 }

@@ -1,24 +1,23 @@
-package dev.parley.client.store;
+package dev.parley.client;
 
+import dev.parley.base.ParleyException;
 import dev.parley.base.Stable;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 
 /** The device's database cannot be read or written. The message says why, and what to do. */
 @Stable
-public final class StorageException extends UncheckedIOException {
+public final class StorageException extends ParleyException {
 
   private static final long serialVersionUID = 1;
 
   private final boolean isTemporary;
 
-  StorageException(String message, @Nullable Throwable cause) {
+  public StorageException(String message, @Nullable Throwable cause) {
     this(message, cause, false);
   }
 
-  StorageException(String message, @Nullable Throwable cause, boolean isTemporary) {
-    super(message, new IOException(message, cause));
+  public StorageException(String message, @Nullable Throwable cause, boolean isTemporary) {
+    super(message, cause);
     this.isTemporary = isTemporary;
   }
 

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Thrown for invalid external input. Cheap to throw: it has no stack trace. */
 @Stable
-public final class Malformed extends RuntimeException {
+public final class MalformedException extends ParleyException {
 
   private static final long serialVersionUID = 1;
 
@@ -13,7 +13,7 @@ public final class Malformed extends RuntimeException {
 
   private final @Nullable String field;
 
-  public Malformed(String message) {
+  public MalformedException(String message) {
     this(null, message);
   }
 
@@ -23,8 +23,8 @@ public final class Malformed extends RuntimeException {
    * @param reason what is wrong with the field, as the end of a sentence that begins with the
    *     field's name
    */
-  public Malformed(@Nullable String field, String reason) {
-    super(printable(reason), null, false, false);
+  public MalformedException(@Nullable String field, String reason) {
+    super(printable(reason), null, false);
     this.field = field;
   }
 
