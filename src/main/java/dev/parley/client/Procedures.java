@@ -1,5 +1,6 @@
 package dev.parley.client;
 
+import dev.parley.base.async.EventLoops;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -101,10 +102,12 @@ public final class Procedures {
   }
 
   /**
-   * Blocks until a future completes, and rethrows its failure unwrapped. Only procedures may call
-   * this.
+   * Blocks until a future completes, and rethrows its failure unwrapped.
+   *
+   * @throws IllegalStateException on an event loop, even if the future is complete
    */
   public static <T extends @Nullable Object> T await(Future<T> answer) {
+    EventLoops.requireOtherThread("awaiting a future");
     if (!answer.isComplete()) {
       sleepUntil(answer);
     }

@@ -1,11 +1,12 @@
 package dev.parley.client.store;
 
-import dev.parley.client.StorageException;
 import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.LateInit;
 import dev.parley.base.MalformedException;
 import dev.parley.base.SecretFile;
+import dev.parley.base.async.EventLoops;
+import dev.parley.client.StorageException;
 import java.io.IOException;
 import java.lang.ref.Cleaner;
 import java.nio.file.FileAlreadyExistsException;
@@ -186,6 +187,7 @@ final class DeviceDatabase {
   }
 
   private PreparedStatement prepare(String sql, @Nullable Object[] values) throws SQLException {
+    EventLoops.requireOtherThread("using the device's database");
     if (connection == null) {
       open();
     }
