@@ -1,7 +1,6 @@
 package dev.parley.cli;
 
 import dev.parley.node.bus.SyncQuery;
-import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.config.NodeOptions;
 import dev.parley.node.store.InlineStore;
 import dev.parley.node.store.Store;
@@ -34,8 +33,8 @@ final class Exports {
     StoreOptions options = StoreOptions.at(NodeOptions.database(data));
     try (InlineStore store = Store.open(options, InstantSource.system()).inline()) {
       for (Domain domain : Domain.values()) {
-        SyncQuery<?> all = new SyncQuery.Scan(domain, Range.ALL, Integer.MAX_VALUE);
-        records.addAll(((SyncResponse.Records) store.answer(all)).records());
+        SyncQuery.Scan all = new SyncQuery.Scan(domain, Range.ALL, Integer.MAX_VALUE);
+        records.addAll(store.answer(all).records());
       }
     }
     return records;

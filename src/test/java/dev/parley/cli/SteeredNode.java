@@ -127,7 +127,7 @@ final class SteeredNode {
       case "unblock" -> tellPeers(new PeerCommand.Unblock(words[1]));
       case "dial" -> dial(words[1]);
       case "upkeep" -> {
-        Query query = new Query.UpkeepOf(Signatures.addressOf(node.peerId()), null);
+        Query.UpkeepOf query = new Query.UpkeepOf(Signatures.addressOf(node.peerId()), null);
         var answer =
             vertx
                 .eventBus()

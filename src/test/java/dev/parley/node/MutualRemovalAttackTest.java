@@ -116,14 +116,15 @@ class MutualRemovalAttackTest {
   }
 
   private List<Address> members(int node) {
-    Query query = new Query.Members(alice.address(), group, 10, null);
+    Query.Members query = new Query.Members(alice.address(), group, 10, null);
     return network.peer(node).<MembersPage>answer(query).members().stream()
         .map(MembersPage.Member::address)
         .toList();
   }
 
   private List<String> texts(int node) {
-    Query query = new Query.Messages(alice.address(), group, null, MessageRange.latest(50));
+    Query.Messages query =
+        new Query.Messages(alice.address(), group, null, MessageRange.latest(50));
     return network.peer(node).<MessagesPage>answer(query).messages().stream()
         .map(Message::text)
         .toList();

@@ -127,7 +127,7 @@ class RemovedAdminAttackTest {
   }
 
   private List<Address> members(int node) {
-    Query query = new Query.Members(alice.address(), alice.group(), 10, null);
+    Query.Members query = new Query.Members(alice.address(), alice.group(), 10, null);
     return network.peer(node).<MembersPage>answer(query).members().stream()
         .map(MembersPage.Member::address)
         .toList();

@@ -328,7 +328,7 @@ public final class TestNetwork implements AutoCloseable {
 
   /** The first thousand people of the roster, as a node has it. */
   public MembersPage roster(Parley node) {
-    Query query = new Query.Members(root.address(), id, 1_000, null);
+    Query.Members query = new Query.Members(root.address(), id, 1_000, null);
     return ask(Addresses.of(node.peerId()).reader(), query);
   }
 

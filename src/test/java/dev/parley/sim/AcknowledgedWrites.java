@@ -1,7 +1,6 @@
 package dev.parley.sim;
 
 import dev.parley.node.bus.SyncQuery;
-import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.store.InlineStore;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
@@ -121,9 +120,9 @@ final class AcknowledgedWrites {
 
   private Map<Hash, SignedRecord> held(InlineStore store, Domain domain) {
     List<Hash> keys = List.copyOf(promised.get(domain).keySet());
-    SyncQuery<?> query = new SyncQuery.ByKey(domain, keys, Integer.MAX_VALUE);
+    SyncQuery.ByKey query = new SyncQuery.ByKey(domain, keys, Integer.MAX_VALUE);
     Map<Hash, SignedRecord> held = new LinkedHashMap<>();
-    for (byte[] encoded : ((SyncResponse.Records) store.answer(query)).records()) {
+    for (byte[] encoded : store.answer(query).records()) {
       SignedRecord record = RecordCodec.decode(domain, encoded);
       held.put(record.key(), record);
     }

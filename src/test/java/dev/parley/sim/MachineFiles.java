@@ -43,7 +43,7 @@ final class MachineFiles implements LocalFiles {
 
     @Override
     public LiveFile find(FileRef ref) {
-      return ((OptionalReply.File) store.answer(new Query.FileOf(ref, null))).file();
+      return store.answer(new Query.FileOf(ref, null)).file();
     }
 
     @Override

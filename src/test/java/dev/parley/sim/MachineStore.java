@@ -3,7 +3,6 @@ package dev.parley.sim;
 import dev.parley.libp2p.Loop;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Query;
-import dev.parley.node.bus.RosterSummary;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.bus.SyncQuery;
 import dev.parley.node.bus.SyncResponse;
@@ -118,7 +117,7 @@ final class MachineStore implements RecordStore {
     return query(query);
   }
 
-  <A> Future<A> query(Query query) {
+  <A> Future<A> query(Query<A> query) {
     if (refuses()) {
       return Future.failedFuture("overloaded");
     }
@@ -127,9 +126,8 @@ final class MachineStore implements RecordStore {
     return promise.future();
   }
 
-  @SuppressWarnings("unchecked")
-  private <T> void answer(Query query, Promise<T> promise) {
-    promise.complete((T) store.answer(query));
+  private <T> void answer(Query<T> query, Promise<T> promise) {
+    promise.complete(store.answer(query));
   }
 
   @Override
@@ -242,12 +240,12 @@ final class MachineStore implements RecordStore {
 
   @Override
   public boolean isPrivate() {
-    return ((RosterSummary) store.answer(new Query.CurrentRoster())).id() != null;
+    return store.answer(new Query.CurrentRoster()).id() != null;
   }
 
   @Override
   public long cutoffMs(Domain domain) {
-    return ((SyncResponse.Cutoff) store.answer(new SyncQuery.Cutoff(domain))).cutoffMs();
+    return store.answer(new SyncQuery.Cutoff(domain)).cutoffMs();
   }
 
   @Override

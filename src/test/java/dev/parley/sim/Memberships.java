@@ -90,8 +90,8 @@ final class Memberships {
       return "nobody";
     }
     try {
-      Query query = new Query.Members(members.firstKey(), chat, ALL, null);
-      MembersPage page = (MembersPage) store.answer(query);
+      Query.Members query = new Query.Members(members.firstKey(), chat, ALL, null);
+      MembersPage page = store.answer(query);
       StringBuilder text = new StringBuilder(page.title());
       for (MembersPage.Member member : page.members()) {
         text.append(' ').append(member.address()).append(' ').append(member.role());

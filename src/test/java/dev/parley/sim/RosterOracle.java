@@ -153,13 +153,12 @@ final class RosterOracle {
   }
 
   private static List<RosterStatus> rosterStatuses(SimMachine machine, List<Address> keys) {
-    return ((RosterStatus.Page) machine.store().answer(new Query.RosterStatusesOf(keys)))
-        .rosterStatuses();
+    return machine.store().answer(new Query.RosterStatusesOf(keys)).rosterStatuses();
   }
 
   /** Without the versions, which each node counts for itself. */
   private static List<Object> shown(SimMachine machine) {
-    RosterSummary roster = (RosterSummary) machine.store().answer(new Query.CurrentRoster());
+    RosterSummary roster = machine.store().answer(new Query.CurrentRoster());
     return List.of(
         roster.name(),
         roster.root(),

@@ -2,7 +2,6 @@ package dev.parley.sim;
 
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Query;
-import dev.parley.node.bus.RosterSummary;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -73,11 +72,10 @@ final class SimLinks {
     SimUser node = machine.signer();
     Terms terms = anyTerms().with(Term.INVITER, users.anybody().address());
     Draft add = Draft.add(node, key.address(), Role.INVITATION).with(terms);
-    ((RosterSummary) machine.store().answer(new Query.CurrentRoster()))
-        .nodes().stream()
-            .filter(one -> one.address().equals(node.address()))
-            .map(own -> roster.push(machine, add, List.of(own.add())))
-            .forEach(op -> links.add(new Link(key, op.key(), true, null, null)));
+    machine.store().answer(new Query.CurrentRoster()).nodes().stream()
+        .filter(one -> one.address().equals(node.address()))
+        .map(own -> roster.push(machine, add, List.of(own.add())))
+        .forEach(op -> links.add(new Link(key, op.key(), true, null, null)));
   }
 
   /** The group's creator adds the link there, and an admin adds it to the roster. */

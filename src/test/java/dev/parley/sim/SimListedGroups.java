@@ -123,8 +123,7 @@ final class SimListedGroups {
   }
 
   private static ListedGroup.Upkeep upkeepOf(SimMachine machine) {
-    return (ListedGroup.Upkeep)
-        machine.store().answer(new Query.UpkeepOf(machine.signer().address(), null));
+    return machine.store().answer(new Query.UpkeepOf(machine.signer().address(), null));
   }
 
   /** One task at a time, so that other ops and crashes come in between. */

@@ -164,7 +164,7 @@ final class SimMachine implements MachineStore.Listener {
     MachineStore own = records;
     return new RosterStore() {
       @Override
-      public <T> Future<T> query(Query query) {
+      public <T> Future<T> query(Query<T> query) {
         return own.query(query);
       }
 

@@ -1,7 +1,6 @@
 package dev.parley.sim;
 
 import dev.parley.node.bus.LiveFile;
-import dev.parley.node.bus.OptionalReply;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.files.FileRequest;
 import dev.parley.node.bus.files.FileState;
@@ -105,8 +104,8 @@ final class SimUploads {
   }
 
   private static LiveFile live(SimMachine machine, SampleFile file) {
-    Query query = new Query.FileOf(file.ref(), null);
-    return ((OptionalReply.File) machine.store().answer(query)).file();
+    Query.FileOf query = new Query.FileOf(file.ref(), null);
+    return machine.store().answer(query).file();
   }
 
   /** The first acknowledged piece of a live file that an honest node lacks; null if none. */

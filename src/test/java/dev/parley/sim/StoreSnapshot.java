@@ -1,7 +1,6 @@
 package dev.parley.sim;
 
 import dev.parley.node.bus.SyncQuery;
-import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.store.InlineStore;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.records.Domain;
@@ -25,9 +24,9 @@ final class StoreSnapshot {
   static List<RangeDigest> digests(InlineStore store, ToLongFunction<Domain> cutoffs) {
     List<RangeDigest> digests = new ArrayList<>();
     for (Domain domain : Domain.values()) {
-      SyncQuery<?> query =
+      SyncQuery.Digests query =
           new SyncQuery.Digests(domain, List.of(kept(domain, cutoffs.applyAsLong(domain))));
-      digests.addAll(((SyncResponse.Digests) store.answer(query)).digests());
+      digests.addAll(store.answer(query).digests());
     }
     return digests;
   }
@@ -38,8 +37,8 @@ final class StoreSnapshot {
 
   /** All records of a domain as they are encoded, in the order of their stamps. */
   static List<Bytes> export(InlineStore store, Domain domain, long cutoffMs) {
-    SyncQuery<?> query = new SyncQuery.Scan(domain, kept(domain, cutoffMs), Integer.MAX_VALUE);
-    return ((SyncResponse.Records) store.answer(query)).records().stream().map(Bytes::of).toList();
+    SyncQuery.Scan query = new SyncQuery.Scan(domain, kept(domain, cutoffMs), Integer.MAX_VALUE);
+    return store.answer(query).records().stream().map(Bytes::of).toList();
   }
 
   static List<SignedRecord> records(InlineStore store, Domain domain, long cutoffMs) {

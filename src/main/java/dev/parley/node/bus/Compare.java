@@ -6,9 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Requests per-page counts and hashes of some chats' messages, so that a device can skip the pages
- * that it already has. The reply is {@link Answer}.
+ * that it already has.
  */
-public record Compare(List<Chat> chats) implements Query {
+public record Compare(List<Chat> chats) implements Query<Compare.Answer> {
 
   /** The maximum number of rows that one query reads. */
   public static final int MAX_ROWS = 50_000;

@@ -44,7 +44,7 @@ public record Conditions(
    */
   public record Check(
       Hash message, Address author, Hash chat, boolean inDialog, Conditions conditions)
-      implements Query {}
+      implements Query<Changed> {}
 
   /** The preconditions that have failed. */
   public record Changed(List<Part> parts) {}

@@ -11,8 +11,12 @@ import dev.parley.protocol.records.SignedRecord;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A query to the store. */
-public sealed interface Query
+/**
+ * A query to the store. Each needs a handler in {@code StoreReads} or {@code SyncReads}.
+ *
+ * @param <R> the type of the reply
+ */
+public sealed interface Query<R>
     permits Query.Messages,
         Query.Conversations,
         Query.ShouldNotify,
@@ -49,8 +53,8 @@ public sealed interface Query
         SyncQuery {
 
   /**
-   * Messages of a chat. The reply is {@link MessagesPage}. Fails with {@link Refusal#NOT_MEMBER} if
-   * the reader may not see the group, whether or not it exists.
+   * Messages of a chat. Fails with {@link Refusal#NOT_MEMBER} if the reader may not see the group,
+   * whether or not it exists.
    *
    * @param reader the user who asks
    * @param chat which chat
@@ -64,98 +68,94 @@ public sealed interface Query
       @Nullable Address peer,
       MessageRange range,
       @Nullable Address addressee)
-      implements Query {
+      implements Query<MessagesPage> {
     public Messages(Address reader, Hash chat, @Nullable Address peer, MessageRange range) {
       this(reader, chat, peer, range, null);
     }
   }
 
   /**
-   * A user's conversations, latest activity first. The reply is {@link ConversationsPage}.
+   * A user's conversations, latest activity first.
    *
    * @param only which of them
    * @param after the cursor of an earlier page, null for the first
    */
   record Conversations(Address user, InboxFilter only, int limit, @Nullable Bytes after)
-      implements Query {}
+      implements Query<ConversationsPage> {}
+
+  /** Filters a user's events to those that should trigger a push. */
+  record ShouldNotify(Address user, List<Notification> notifications)
+      implements Query<Notification.Notices> {}
 
   /**
-   * Filters a user's events to those that should trigger a push. The reply is {@link
-   * Notification.Notices}.
-   */
-  record ShouldNotify(Address user, List<Notification> notifications) implements Query {}
-
-  /**
-   * The members of a group by address. The reply is {@link MembersPage}. Fails with {@link
-   * Refusal#NOT_MEMBER} as {@link Messages} does.
+   * The members of a group by address. Fails with {@link Refusal#NOT_MEMBER} as {@link Messages}
+   * does.
    *
    * @param after the last address of an earlier page, null for the first
    */
-  record Members(Address reader, Hash chat, int limit, @Nullable Address after) implements Query {}
+  record Members(Address reader, Hash chat, int limit, @Nullable Address after)
+      implements Query<MembersPage> {}
 
   /**
-   * The ops of a group that matter to clients. The reply is {@link GroupOpsPage}. Fails with {@link
-   * Refusal#NOT_MEMBER} as {@link Messages} does.
+   * The ops of a group that matter to clients. Fails with {@link Refusal#NOT_MEMBER} as {@link
+   * Messages} does.
    *
    * @param after the {@link GroupOpsPage#cursor} of an earlier page, null for the first
    */
-  record GroupOps(Address reader, Hash chat, int limit, @Nullable Bytes after) implements Query {}
+  record GroupOps(Address reader, Hash chat, int limit, @Nullable Bytes after)
+      implements Query<GroupOpsPage> {}
 
   /**
-   * The listed ops with these ids and then their ancestors, nearest first. The reply is {@link
-   * GroupOpsPage}. Only members may ask.
+   * The listed ops with these ids and then their ancestors, nearest first. Only members may ask.
    */
-  record Ancestors(Address reader, Hash chat, int limit, List<Hash> ids) implements Query {}
+  record Ancestors(Address reader, Hash chat, int limit, List<Hash> ids)
+      implements Query<GroupOpsPage> {}
 
   /**
-   * The invitations of a group that have no terminator, by address. The reply is {@link
-   * Invitation.Page}. Only admins get those of others. Fails with {@link Refusal#NOT_MEMBER} as
-   * {@link Messages} does.
+   * The invitations of a group that have no terminator, by address. Only admins get those of
+   * others. Fails with {@link Refusal#NOT_MEMBER} as {@link Messages} does.
    *
    * @param after the last address of an earlier page, null for the first
    */
   record Invitations(Address reader, Hash chat, int limit, @Nullable Address after)
-      implements Query {}
+      implements Query<Invitation.Page> {}
 
   /**
-   * Looks up the invitations of a link's key, including invalid ones. The reply is {@link
-   * Invitation.Offer}.
+   * Looks up the invitations of a link's key, including invalid ones.
    *
    * @param group the first 16 or more bytes of a group's id; null to search only the roster
    */
-  record InvitationOf(Address key, @Nullable Bytes group) implements Query {}
+  record InvitationOf(Address key, @Nullable Bytes group) implements Query<Invitation.Offer> {}
 
   /**
-   * The listed groups by id. The reply is {@link ListedGroup.Page}.
+   * The listed groups by id.
    *
    * @param after the last id of an earlier page, null for the first
    */
-  record ListedGroups(Address reader, int limit, @Nullable Hash after) implements Query {}
+  record ListedGroups(Address reader, int limit, @Nullable Hash after)
+      implements Query<ListedGroup.Page> {}
 
-  /** One listed group. The reply is a {@link ListedGroup.Page} that is empty if there is none. */
-  record ListedGroupOf(Address reader, Hash chat) implements Query {}
+  /** One listed group. The page is empty if there is none. */
+  record ListedGroupOf(Address reader, Hash chat) implements Query<ListedGroup.Page> {}
 
   /**
-   * Queries the pending maintenance ops of a node's listed groups. The reply is {@link
-   * ListedGroup.Upkeep}.
+   * Queries the pending maintenance ops of a node's listed groups.
    *
    * @param chats null for all; groups that the node does not maintain are skipped
    */
-  record UpkeepOf(Address node, @Nullable List<Hash> chats) implements Query {}
+  record UpkeepOf(Address node, @Nullable List<Hash> chats) implements Query<ListedGroup.Upkeep> {}
 
-  /** The roster of the node's network. The reply is {@link RosterSummary}. */
-  record CurrentRoster() implements Query {}
+  /** The roster of the node's network. */
+  record CurrentRoster() implements Query<RosterSummary> {}
 
-  /** Looks up the roster status of these keys. The reply is {@link RosterStatus.Page}. */
-  record RosterStatusesOf(List<Address> keys) implements Query {}
+  /** Looks up the roster status of these keys. */
+  record RosterStatusesOf(List<Address> keys) implements Query<RosterStatus.Page> {}
 
-  /**
-   * Queries whether a key is a former user of the private network. The reply is a {@link Boolean}.
-   */
-  record IsFormerPerson(Address key) implements Query {}
+  /** Queries whether a key is a former user of the private network. */
+  record IsFormerPerson(Address key) implements Query<Boolean> {}
 
-  /** The HLC timestamp of the newest message. The reply is a {@link Long}; 0 if there is none. */
-  record NewestMessage() implements Query {}
+  /** The HLC timestamp of the newest message. It is 0 if there is none. */
+  record NewestMessage() implements Query<Long> {}
 
   /**
    * Asks which records the store is missing. The reply is the same query with only those. Messages
@@ -165,60 +165,60 @@ public sealed interface Query
    */
   record MissingRecords(
       Address user, List<Hash> messages, List<Hash> ops, List<Hash> files, List<LiveFile> live)
-      implements Query {}
+      implements Query<MissingRecords> {}
 
-  /** How many bytes a user stores. The reply is a {@link Long}. */
-  record StoredBy(Address user) implements Query {}
+  /** How many bytes a user stores. */
+  record StoredBy(Address user) implements Query<Long> {}
 
-  /** The time by which records expire, in Unix milliseconds. The reply is a {@link Long}. */
-  record ConfirmedTime() implements Query {}
+  /** The time by which records expire, in Unix milliseconds. */
+  record ConfirmedTime() implements Query<Long> {}
 
   /**
-   * The authors who store the most. The reply is {@link Storage}.
+   * The authors who store the most.
    *
    * @param only their status in the roster; null for any
    */
-  record LargestAuthors(int limit, @Nullable RosterStatus only) implements Query {}
+  record LargestAuthors(int limit, @Nullable RosterStatus only) implements Query<Storage> {}
 
   /**
-   * The groups that a key has created and that no other person of the network has used, by id. The
-   * reply is {@link Storage.Groups}.
+   * The groups that a key has created and that no other person of the network has used, by id.
    *
    * @param after the {@link Storage.Groups#next} of an earlier page, null for the first
    */
-  record UnusedGroups(Address creator, int limit, @Nullable Hash after) implements Query {}
+  record UnusedGroups(Address creator, int limit, @Nullable Hash after)
+      implements Query<Storage.Groups> {}
 
-  /** A group's kind. The reply is {@link OptionalReply.Kind}. */
-  record KindOf(Hash chat) implements Query {}
+  /** A group's kind. */
+  record KindOf(Hash chat) implements Query<OptionalReply.Kind> {}
 
-  /** A user's identity. The reply is {@link OptionalReply.Profile}. */
-  record IdentityOf(Address user) implements Query {}
+  /** A user's identity. */
+  record IdentityOf(Address user) implements Query<OptionalReply.Profile> {}
 
   /**
-   * Whether the identity of a member of the private network ends with these bytes. The reply is a
-   * {@link Boolean}.
+   * Whether the identity of a member of the private network ends with these bytes.
    *
    * @param except a member to ignore
    * @param maxKeys how many keys of the roster are examined at most
    */
-  record HasIdentitySuffix(Bytes suffix, @Nullable Address except, int maxKeys) implements Query {}
+  record HasIdentitySuffix(Bytes suffix, @Nullable Address except, int maxKeys)
+      implements Query<Boolean> {}
 
   /**
-   * A live file. The reply is {@link OptionalReply.File}.
+   * A live file.
    *
    * @param reader who asks: its author, or a user who may read its chat; null for the node itself
    */
-  record FileOf(FileRef ref, @Nullable Address reader) implements Query {}
+  record FileOf(FileRef ref, @Nullable Address reader) implements Query<OptionalReply.File> {}
 
   /**
-   * All live files. The reply is {@link LiveFile.Page}.
+   * All live files.
    *
    * @param after the {@link LiveFile.Page#next} of an earlier page, null for the first
    */
-  record LiveFiles(@Nullable FileRef after, int limit) implements Query {}
+  record LiveFiles(@Nullable FileRef after, int limit) implements Query<LiveFile.Page> {}
 
   /** The records of all users that have reached the node after a cursor, in that order. */
-  record Arrivals(String after) implements Query {
+  record Arrivals(String after) implements Query<Arrivals.Page> {
 
     /**
      * A page of the arrival log.
@@ -229,20 +229,20 @@ public sealed interface Query
     public record Page(List<SignedRecord> records, @Nullable String cursor, boolean more) {}
   }
 
-  /** Statistics of the store. The reply is {@link StoreStats}. */
-  record Stats() implements Query {}
+  /** Statistics of the store. */
+  record Stats() implements Query<StoreStats> {}
 
-  /** The condition of the store. The reply is {@link StoreCondition}. */
-  record Condition() implements Query {}
+  /** The condition of the store. */
+  record Condition() implements Query<StoreCondition> {}
 
-  /** Queries the readiness for disaster recovery. The reply is {@link RecoveryState}. */
-  record Recovery() implements Query {}
+  /** Queries the readiness for disaster recovery. */
+  record Recovery() implements Query<RecoveryState> {}
 
   /**
    * Asks which writes the store does not show yet. The reply is the same query with only those. An
    * op must have taken effect, and may be anybody's. Other records must be the user's own.
    */
-  record MissingWrites(Address user, List<Write> writes) implements Query {}
+  record MissingWrites(Address user, List<Write> writes) implements Query<MissingWrites> {}
 
   /**
    * Identifies a write, for read-your-writes consistency.

@@ -40,22 +40,6 @@ public final class ReaderClient {
     this.maxInFlight = maxInFlight;
   }
 
-  public Future<MessagesPage> messages(Query.Messages query) {
-    return ask(query);
-  }
-
-  public Future<Conditions.Changed> check(Conditions.Check query) {
-    return ask(query);
-  }
-
-  public Future<Compare.Answer> compare(Compare query) {
-    return ask(query);
-  }
-
-  public Future<Query.MissingRecords> missingRecords(Query.MissingRecords query) {
-    return ask(query);
-  }
-
   /** Whether a key is a former user of the private network. */
   public Future<Boolean> isFormerPerson(Address key) {
     return ask(new Query.IsFormerPerson(key));
@@ -66,49 +50,8 @@ public final class ReaderClient {
     return ask(new Query.NewestMessage());
   }
 
-  public Future<ConversationsPage> conversations(Query.Conversations query) {
-    return ask(query);
-  }
-
-  public Future<Notification.Notices> shouldNotify(Query.ShouldNotify query) {
-    return ask(query);
-  }
-
-  public Future<MembersPage> members(Query.Members query) {
-    return ask(query);
-  }
-
-  public Future<GroupOpsPage> ops(Query.GroupOps query) {
-    return ask(query);
-  }
-
-  public Future<GroupOpsPage> ancestors(Query.Ancestors query) {
-    return ask(query);
-  }
-
-  public Future<Invitation.Page> invitations(Query.Invitations query) {
-    return ask(query);
-  }
-
-  public Future<Invitation.Offer> invitationOf(Query.InvitationOf query) {
-    return ask(query);
-  }
-
-  public Future<ListedGroup.Page> listedGroups(Query.ListedGroups query) {
-    return ask(query);
-  }
-
   public Future<@Nullable ListedGroup> listedGroup(Query.ListedGroupOf query) {
-    return this.<ListedGroup.Page>ask(query)
-        .map(page -> page.groups().isEmpty() ? null : page.groups().get(0));
-  }
-
-  public Future<ListedGroup.Upkeep> upkeep(Query.UpkeepOf query) {
-    return ask(query);
-  }
-
-  public Future<Query.Arrivals.Page> arrivals(Query.Arrivals query) {
-    return ask(query);
+    return ask(query).map(page -> page.groups().isEmpty() ? null : page.groups().get(0));
   }
 
   public Future<RosterSummary> roster() {
@@ -116,13 +59,12 @@ public final class ReaderClient {
   }
 
   public Future<List<Hash>> rosterOps(RosterQuery query) {
-    return this.<RosterQuery.Ops>ask(query).map(RosterQuery.Ops::ids);
+    return ask(query).map(RosterQuery.Ops::ids);
   }
 
   /** Returns the roster status of each key, in the same order. */
   public Future<List<RosterStatus>> rosterStatuses(List<Address> keys) {
-    return this.<RosterStatus.Page>ask(new Query.RosterStatusesOf(keys))
-        .map(RosterStatus.Page::rosterStatuses);
+    return ask(new Query.RosterStatusesOf(keys)).map(RosterStatus.Page::rosterStatuses);
   }
 
   /** How many bytes a user stores, in records of all kinds and from all nodes. */
@@ -137,32 +79,16 @@ public final class ReaderClient {
     return ask(new Query.ConfirmedTime());
   }
 
-  public Future<Storage> largestAuthors(Query.LargestAuthors query) {
-    return ask(query);
-  }
-
-  public Future<Storage.Groups> unusedGroups(Query.UnusedGroups query) {
-    return ask(query);
-  }
-
   public Future<@Nullable ChatKind> kindOf(Query.KindOf query) {
-    return this.<OptionalReply.Kind>ask(query).map(OptionalReply.Kind::kind);
+    return ask(query).map(OptionalReply.Kind::kind);
   }
 
   public Future<@Nullable Identity> identityOf(Query.IdentityOf query) {
-    return this.<OptionalReply.Profile>ask(query).map(OptionalReply.Profile::identity);
-  }
-
-  public Future<Boolean> hasIdentitySuffix(Query.HasIdentitySuffix query) {
-    return ask(query);
+    return ask(query).map(OptionalReply.Profile::identity);
   }
 
   public Future<@Nullable LiveFile> fileOf(Query.FileOf query) {
-    return this.<OptionalReply.File>ask(query).map(OptionalReply.File::file);
-  }
-
-  public Future<LiveFile.Page> liveFiles(Query.LiveFiles query) {
-    return ask(query);
+    return ask(query).map(OptionalReply.File::file);
   }
 
   public Future<@Nullable SignedRecord> record(Domain domain, Hash key) {
@@ -171,15 +97,14 @@ public final class ReaderClient {
 
   /** All records with these keys that the store has. The caller limits their number. */
   public Future<List<SignedRecord>> records(Domain domain, List<Hash> keys) {
-    return this.<SyncResponse.Records>ask(new SyncQuery.ByKey(domain, keys, Integer.MAX_VALUE))
+    return ask(new SyncQuery.ByKey(domain, keys, Integer.MAX_VALUE))
         .map(
             found -> found.records().stream().map(one -> RecordCodec.decode(domain, one)).toList());
   }
 
   /** Returns those of a user's writes that are not yet visible in the store. */
   public Future<List<Query.Write>> missingWrites(Address user, List<Query.Write> writes) {
-    return this.<Query.MissingWrites>ask(new Query.MissingWrites(user, writes))
-        .map(Query.MissingWrites::writes);
+    return ask(new Query.MissingWrites(user, writes)).map(Query.MissingWrites::writes);
   }
 
   /** Statistics of the store, with the warnings of this process. */
@@ -190,8 +115,7 @@ public final class ReaderClient {
             .<Warning.OfProcess>request(warningsAddress, null, SOON)
             .map(answer -> answer.body().warnings())
             .otherwise(List.of());
-    return this.<StoreStats>ask(new Query.Stats())
-        .compose(stats -> others.map(warnings -> stats.and(warnings)));
+    return ask(new Query.Stats()).compose(stats -> others.map(warnings -> stats.and(warnings)));
   }
 
   /** The condition of the store; fails if it does not respond. */
@@ -203,14 +127,14 @@ public final class ReaderClient {
     return ask(new Query.Recovery());
   }
 
-  private <T> Future<T> ask(Query query) {
+  public <R> Future<R> ask(Query<R> query) {
     if (inFlight >= maxInFlight) {
       return Future.failedFuture(Refusal.OVERLOADED.toException("too many queries wait"));
     }
     inFlight++;
     return vertx
         .eventBus()
-        .<T>request(address, query, timeout)
+        .<R>request(address, query, timeout)
         .map(Message::body)
         .onComplete(answer -> inFlight--);
   }

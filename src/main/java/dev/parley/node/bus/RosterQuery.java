@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A query for the ids of some ops of the roster, by which two nodes compare it. */
-public sealed interface RosterQuery extends Query {
+public sealed interface RosterQuery extends Query<RosterQuery.Ops> {
 
   /** The response to any {@link RosterQuery}. */
   record Ops(List<Hash> ids) {}

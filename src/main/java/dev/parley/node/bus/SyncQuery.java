@@ -11,7 +11,7 @@ import java.util.List;
  *
  * @param <A> the type of the response
  */
-public sealed interface SyncQuery<A extends SyncResponse> extends Query {
+public sealed interface SyncQuery<A extends SyncResponse> extends Query<A> {
 
   /** The maximum number of records that a query by short keys looks at: a megabyte of keys. */
   int MAX_SCANNED = 131_072;

@@ -1,7 +1,6 @@
 package dev.parley.node.files;
 
 import dev.parley.node.bus.LiveFile;
-import dev.parley.node.bus.OptionalReply;
 import dev.parley.node.bus.Query;
 import dev.parley.node.store.Store;
 import dev.parley.node.store.purge.PurgedFiles;
@@ -26,7 +25,7 @@ public final class StoreLiveness implements Liveness {
 
   @Override
   public @Nullable LiveFile find(FileRef ref) {
-    return ((OptionalReply.File) store.reads().answer(new Query.FileOf(ref, null))).file();
+    return store.reads().answer(new Query.FileOf(ref, null)).file();
   }
 
   @Override

@@ -149,7 +149,7 @@ final class AdminLinks {
       return Future.succeededFuture();
     }
     return reader
-        .invitationOf(new Query.InvitationOf(file.firstLink(), null))
+        .ask(new Query.InvitationOf(file.firstLink(), null))
         .map(offer -> offer.network() == null ? null : offer.network().invitation())
         .compose(
             first ->

@@ -70,7 +70,7 @@ final class EndedLinks {
 
   private Future<Void> revoke(OpWriter root, @Nullable Address after, long nowMs) {
     return reader
-        .invitations(new Query.Invitations(root.address(), network, PAGE, after))
+        .ask(new Query.Invitations(root.address(), network, PAGE, after))
         .compose(
             page -> {
               List<Invitation> ended =

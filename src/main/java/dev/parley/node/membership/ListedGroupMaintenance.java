@@ -129,7 +129,7 @@ final class ListedGroupMaintenance {
     isAllChanged = false;
     changed.clear();
     return reader
-        .upkeep(query)
+        .ask(query)
         .compose(
             upkeep -> {
               changed.addAll(upkeep.later());

@@ -105,7 +105,7 @@ final class OpWriter implements OpAttempts.Target<Void> {
   @Override
   public Future<OpAttempts.Heads> heads() {
     return reader
-        .members(new Query.Members(address(), chat, 1, null))
+        .ask(new Query.Members(address(), chat, 1, null))
         .map(page -> new OpAttempts.Heads(page.kind(), page.heads()));
   }
 

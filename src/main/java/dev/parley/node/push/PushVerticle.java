@@ -278,7 +278,7 @@ public final class PushVerticle extends VerticleBase {
   private Future<?> decide(PendingNotification batch) {
     pending.remove(batch.user, batch);
     return reader
-        .shouldNotify(new Query.ShouldNotify(batch.user, batch.notifications()))
+        .ask(new Query.ShouldNotify(batch.user, batch.notifications()))
         .compose(
             notices -> Future.all(notices.all().stream().map(one -> claim(batch, one)).toList()));
   }

@@ -123,8 +123,8 @@ public final class InlineStore implements AutoCloseable {
   }
 
   /** Runs a store query. The result has the type that the query's documentation specifies. */
-  public Object answer(Query query) {
-    return query instanceof SyncQuery<?> asked ? sync.answer(asked) : reads.answer(query);
+  public <R> R answer(Query<R> query) {
+    return query instanceof SyncQuery<?> ? sync.answer(query) : reads.answer(query);
   }
 
   /** Closes the store without flushing, to simulate a crash. */

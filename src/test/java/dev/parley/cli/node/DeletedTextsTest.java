@@ -109,7 +109,7 @@ class DeletedTextsTest {
   }
 
   private String rosterCursor() {
-    Query query = new Query.GroupOps(network.root().address(), network.id(), 100, null);
+    Query.GroupOps query = new Query.GroupOps(network.root().address(), network.id(), 100, null);
     return network
         .<GroupOpsPage>ask(Addresses.of(network.first().peerId()).reader(), query)
         .cursor()

@@ -29,7 +29,7 @@ class ClientsTest {
 
   private final RandomRecords random = new RandomRecords(1);
   private final Queue<Message<Submission>> submitted = new ConcurrentLinkedQueue<>();
-  private final Queue<Message<Query>> asked = new ConcurrentLinkedQueue<>();
+  private final Queue<Message<Query<?>>> asked = new ConcurrentLinkedQueue<>();
   private Addresses addresses;
   private Vertx vertx;
   private Context context;
@@ -41,7 +41,7 @@ class ClientsTest {
     addresses = Addresses.of(random.peerId());
     BusCodec.registerAll(vertx.eventBus());
     vertx.eventBus().<Submission>consumer(addresses.writer()).handler(submitted::add);
-    vertx.eventBus().<Query>consumer(addresses.reader()).handler(asked::add);
+    vertx.eventBus().<Query<?>>consumer(addresses.reader()).handler(asked::add);
   }
 
   @Test
@@ -131,8 +131,7 @@ class ClientsTest {
     ReaderClient client = new ReaderClient(vertx, addresses, 1);
     for (int round = 0; round < 2; round++) {
       Future<MembersPage> page =
-          onContext(
-              () -> client.members(new Query.Members(random.address(), random.hash(), 1, null)));
+          onContext(() -> client.ask(new Query.Members(random.address(), random.hash(), 1, null)));
       next(asked).fail(Refusal.NOT_MEMBER.ordinal(), "not a member");
       assertThat(Refusal.of(failure(page))).isEqualTo(Refusal.NOT_MEMBER);
     }

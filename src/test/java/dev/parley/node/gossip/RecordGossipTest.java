@@ -165,7 +165,7 @@ class RecordGossipTest {
 
   /** How many members {@code reader} sees in alice's group. */
   private int members(Peer peer, Author reader) {
-    Query query = new Query.Members(reader.address(), alice.group(), 10, null);
+    Query.Members query = new Query.Members(reader.address(), alice.group(), 10, null);
     try {
       return peer.<MembersPage>answer(query).members().size();
     } catch (RuntimeException notMember) {

@@ -40,7 +40,7 @@ public final class FaultyStore {
 
   void serve(Vertx vertx, Addresses addresses) {
     vertx.eventBus().<Submission>consumer(addresses.writer(), this::write);
-    vertx.eventBus().<Query>consumer(addresses.reader(), this::read);
+    vertx.eventBus().<Query<?>>consumer(addresses.reader(), this::read);
   }
 
   /** From now on queries get an answer of the wrong type. */
@@ -81,7 +81,7 @@ public final class FaultyStore {
     reply(() -> message.reply(new Outcomes(outcomes)));
   }
 
-  private void read(Message<Query> message) {
+  private void read(Message<Query<?>> message) {
     Refusal refusal = fault.get();
     if (refusal != null) {
       reply(() -> fail(message, refusal));

@@ -149,7 +149,7 @@ final class JavaNode implements AutoCloseable {
     return network().peers().get(0).lastSession();
   }
 
-  private <T> T ask(Query query) {
+  private <T> T ask(Query<T> query) {
     Future<Message<T>> answer =
         vertx.eventBus().request(Addresses.of(parley.peerId()).reader(), query);
     return await(answer).body();

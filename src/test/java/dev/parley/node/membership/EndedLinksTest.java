@@ -76,9 +76,7 @@ class EndedLinksTest {
     LocalNode node = new LocalNode(vertx, network.first().peerId(), network.data("first"), clock);
     await(new EndedLinks(node, network.id()).revoke());
     Query.Invitations all = new Query.Invitations(network.root().address(), network.id(), 99, null);
-    return await(new ReaderClient(vertx, node.addresses(), 1).invitations(all))
-        .invitations()
-        .stream()
+    return await(new ReaderClient(vertx, node.addresses(), 1).ask(all)).invitations().stream()
         .map(Invitation::address)
         .toList();
   }

@@ -253,16 +253,14 @@ public final class PeerNetwork implements AutoCloseable {
           .toList();
     }
 
-    @SuppressWarnings("unchecked")
-    public <T> T answer(Query query) {
-      return (T) store.answer(query);
+    public <T> T answer(Query<T> query) {
+      return store.answer(query);
     }
 
     @Override
-    @SuppressWarnings("unchecked")
     public <A extends SyncResponse> Future<A> ask(SyncQuery<A> query) {
       try {
-        return Future.succeededFuture((A) store.answer(query));
+        return Future.succeededFuture(store.answer(query));
       } catch (RuntimeException e) {
         return Future.failedFuture(e);
       }

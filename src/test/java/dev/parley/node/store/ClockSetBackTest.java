@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Outcome.Status;
 import dev.parley.node.bus.SyncQuery;
-import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.store.db.StoreOptions;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
@@ -163,8 +162,8 @@ class ClockSetBackTest {
     store.jump(-HOUR);
     send("now");
     List<Integer> buckets = IntStream.range(0, 1 << 16).boxed().toList();
-    SyncQuery<?> query = new SyncQuery.Items(Domain.MESSAGES, buckets, 0);
-    assertThat(((SyncResponse.Items) store.sync.answer(query)).items()).hasSize(1);
+    SyncQuery.Items query = new SyncQuery.Items(Domain.MESSAGES, buckets, 0);
+    assertThat(store.sync.answer(query).items()).hasSize(1);
   }
 
   private Outcome send(String text) {

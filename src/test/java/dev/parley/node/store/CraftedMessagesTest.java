@@ -114,8 +114,7 @@ class CraftedMessagesTest {
       MessageRange range =
           new MessageRange(
               ascending ? cursor : null, ascending ? null : cursor, 0, NOW * 2, ascending, 1);
-      MessagesPage answer =
-          (MessagesPage) store.reads.answer(new Query.Messages(alice, dialog, bob, range));
+      MessagesPage answer = store.reads.answer(new Query.Messages(alice, dialog, bob, range));
       answer.messages().forEach(message -> read.add(message.key()));
       cursor = answer.next();
     }

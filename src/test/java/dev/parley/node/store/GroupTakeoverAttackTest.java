@@ -169,7 +169,7 @@ class GroupTakeoverAttackTest {
   }
 
   private GroupOpsPage ops() {
-    return (GroupOpsPage) store.reads.answer(new Query.GroupOps(alice, group, 500, null));
+    return store.reads.answer(new Query.GroupOps(alice, group, 500, null));
   }
 
   private MemberOp stored(MemberOp op) {

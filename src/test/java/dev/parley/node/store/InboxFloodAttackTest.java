@@ -271,7 +271,6 @@ class InboxFloodAttackTest {
   }
 
   private ConversationsPage page(Address user, InboxFilter only, int limit, Bytes after) {
-    return (ConversationsPage)
-        store.reads.answer(new Query.Conversations(user, only, limit, after));
+    return store.reads.answer(new Query.Conversations(user, only, limit, after));
   }
 }

@@ -147,7 +147,7 @@ class LiveFilesTest {
     List<FileRef> listed = new ArrayList<>();
     FileRef after = null;
     do {
-      LiveFile.Page page = (LiveFile.Page) store.reads.answer(new Query.LiveFiles(after, 4));
+      LiveFile.Page page = store.reads.answer(new Query.LiveFiles(after, 4));
       page.files().forEach(file -> listed.add(file.ref()));
       after = page.next();
     } while (after != null);

@@ -220,7 +220,7 @@ class QuotaAttackTest {
   }
 
   private Storage largest(int limit, RosterStatus only) {
-    return (Storage) store.reads.answer(new Query.LargestAuthors(limit, only));
+    return store.reads.answer(new Query.LargestAuthors(limit, only));
   }
 
   private long bytesOfAll() {

@@ -85,7 +85,7 @@ public final class RunningStore {
     return submit(Source.LOCAL, false, records);
   }
 
-  public <T> Future<T> ask(Query query) {
+  public <T> Future<T> ask(Query<T> query) {
     return vertx.eventBus().<T>request(addresses.reader(), query).map(Message::body);
   }
 

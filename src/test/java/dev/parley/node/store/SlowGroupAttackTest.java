@@ -84,7 +84,7 @@ class SlowGroupAttackTest {
           .singleElement()
           .returns(Status.STORED, outcome -> outcome.status());
     }
-    Query query = new Query.Members(mallory, group, 500, null);
+    Query.Members query = new Query.Members(mallory, group, 500, null);
     // What the admins did before they were removed is void, as the removals had not seen it.
     await().until(() -> await(running.<MembersPage>ask(query)).members().size() == 1);
   }

@@ -59,7 +59,7 @@ class StoreFuzzTest {
       Row row = rows.get(random.nextInt(rows.size()));
       byte[] mutated = mutate(row.value(), random);
       store.damage(column, row.key(), mutated);
-      for (Query query : queries()) {
+      for (Query<?> query : queries()) {
         try {
           store.reads.answer(query);
         } catch (MalformedException | StoreException | RefusedQuery expected) {
@@ -75,8 +75,8 @@ class StoreFuzzTest {
     }
   }
 
-  private static List<Query> queries() {
-    List<Query> queries = new ArrayList<>();
+  private static List<Query<?>> queries() {
+    List<Query<?>> queries = new ArrayList<>();
     for (int number = 0; number < 4; number++) {
       queries.add(new Query.Conversations(user(number), InboxFilter.ALL, 50, null));
       queries.add(new Query.IdentityOf(user(number)));

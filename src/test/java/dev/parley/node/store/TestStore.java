@@ -1,12 +1,9 @@
 package dev.parley.node.store;
 
 import dev.parley.node.bus.Conversation;
-import dev.parley.node.bus.ConversationsPage;
 import dev.parley.node.bus.LiveFile;
 import dev.parley.node.bus.MembersPage;
 import dev.parley.node.bus.MessageRange;
-import dev.parley.node.bus.MessagesPage;
-import dev.parley.node.bus.OptionalReply;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Refusal;
@@ -211,28 +208,26 @@ public final class TestStore implements AutoCloseable {
 
   private List<Message> messages(Address reader, Hash chat, Address peer) {
     MessageRange all = MessageRange.latest(500);
-    return ((MessagesPage) reads.answer(new Query.Messages(reader, chat, peer, all))).messages();
+    return reads.answer(new Query.Messages(reader, chat, peer, all)).messages();
   }
 
   /** A live file as a reader finds it, or null. */
   public LiveFile file(FileRef ref, Address reader) {
-    return ((OptionalReply.File) reads.answer(new Query.FileOf(ref, reader))).file();
+    return reads.answer(new Query.FileOf(ref, reader)).file();
   }
 
   public long bytesOf(Address author) {
-    return (Long) reads.answer(new Query.StoredBy(author));
+    return reads.answer(new Query.StoredBy(author));
   }
 
   /** The first page of an inbox. */
   public List<Conversation> inbox(Address user) {
-    return ((ConversationsPage)
-            reads.answer(new Query.Conversations(user, InboxFilter.ALL, 500, null)))
-        .conversations();
+    return reads.answer(new Query.Conversations(user, InboxFilter.ALL, 500, null)).conversations();
   }
 
   /** Addresses and roles of a group, as a member sees them. */
   public Map<Address, Role> members(Address reader, Hash chat) {
-    MembersPage page = (MembersPage) reads.answer(new Query.Members(reader, chat, 500, null));
+    MembersPage page = reads.answer(new Query.Members(reader, chat, 500, null));
     Map<Address, Role> roles = new LinkedHashMap<>();
     page.members().forEach(member -> roles.put(member.address(), member.role()));
     return roles;

@@ -28,9 +28,8 @@ final class StoreReplica implements Replica {
   }
 
   @Override
-  @SuppressWarnings("unchecked")
   public <A extends SyncResponse> Future<A> ask(SyncQuery<A> query) {
-    return Future.succeededFuture((A) store.answer(query));
+    return Future.succeededFuture(store.answer(query));
   }
 
   @Override

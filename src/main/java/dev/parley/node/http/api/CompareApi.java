@@ -56,7 +56,7 @@ public final class CompareApi {
     Compare query = read(call.body(), call.user());
     IntConsumer giveBack = rateLimits.chargeWork(call, Compare.MAX_ROWS / ROWS_PER_TOKEN);
     call.then(
-        reader.compare(query),
+        reader.ask(query),
         answer -> {
           giveBack.accept(Math.max(0, Compare.MAX_ROWS - answer.rows()) / ROWS_PER_TOKEN);
           JsonWriter json = new JsonWriter(4_096).object().field("node", node.toString());

@@ -128,7 +128,7 @@ public final class GroupKindCache {
   /** Rejects a record for the kind of its chat. Only members learn that reason. */
   private void refuse(AuthenticatedCall call, Hash chat, HttpError forMembers) {
     call.then(
-        reader.members(new Query.Members(call.user(), chat, 1, null)),
+        reader.ask(new Query.Members(call.user(), chat, 1, null)),
         member -> {
           throw forMembers;
         });

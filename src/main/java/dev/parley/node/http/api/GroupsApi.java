@@ -89,7 +89,7 @@ public final class GroupsApi {
     QueryParameters query = call.query();
     Address user = call.user();
     call.then(
-        reader.members(new Query.Members(user, chat, query.limit(), query.address("after"))),
+        reader.ask(new Query.Members(user, chat, query.limit(), query.address("after"))),
         page -> call.answer(200, json(chat, page)));
   }
 
@@ -101,8 +101,8 @@ public final class GroupsApi {
     List<Hash> ids = opIds(query, "ancestors_of");
     call.then(
         ids.isEmpty()
-            ? reader.ops(new Query.GroupOps(user, chat, query.limit(), after))
-            : reader.ancestors(new Query.Ancestors(user, chat, query.limit(), ids)),
+            ? reader.ask(new Query.GroupOps(user, chat, query.limit(), after))
+            : reader.ask(new Query.Ancestors(user, chat, query.limit(), ids)),
         page -> call.answer(200, json(page)));
   }
 

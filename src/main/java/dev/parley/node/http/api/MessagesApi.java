@@ -107,7 +107,7 @@ public final class MessagesApi {
     }
     boolean inDialog = message.kind() == ChatKind.DM;
     call.then(
-        reader.check(
+        reader.ask(
             new Conditions.Check(
                 message.key(), message.author(), message.chat(), inDialog, conditions)),
         changed -> {
@@ -140,7 +140,7 @@ public final class MessagesApi {
     MessageRange range = call.query().range();
     Address addressee = call.query().address("to");
     call.then(
-        reader.messages(new Query.Messages(call.user(), chat, peer, range, addressee)),
+        reader.ask(new Query.Messages(call.user(), chat, peer, range, addressee)),
         page -> call.answer(200, json(page)));
   }
 

@@ -80,7 +80,7 @@ public final class RecordsApi {
     int ids = asked.messages().size() + asked.ops().size() + IDS_PER_FILE * asked.files().size();
     rateLimits.chargeWork(call, ids / IDS_PER_TOKEN);
     call.then(
-        reader.missingRecords(asked),
+        reader.ask(asked),
         missing ->
             call.then(
                 lackingFiles(missing),

@@ -73,8 +73,7 @@ public final class UsersApi {
     QueryParameters query = call.query();
     Bytes after = query.cursor("after", ConversationsPage.CURSOR_LENGTH);
     call.then(
-        reader.conversations(
-            new Query.Conversations(call.user(), query.only(), query.limit(), after)),
+        reader.ask(new Query.Conversations(call.user(), query.only(), query.limit(), after)),
         page -> call.answer(200, json(page)));
   }
 

@@ -73,7 +73,7 @@ public final class InvitationsApi {
   private void preview(AuthenticatedCall call) {
     Query.InvitationOf query = new Query.InvitationOf(call.user(), lead(call));
     Bytes suffix = suffix(call);
-    call.then(reader.invitationOf(query), offer -> show(call, offer, suffix));
+    call.then(reader.ask(query), offer -> show(call, offer, suffix));
   }
 
   private static @Nullable Bytes lead(AuthenticatedCall call) {
@@ -138,8 +138,7 @@ public final class InvitationsApi {
     rateLimits.chargeBatch(
         call, SEARCH_TOKENS + Math.min(network.members(), MAX_SEARCHED) / MEMBERS_PER_TOKEN);
     return reader
-        .hasIdentitySuffix(
-            new Query.HasIdentitySuffix(suffix, network.invitation().replaces(), MAX_SEARCHED))
+        .ask(new Query.HasIdentitySuffix(suffix, network.invitation().replaces(), MAX_SEARCHED))
         .map(found -> json -> json.field("suffix_found", found.booleanValue()));
   }
 
@@ -182,7 +181,7 @@ public final class InvitationsApi {
     Address user = call.user();
     int limit = Math.min(PAGE, query.limit());
     call.then(
-        reader.invitations(new Query.Invitations(user, chat, limit, query.address("after"))),
+        reader.ask(new Query.Invitations(user, chat, limit, query.address("after"))),
         page -> call.answer(200, json(page)));
   }
 

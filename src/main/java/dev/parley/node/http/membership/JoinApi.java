@@ -68,7 +68,7 @@ public final class JoinApi {
     }
     Hash group = body.group() == null ? null : body.group().chat();
     call.then(
-        reader.invitationOf(new Query.InvitationOf(body.link(), group)),
+        reader.ask(new Query.InvitationOf(body.link(), group)),
         offer -> new Join(call, body, offer).start());
   }
 

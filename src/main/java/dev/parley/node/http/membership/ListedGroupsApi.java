@@ -70,7 +70,7 @@ public final class ListedGroupsApi {
         new Query.ListedGroups(
             call.user(), query.limit(), after == null ? null : Hash.of(after.view()));
     call.then(
-        reader.listedGroups(asked),
+        reader.ask(asked),
         page -> {
           JsonWriter json = new JsonWriter(64 + 320 * page.groups().size()).object();
           json.name("groups").array();

@@ -72,7 +72,7 @@ public final class DataApi {
       throw HttpError.invalid("after", "is required");
     }
     call.then(
-        reader.arrivals(new Query.Arrivals(after)),
+        reader.ask(new Query.Arrivals(after)),
         page -> {
           if (page.cursor() == null) {
             throw HttpError.invalid("after", "is too old, or is not a cursor of this database");

@@ -55,8 +55,7 @@ public final class StorageApi {
             call.addressParameter("address"),
             query.limit(),
             after == null ? null : Hash.of(after.view()));
-    ifAdmin(
-        call, () -> call.then(reader.unusedGroups(asked), page -> call.answer(200, json(page))));
+    ifAdmin(call, () -> call.then(reader.ask(asked), page -> call.answer(200, json(page))));
   }
 
   private void ifAdmin(AuthenticatedCall call, Runnable answer) {
@@ -104,7 +103,7 @@ public final class StorageApi {
   }
 
   private void answer(AuthenticatedCall call, Query.LargestAuthors asked) {
-    Future<Storage> storage = reader.largestAuthors(asked);
+    Future<Storage> storage = reader.ask(asked);
     Future<NetworkState> state = network.state();
     call.then(
         Future.all(storage, state),

@@ -38,7 +38,7 @@ public final class BusFiles implements LocalFiles {
 
   @Override
   public Future<LiveFile.Page> page(@Nullable FileRef after, int limit) {
-    return reader.liveFiles(new Query.LiveFiles(after, limit));
+    return reader.ask(new Query.LiveFiles(after, limit));
   }
 
   @Override

@@ -76,7 +76,7 @@ final class RosterNodes {
 
   /** Reloads the roster from the store, since a published update may still be in transit. */
   Future<Void> refresh() {
-    return store.<RosterSummary>query(new Query.CurrentRoster()).compose(this::update);
+    return store.query(new Query.CurrentRoster()).compose(this::update);
   }
 
   Future<Void> update(RosterSummary next) {

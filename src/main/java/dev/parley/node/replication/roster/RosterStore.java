@@ -20,8 +20,7 @@ import java.util.List;
 /** The store of this node. Futures complete on the loop of the caller. */
 public interface RosterStore {
 
-  /** Runs a store query. The result has the type that the query's documentation specifies. */
-  <T> Future<T> query(Query query);
+  <T> Future<T> query(Query<T> query);
 
   /** Stores a record that this node has signed, as a client's. */
   Future<Outcome> publish(SignedRecord record);
@@ -30,7 +29,7 @@ public interface RosterStore {
   static RosterStore onBus(Vertx vertx, Addresses addresses) {
     return new RosterStore() {
       @Override
-      public <T> Future<T> query(Query query) {
+      public <T> Future<T> query(Query<T> query) {
         return vertx.eventBus().<T>request(addresses.reader(), query).map(answer -> answer.body());
       }
 
@@ -46,17 +45,15 @@ public interface RosterStore {
   }
 
   default Future<List<RosterStatus>> rosterStatuses(List<Address> keys) {
-    return this.<RosterStatus.Page>query(new Query.RosterStatusesOf(keys))
-        .map(RosterStatus.Page::rosterStatuses);
+    return query(new Query.RosterStatusesOf(keys)).map(RosterStatus.Page::rosterStatuses);
   }
 
   default Future<List<Hash>> ops(RosterQuery query) {
-    return this.<RosterQuery.Ops>query(query).map(RosterQuery.Ops::ids);
+    return query(query).map(RosterQuery.Ops::ids);
   }
 
   /** The encoded records with these keys, in their order, as many as exist and fit. */
   default Future<List<byte[]>> records(Domain domain, List<Hash> keys, int maxBytes) {
-    return this.<SyncResponse.Records>query(new SyncQuery.ByKey(domain, keys, maxBytes))
-        .map(SyncResponse.Records::records);
+    return query(new SyncQuery.ByKey(domain, keys, maxBytes)).map(SyncResponse.Records::records);
   }
 }

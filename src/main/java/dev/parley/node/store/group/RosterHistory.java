@@ -2,6 +2,7 @@ package dev.parley.node.store.group;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.parley.node.bus.QueryHandlers;
 import dev.parley.node.bus.RosterQuery;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.rows.Column;
@@ -34,6 +35,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
@@ -53,33 +55,46 @@ public final class RosterHistory {
     this.id = new RosterRows(database).id();
   }
 
-  public RosterQuery.Ops answer(RosterQuery query) {
-    GroupRow roster = id == null ? null : groups.row(id);
-    if (roster == null) {
-      return new RosterQuery.Ops(List.of());
-    } else if (query instanceof RosterQuery.InTrunk asked) {
-      return new RosterQuery.Ops(
-          asked.ids().stream().filter(op -> opPosition(op) != null).toList());
-    } else if (query instanceof RosterQuery.Ancestors asked) {
-      return new RosterQuery.Ops(inOrder(asked.of(), between(asked.of(), asked.without())));
-    } else if (query instanceof RosterQuery.RemovalsOf asked) {
-      return new RosterQuery.Ops(removalsOf(asked.node()));
-    } else if (query instanceof RosterQuery.Retiring asked) {
-      return new RosterQuery.Ops(Stream.ofNullable(retired.retiredBy(asked.key())).toList());
-    } else if (query instanceof RosterQuery.Leaves asked) {
-      return new RosterQuery.Ops(leaves(asked));
-    } else if (query instanceof RosterQuery.AddsOfDepartedAdmins) {
-      return new RosterQuery.Ops(addsOfDepartedAdmins(roster));
-    } else if (query instanceof RosterQuery.AddOfOrphanedPoster) {
-      return new RosterQuery.Ops(addOfOrphanedPoster());
-    } else if (query instanceof RosterQuery.JoinsOfNewAdmins) {
-      return new RosterQuery.Ops(joinsOfNewAdmins(roster));
-    } else if (query instanceof RosterQuery.AddOfFirstAdmin) {
-      Stream<Hash> adds = groups.ids(GroupKeys.prefix(rosterId(), GroupKeys.ADMIN));
-      return new RosterQuery.Ops(
-          adds.filter(add -> !add.equals(roster.created())).limit(1).toList());
-    }
-    return new RosterQuery.Ops(roster.heads());
+  public void addTo(QueryHandlers handlers) {
+    on(handlers, RosterQuery.Heads.class, (query, roster) -> roster.heads());
+    on(handlers, RosterQuery.InTrunk.class, (query, roster) -> inTrunk(query.ids()));
+    on(
+        handlers,
+        RosterQuery.Ancestors.class,
+        (query, roster) -> inOrder(query.of(), between(query.of(), query.without())));
+    on(handlers, RosterQuery.RemovalsOf.class, (query, roster) -> removalsOf(query.node()));
+    on(
+        handlers,
+        RosterQuery.Retiring.class,
+        (query, roster) -> Stream.ofNullable(retired.retiredBy(query.key())).toList());
+    on(handlers, RosterQuery.Leaves.class, (query, roster) -> leaves(query));
+    on(
+        handlers,
+        RosterQuery.AddsOfDepartedAdmins.class,
+        (query, roster) -> addsOfDepartedAdmins(roster));
+    on(handlers, RosterQuery.AddOfOrphanedPoster.class, (query, roster) -> addOfOrphanedPoster());
+    on(handlers, RosterQuery.JoinsOfNewAdmins.class, (query, roster) -> joinsOfNewAdmins(roster));
+    on(handlers, RosterQuery.AddOfFirstAdmin.class, (query, roster) -> addOfFirstAdmin(roster));
+  }
+
+  /** Registers a handler that selects no op until the node has the roster. */
+  private <Q extends RosterQuery> void on(
+      QueryHandlers handlers, Class<Q> type, BiFunction<Q, GroupRow, List<Hash>> select) {
+    handlers.on(
+        type,
+        query -> {
+          GroupRow roster = id == null ? null : groups.row(id);
+          return new RosterQuery.Ops(roster == null ? List.of() : select.apply(query, roster));
+        });
+  }
+
+  private List<Hash> inTrunk(List<Hash> ops) {
+    return ops.stream().filter(op -> opPosition(op) != null).toList();
+  }
+
+  private List<Hash> addOfFirstAdmin(GroupRow roster) {
+    Stream<Hash> adds = groups.ids(GroupKeys.prefix(rosterId(), GroupKeys.ADMIN));
+    return adds.filter(add -> !add.equals(roster.created())).limit(1).toList();
   }
 
   private List<Hash> leaves(RosterQuery.Leaves asked) {

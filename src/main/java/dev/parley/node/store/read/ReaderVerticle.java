@@ -36,13 +36,17 @@ public final class ReaderVerticle extends VerticleBase {
 
   @Override
   public Future<?> start() {
-    return vertx.eventBus().<Query>consumer(addresses.reader()).handler(this::answer).completion();
+    return vertx
+        .eventBus()
+        .<Query<?>>consumer(addresses.reader())
+        .handler(this::answer)
+        .completion();
   }
 
-  private void answer(Message<Query> message) {
+  private void answer(Message<Query<?>> message) {
     try {
-      Query query = message.body();
-      message.reply(query instanceof SyncQuery<?> asked ? sync.answer(asked) : reads.answer(query));
+      Query<?> query = message.body();
+      message.reply(query instanceof SyncQuery<?> ? sync.answer(query) : reads.answer(query));
     } catch (RefusedQuery e) {
       message.fail(e.refusal().ordinal(), e.getMessage());
     } catch (RuntimeException e) {
@@ -55,7 +59,7 @@ public final class ReaderVerticle extends VerticleBase {
    * Logs a failed query: bugs with a stack trace, and recurring corruption errors at a limited
    * rate.
    */
-  private void log(Query query, RuntimeException failure) {
+  private void log(Query<?> query, RuntimeException failure) {
     String name = query.getClass().getSimpleName();
     if (!(failure instanceof StoreException)) {
       LOG.error("cannot answer {}", name, failure);

@@ -10,8 +10,8 @@ import dev.parley.node.bus.MembersPage;
 import dev.parley.node.bus.MessagesPage;
 import dev.parley.node.bus.OptionalReply;
 import dev.parley.node.bus.Query;
+import dev.parley.node.bus.QueryHandlers;
 import dev.parley.node.bus.RecoveryState;
-import dev.parley.node.bus.RosterQuery;
 import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.bus.StoreStats;
 import dev.parley.node.store.db.Database;
@@ -80,6 +80,8 @@ public final class StoreReads {
    */
   static final int MAX_RANK = 1_000;
 
+  final QueryHandlers handlers = new QueryHandlers();
+
   private final Database database;
   private final MerkleTrees trees;
   private final AtomicInteger queued;
@@ -88,7 +90,6 @@ public final class StoreReads {
   private final GroupRows groups;
   private final RosterTracker roster;
   private final RosterRows rosterRows;
-  private final RosterHistory rosterHistory;
   private final Invitations invitations;
   private final ListedGroups listedGroups;
   private final ReadPositions positions;
@@ -121,7 +122,6 @@ public final class StoreReads {
     groups = new GroupRows(database, purged::coversChat);
     this.roster = roster;
     rosterRows = new RosterRows(database);
-    rosterHistory = new RosterHistory(database);
     invitations = new Invitations(groups, roster, nowMs);
     listedGroups = new ListedGroups(database, purged::coversChat);
     storage = new StorageReads(database, listedGroups);
@@ -134,80 +134,77 @@ public final class StoreReads {
     files = new FileReads(database, purged);
     inbox = new InboxReads(database, groups, origins, recentMessages);
     notifications = new NotificationReads(database, groups, origins, recentMessages);
+    addChatHandlers();
+    addNetworkHandlers();
+    addStorageHandlers();
   }
 
-  public Object answer(Query query) {
-    if (query instanceof Query.Messages asked) {
-      return withoutPurged(messages.page(asked));
-    } else if (query instanceof Conditions.Check asked) {
-      return conditions.check(asked);
-    } else if (query instanceof Compare asked) {
-      return new CompareReads(database, opCursors, purged).answer(asked);
-    } else if (query instanceof Query.MissingRecords asked) {
-      return missing(asked);
-    } else if (query instanceof Query.IsFormerPerson asked) {
-      return rosterRows.statusOf(asked.key()) == RosterStatus.FORMER
-          && !rosterRows.isFormerLinkOrNode(asked.key());
-    } else if (query instanceof Query.NewestMessage) {
-      return Keys.newest(database, Domain.MESSAGES, Long.MAX_VALUE);
-    } else if (query instanceof Query.Conversations asked) {
-      return inbox.page(asked);
-    } else if (query instanceof Query.ShouldNotify asked) {
-      return notifications.noticesOf(asked.user(), asked.notifications());
-    } else if (query instanceof Query.Members asked) {
-      return members(asked);
-    } else if (query instanceof Query.GroupOps asked) {
-      return ops(asked);
-    } else if (query instanceof Query.Ancestors asked) {
-      return ancestors(asked);
-    } else if (query instanceof Query.Invitations asked) {
-      return invitations.page(asked);
-    } else if (query instanceof Query.InvitationOf asked) {
-      return invitations.offer(asked);
-    } else if (query instanceof Query.ListedGroups asked) {
-      return listedGroups.page(asked);
-    } else if (query instanceof Query.ListedGroupOf asked) {
-      return listedGroups.one(asked);
-    } else if (query instanceof Query.UpkeepOf asked) {
-      return listedGroups.upkeep(asked);
-    } else if (query instanceof Query.CurrentRoster) {
-      return roster.current();
-    } else if (query instanceof Query.RosterStatusesOf asked) {
-      return new RosterStatus.Page(asked.keys().stream().map(rosterRows::statusOf).toList());
-    } else if (query instanceof RosterQuery asked) {
-      return rosterHistory.answer(asked);
-    } else if (query instanceof Query.MissingWrites asked) {
-      return new Query.MissingWrites(
-          asked.user(),
-          asked.writes().stream().filter(write -> !has(asked.user(), write)).toList());
-    } else if (query instanceof Query.KindOf asked) {
-      Group group = groups.group(asked.chat());
-      return new OptionalReply.Kind(group == null ? null : group.kind());
-    } else if (query instanceof Query.IdentityOf asked) {
-      return new OptionalReply.Profile(identity(asked.user()));
-    } else if (query instanceof Query.HasIdentitySuffix asked) {
-      return hasIdentitySuffix(asked);
-    } else if (query instanceof Query.FileOf asked) {
-      return new OptionalReply.File(files.file(asked));
-    } else if (query instanceof Query.LiveFiles asked) {
-      return files.page(asked);
-    } else if (query instanceof Query.ConfirmedTime) {
-      return confirmedMs.getAsLong();
-    } else if (query instanceof Query.StoredBy asked) {
-      return storage.storedBy(asked.user());
-    } else if (query instanceof Query.LargestAuthors asked) {
-      return storage.largest(asked);
-    } else if (query instanceof Query.UnusedGroups asked) {
-      return new UnusedGroups(database, purged).page(asked);
-    } else if (query instanceof Query.Arrivals asked) {
-      return new ArrivalReads(database, purged).page(asked);
-    } else if (query instanceof Query.Condition) {
-      return health.condition(database.damage().check());
-    } else if (query instanceof Query.Recovery) {
-      return new RecoveryState(health.saved(), recovery.roster());
-    } else {
-      return stats();
-    }
+  public <R> R answer(Query<R> query) {
+    return handlers.answer(query);
+  }
+
+  private void addChatHandlers() {
+    handlers.on(Query.Messages.class, query -> withoutPurged(messages.page(query)));
+    handlers.on(Query.Conversations.class, inbox::page);
+    handlers.on(
+        Query.ShouldNotify.class,
+        query -> notifications.noticesOf(query.user(), query.notifications()));
+    handlers.on(Query.Members.class, this::members);
+    handlers.on(Query.GroupOps.class, this::ops);
+    handlers.on(Query.Ancestors.class, this::ancestors);
+    handlers.on(Query.KindOf.class, this::kindOf);
+    handlers.on(Query.IdentityOf.class, query -> new OptionalReply.Profile(identity(query.user())));
+    handlers.on(Query.FileOf.class, query -> new OptionalReply.File(files.file(query)));
+    handlers.on(Query.MissingRecords.class, this::missing);
+    handlers.on(Query.MissingWrites.class, this::missingWrites);
+    handlers.on(Conditions.Check.class, conditions::check);
+    handlers.on(
+        Compare.class, query -> new CompareReads(database, opCursors, purged).answer(query));
+  }
+
+  private void addNetworkHandlers() {
+    handlers.on(Query.Invitations.class, invitations::page);
+    handlers.on(Query.InvitationOf.class, invitations::offer);
+    handlers.on(Query.ListedGroups.class, listedGroups::page);
+    handlers.on(Query.ListedGroupOf.class, listedGroups::one);
+    handlers.on(Query.UpkeepOf.class, listedGroups::upkeep);
+    handlers.on(Query.CurrentRoster.class, query -> roster.current());
+    handlers.on(
+        Query.RosterStatusesOf.class,
+        query -> new RosterStatus.Page(query.keys().stream().map(rosterRows::statusOf).toList()));
+    handlers.on(Query.IsFormerPerson.class, query -> isFormerPerson(query.key()));
+    handlers.on(Query.HasIdentitySuffix.class, this::hasIdentitySuffix);
+    new RosterHistory(database).addTo(handlers);
+  }
+
+  private void addStorageHandlers() {
+    handlers.on(
+        Query.NewestMessage.class, query -> Keys.newest(database, Domain.MESSAGES, Long.MAX_VALUE));
+    handlers.on(Query.LiveFiles.class, files::page);
+    handlers.on(Query.ConfirmedTime.class, query -> confirmedMs.getAsLong());
+    handlers.on(Query.StoredBy.class, query -> storage.storedBy(query.user()));
+    handlers.on(Query.LargestAuthors.class, storage::largest);
+    handlers.on(Query.UnusedGroups.class, query -> new UnusedGroups(database, purged).page(query));
+    handlers.on(Query.Arrivals.class, query -> new ArrivalReads(database, purged).page(query));
+    handlers.on(Query.Condition.class, query -> health.condition(database.damage().check()));
+    handlers.on(
+        Query.Recovery.class, query -> new RecoveryState(health.saved(), recovery.roster()));
+    handlers.on(Query.Stats.class, query -> stats());
+  }
+
+  private OptionalReply.Kind kindOf(Query.KindOf query) {
+    Group group = groups.group(query.chat());
+    return new OptionalReply.Kind(group == null ? null : group.kind());
+  }
+
+  private boolean isFormerPerson(Address key) {
+    return rosterRows.statusOf(key) == RosterStatus.FORMER && !rosterRows.isFormerLinkOrNode(key);
+  }
+
+  private Query.MissingWrites missingWrites(Query.MissingWrites query) {
+    Address user = query.user();
+    return new Query.MissingWrites(
+        user, query.writes().stream().filter(write -> !has(user, write)).toList());
   }
 
   /**

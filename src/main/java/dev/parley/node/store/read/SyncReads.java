@@ -1,6 +1,8 @@
 package dev.parley.node.store.read;
 
 import dev.parley.base.SipHash;
+import dev.parley.node.bus.Query;
+import dev.parley.node.bus.QueryHandlers;
 import dev.parley.node.bus.SyncQuery;
 import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.store.db.Database;
@@ -34,6 +36,8 @@ public final class SyncReads {
   /** The maximum number of items in one sync response. */
   static final int MAX_ITEMS = 65_536;
 
+  final QueryHandlers handlers = new QueryHandlers();
+
   private final Database database;
   private final MerkleTrees trees;
   private final SyncIndex index;
@@ -53,30 +57,30 @@ public final class SyncReads {
     this.trees = index.trees();
     this.cutoffMs = cutoffMs;
     this.clock = clock;
+    addHandlers();
   }
 
-  public SyncResponse answer(SyncQuery<?> query) {
-    if (query instanceof SyncQuery.Cutoff asked) {
-      return new SyncResponse.Cutoff(cutoffMs.applyAsLong(asked.domain()));
-    } else if (query instanceof SyncQuery.Roots) {
-      return roots();
-    } else if (query instanceof SyncQuery.Level1 asked) {
-      return new SyncResponse.Hashes(trees.of(asked.domain()).level1());
-    } else if (query instanceof SyncQuery.Leaves asked) {
-      return leaves(asked);
-    } else if (query instanceof SyncQuery.Items asked) {
-      return items(asked);
-    } else if (query instanceof SyncQuery.ByKey asked) {
-      return byKey(asked);
-    } else if (query instanceof SyncQuery.Digests asked) {
-      return new SyncResponse.Digests(index.digests(asked.domain()).of(asked.ranges()));
-    } else if (query instanceof SyncQuery.ShortKeys asked) {
-      return shortKeys(asked);
-    } else if (query instanceof SyncQuery.ByShortKey asked) {
-      return byShortKey(asked);
-    } else {
-      return scan((SyncQuery.Scan) query);
-    }
+  public <R> R answer(Query<R> query) {
+    return handlers.answer(query);
+  }
+
+  private void addHandlers() {
+    handlers.on(
+        SyncQuery.Cutoff.class,
+        query -> new SyncResponse.Cutoff(cutoffMs.applyAsLong(query.domain())));
+    handlers.on(SyncQuery.Roots.class, query -> roots());
+    handlers.on(
+        SyncQuery.Level1.class,
+        query -> new SyncResponse.Hashes(trees.of(query.domain()).level1()));
+    handlers.on(SyncQuery.Leaves.class, this::leaves);
+    handlers.on(SyncQuery.Items.class, this::items);
+    handlers.on(SyncQuery.ByKey.class, this::byKey);
+    handlers.on(
+        SyncQuery.Digests.class,
+        query -> new SyncResponse.Digests(index.digests(query.domain()).of(query.ranges())));
+    handlers.on(SyncQuery.ShortKeys.class, this::shortKeys);
+    handlers.on(SyncQuery.ByShortKey.class, this::byShortKey);
+    handlers.on(SyncQuery.Scan.class, this::scan);
   }
 
   private SyncResponse.Roots roots() {

@@ -148,7 +148,7 @@ class ListedGroupsTest {
   private MembersPage members() {
     return ask(
         reader ->
-            reader.members(new Query.Members(network.node.key.address(), juniors.id(), 500, null)));
+            reader.ask(new Query.Members(network.node.key.address(), juniors.id(), 500, null)));
   }
 
   /** Null for a non-member. */
@@ -559,7 +559,7 @@ class ListedGroupsTest {
     await()
         .until(
             () ->
-                ask(reader -> reader.upkeep(upkeep))
+                ask(reader -> reader.ask(upkeep))
                     .equals(new ListedGroup.Upkeep(List.of(), List.of())));
 
     assertThat(
@@ -650,7 +650,7 @@ class ListedGroupsTest {
     await()
         .until(
             () ->
-                this.<ListedGroup.Upkeep>ask(reader -> reader.upkeep(query))
+                ask(reader -> reader.ask(query))
                     .equals(new ListedGroup.Upkeep(List.of(), List.of())));
   }
 
@@ -724,8 +724,7 @@ class ListedGroupsTest {
     Hash chat = ops.get(0).chat();
     List<MemberOp> unauthorized = new ArrayList<>();
     List<Hash> rosterHeads =
-        ask(reader ->
-                reader.members(new Query.Members(ada.address(), network.roster.id(), 1, null)))
+        ask(reader -> reader.ask(new Query.Members(ada.address(), network.roster.id(), 1, null)))
             .heads();
     for (int i = 0; i < 230; i++) {
       Address stranger = SigningKey.random().address();

@@ -7,7 +7,6 @@ import dev.parley.crypto.Signatures;
 import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.gossipsub.GossipOptions;
-import dev.parley.node.bus.OptionalReply;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.bus.Submission.Source;
@@ -71,9 +70,7 @@ class PrivatePeersTest {
     Message message = third.write(third.message(network.root, "hello"));
 
     network.cluster.until("gossip has brought it", 1_000, () -> first.has(message));
-    Identity identity =
-        ((OptionalReply.Profile) first.store.answer(new Query.IdentityOf(third.address())))
-            .identity();
+    Identity identity = first.store.answer(new Query.IdentityOf(third.address())).identity();
     assertThat(Signatures.nodeOf(identity)).isEqualTo(third.name());
     assertThat(NodeIdentity.decode(identity.blob()))
         .isEqualTo(

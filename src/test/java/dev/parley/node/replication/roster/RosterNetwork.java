@@ -247,7 +247,7 @@ final class RosterNetwork implements AutoCloseable {
     }
 
     List<Bytes> roots() {
-      return ((SyncResponse.Roots) store.answer(new SyncQuery.Roots())).roots();
+      return store.answer(new SyncQuery.Roots()).roots();
     }
 
     boolean has(SignedRecord record) {
@@ -333,9 +333,8 @@ final class RosterNetwork implements AutoCloseable {
     }
 
     @Override
-    @SuppressWarnings("unchecked")
-    public <T> Future<T> query(Query query) {
-      return Future.succeededFuture((T) store.answer(query));
+    public <T> Future<T> query(Query<T> query) {
+      return Future.succeededFuture(store.answer(query));
     }
 
     @Override

@@ -36,7 +36,7 @@ class RosterNodesTest {
         }
 
         @Override
-        public <T> Future<T> query(Query query) {
+        public <T> Future<T> query(Query<T> query) {
           throw new AssertionError(query);
         }
 

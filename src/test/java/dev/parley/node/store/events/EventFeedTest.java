@@ -141,8 +141,7 @@ class EventFeedTest {
 
     assertThat(stream.events).extracting(Event::isSilent).containsExactly(false, true);
     assertThat(stream.events.get(1).record().hlc()).isEqualTo(Hlc.of(NOW, 3));
-    assertThat(((Query.Arrivals.Page) store.reads.answer(new Query.Arrivals(exported))).records())
-        .isEmpty();
+    assertThat(store.reads.answer(new Query.Arrivals(exported)).records()).isEmpty();
   }
 
   private String cursorOf(long number) {

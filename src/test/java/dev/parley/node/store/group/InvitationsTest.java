@@ -187,9 +187,8 @@ class InvitationsTest {
     link(group, NONE);
     MemberOp inRoster = link(roster, NONE.with(Term.GROUP, group.id));
     Invitation.Offer offer =
-        (Invitation.Offer)
-            store.reads.answer(
-                new Query.InvitationOf(link, Bytes.of(Arrays.copyOf(group.id.view(), 16))));
+        store.reads.answer(
+            new Query.InvitationOf(link, Bytes.of(Arrays.copyOf(group.id.view(), 16))));
     assertThat(offer.network())
         .returns("Club", Invitation.Destination::title)
         .returns(1, Invitation.Destination::members);
@@ -359,7 +358,7 @@ class InvitationsTest {
   }
 
   private List<Hash> joinsOfNewAdmins() {
-    return ((RosterQuery.Ops) store.reads.answer(new RosterQuery.JoinsOfNewAdmins())).ids();
+    return store.reads.answer(new RosterQuery.JoinsOfNewAdmins()).ids();
   }
 
   @Test
@@ -483,7 +482,6 @@ class InvitationsTest {
   }
 
   private List<RosterStatus> rosterStatuses(Address... keys) {
-    return ((RosterStatus.Page) store.reads.answer(new Query.RosterStatusesOf(List.of(keys))))
-        .rosterStatuses();
+    return store.reads.answer(new Query.RosterStatusesOf(List.of(keys))).rosterStatuses();
   }
 }

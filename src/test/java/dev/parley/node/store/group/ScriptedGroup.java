@@ -1,6 +1,5 @@
 package dev.parley.node.store.group;
 
-import dev.parley.node.bus.GroupOpsPage;
 import dev.parley.node.bus.Invitation;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Query;
@@ -103,9 +102,7 @@ public final class ScriptedGroup {
 
   /** What clients get. */
   List<MemberOp> listed() {
-    return ((GroupOpsPage)
-            store.reads.answer(new Query.GroupOps(create.author(), id, 10_000, null)))
-        .ops();
+    return store.reads.answer(new Query.GroupOps(create.author(), id, 10_000, null)).ops();
   }
 
   List<Invitation> invitations(Address reader) {
@@ -113,6 +110,6 @@ public final class ScriptedGroup {
   }
 
   Invitation.Page page(Address reader, int limit, Address after) {
-    return (Invitation.Page) store.reads.answer(new Query.Invitations(reader, id, limit, after));
+    return store.reads.answer(new Query.Invitations(reader, id, limit, after));
   }
 }

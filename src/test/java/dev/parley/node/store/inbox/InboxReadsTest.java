@@ -211,7 +211,7 @@ class InboxReadsTest {
     Bytes after = null;
     do {
       ConversationsPage page =
-          (ConversationsPage) store.reads.answer(new Query.Conversations(user, only, limit, after));
+          store.reads.answer(new Query.Conversations(user, only, limit, after));
       assertThat(page.conversations()).hasSizeLessThanOrEqualTo(limit);
       List<Line> onPage = page.conversations().stream().map(row -> line(row, user)).toList();
       assertThat(onPage).isSortedAccordingTo(Comparator.comparingLong(Line::place).reversed());
@@ -222,8 +222,7 @@ class InboxReadsTest {
   }
 
   private ConversationsPage page(Address user, int limit, Bytes after) {
-    return (ConversationsPage)
-        store.reads.answer(new Query.Conversations(user, InboxFilter.ALL, limit, after));
+    return store.reads.answer(new Query.Conversations(user, InboxFilter.ALL, limit, after));
   }
 
   private Line line(Conversation row, Address user) {

@@ -1,6 +1,5 @@
 package dev.parley.node.store.inbox;
 
-import dev.parley.node.bus.ConversationsPage;
 import dev.parley.node.bus.Notification;
 import dev.parley.node.bus.Query;
 import dev.parley.node.store.Records;
@@ -62,8 +61,8 @@ final class Inboxes implements AutoCloseable {
 
   /** Whether the user's only conversation is accepted. */
   boolean isAccepted(Address user) {
-    Query query = new Query.Conversations(user, InboxFilter.ACCEPTED, 1, null);
-    return ((ConversationsPage) store.reads.answer(query)).conversations().get(0).accepted();
+    Query.Conversations query = new Query.Conversations(user, InboxFilter.ACCEPTED, 1, null);
+    return store.reads.answer(query).conversations().get(0).accepted();
   }
 
   void remove(Address author, Hash group, Address member) {
@@ -92,8 +91,8 @@ final class Inboxes implements AutoCloseable {
   }
 
   boolean notifies(Address user, Notification... news) {
-    Query query = new Query.ShouldNotify(user, List.of(news));
-    return !((Notification.Notices) store.reads.answer(query)).all().isEmpty();
+    Query.ShouldNotify query = new Query.ShouldNotify(user, List.of(news));
+    return !store.reads.answer(query).all().isEmpty();
   }
 
   @Override

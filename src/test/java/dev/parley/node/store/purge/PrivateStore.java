@@ -7,7 +7,6 @@ import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.bus.SyncQuery;
-import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.store.InlineStore;
 import dev.parley.node.store.Records;
 import dev.parley.node.store.Store;
@@ -142,14 +141,15 @@ final class PrivateStore implements AutoCloseable {
     return Stream.of(records)
         .filter(
             record -> {
-              Query query = new SyncQuery.ByKey(record.domain(), List.of(record.key()), 1);
-              return !((SyncResponse.Records) store.answer(query)).records().isEmpty();
+              SyncQuery.ByKey query =
+                  new SyncQuery.ByKey(record.domain(), List.of(record.key()), 1);
+              return !store.answer(query).records().isEmpty();
             })
         .toList();
   }
 
   long bytesOf(Address author) {
-    return (Long) store.answer(new Query.StoredBy(author));
+    return store.answer(new Query.StoredBy(author));
   }
 
   List<Path> undoFiles() {

@@ -13,9 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.bus.Conditions;
 import dev.parley.node.bus.Conversation;
-import dev.parley.node.bus.ConversationsPage;
 import dev.parley.node.bus.MessageRange;
-import dev.parley.node.bus.MessagesPage;
 import dev.parley.node.bus.OptionalReply;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Refusal;
@@ -86,9 +84,8 @@ class PurgeTest {
   }
 
   private List<Hash> inbox(Address user) {
-    Query query = new Query.Conversations(user, InboxFilter.ALL, 100, null);
-    return ((ConversationsPage) club.store.answer(query))
-        .conversations().stream().map(Conversation::chat).toList();
+    Query.Conversations query = new Query.Conversations(user, InboxFilter.ALL, 100, null);
+    return club.store.answer(query).conversations().stream().map(Conversation::chat).toList();
   }
 
   @Test
@@ -270,8 +267,8 @@ class PurgeTest {
 
     assertThat(club.bytesOf(BEN)).isPositive();
     assertThat(club.served(message, identity)).isEmpty();
-    Query page = new Query.Messages(CLEO, message.chat(), BEN, MessageRange.latest(10));
-    assertThat(((MessagesPage) club.store.answer(page)).messages()).isEmpty();
+    Query.Messages page = new Query.Messages(CLEO, message.chat(), BEN, MessageRange.latest(10));
+    assertThat(club.store.answer(page).messages()).isEmpty();
     assertThat(club.store.answer(new Query.IdentityOf(BEN)))
         .isEqualTo(new OptionalReply.Profile(null));
     Conditions needsIt = new Conditions(null, null, List.of(), message.key());

@@ -70,7 +70,7 @@ class PurgedFileRecordsTest {
   }
 
   private static List<FileRef> live(PrivateStore club) {
-    LiveFile.Page page = (LiveFile.Page) club.store.answer(new Query.LiveFiles(null, 10));
+    LiveFile.Page page = club.store.answer(new Query.LiveFiles(null, 10));
     return page.files().stream().map(LiveFile::ref).toList();
   }
 }

@@ -114,9 +114,8 @@ class CompareReadsTest {
   }
 
   private static Compare.Answer compare(TestStore store, List<Query.Messages> chats) {
-    return (Compare.Answer)
-        store.reads.answer(
-            new Compare(chats.stream().map(chat -> new Compare.Chat(chat, null)).toList()));
+    return store.reads.answer(
+        new Compare(chats.stream().map(chat -> new Compare.Chat(chat, null)).toList()));
   }
 
   private static Compare.Result listed(TestStore store, Query.Messages chat) {
@@ -128,9 +127,7 @@ class CompareReadsTest {
         MessageRange next =
             new MessageRange(null, before, range.fromMs(), range.toMs(), false, range.limit());
         MessagesPage page =
-            (MessagesPage)
-                store.reads.answer(
-                    new Query.Messages(chat.reader(), chat.chat(), chat.peer(), next));
+            store.reads.answer(new Query.Messages(chat.reader(), chat.chat(), chat.peer(), next));
         parts.add(new Compare.Part(page.messages().size(), hash(page.messages()), page.next()));
         before = page.next();
       } while (before != null);

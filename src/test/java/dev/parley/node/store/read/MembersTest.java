@@ -120,7 +120,7 @@ class MembersTest {
 
   @Test
   void a_former_member_cannot_list_the_members() {
-    Query query = new Query.Members(user(101), group, 10, null);
+    Query.Members query = new Query.Members(user(101), group, 10, null);
     assertThatThrownBy(() -> store.reads.answer(query)).isInstanceOf(RefusedQuery.class);
   }
 
@@ -144,7 +144,7 @@ class MembersTest {
   }
 
   private MembersPage page(int limit, Address after) {
-    return (MembersPage) store.reads.answer(new Query.Members(alice, group, limit, after));
+    return store.reads.answer(new Query.Members(alice, group, limit, after));
   }
 
   private MemberOp op(OpType type, Address target) {

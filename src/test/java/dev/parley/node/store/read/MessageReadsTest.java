@@ -168,7 +168,7 @@ class MessageReadsTest {
   }
 
   private MessagesPage page(Address reader, Hash chat, Address peer, MessageRange range) {
-    return (MessagesPage) store.reads.answer(new Query.Messages(reader, chat, peer, range));
+    return store.reads.answer(new Query.Messages(reader, chat, peer, range));
   }
 
   private static long time(Random random, List<Message> all) {

@@ -75,12 +75,12 @@ class ReaderVerticleTest {
 
   @Test
   void every_query_is_answered() {
-    MessagesPage messages = await(client.messages(messages(alice, Ids.dmChat(alice, bob), bob)));
+    MessagesPage messages = await(client.ask(messages(alice, Ids.dmChat(alice, bob), bob)));
     assertThat(messages.messages()).hasSize(1);
     ConversationsPage inbox =
-        await(client.conversations(new Query.Conversations(alice, InboxFilter.ALL, 10, null)));
+        await(client.ask(new Query.Conversations(alice, InboxFilter.ALL, 10, null)));
     assertThat(inbox.conversations()).hasSize(2);
-    MembersPage members = await(client.members(new Query.Members(alice, group, 10, null)));
+    MembersPage members = await(client.ask(new Query.Members(alice, group, 10, null)));
     assertThat(members.members()).hasSize(1);
     assertThat(await(client.kindOf(new Query.KindOf(group)))).isEqualTo(ChatKind.GROUP);
     assertThat(await(client.identityOf(new Query.IdentityOf(alice))).blob().at(0))
@@ -91,11 +91,11 @@ class ReaderVerticleTest {
 
   @Test
   void a_stranger_gets_the_same_answer_for_an_existing_and_an_unknown_group() {
-    Throwable strange = failure(client.messages(messages(bob, group, null)));
-    Throwable missing = failure(client.messages(messages(bob, Records.group(bob, 9), null)));
+    Throwable strange = failure(client.ask(messages(bob, group, null)));
+    Throwable missing = failure(client.ask(messages(bob, Records.group(bob, 9), null)));
     assertThat(Refusal.of(strange)).isEqualTo(Refusal.NOT_MEMBER);
     assertThat(missing).hasMessage(strange.getMessage());
-    assertThat(Refusal.of(failure(client.members(new Query.Members(bob, group, 10, null)))))
+    assertThat(Refusal.of(failure(client.ask(new Query.Members(bob, group, 10, null)))))
         .isEqualTo(Refusal.NOT_MEMBER);
   }
 

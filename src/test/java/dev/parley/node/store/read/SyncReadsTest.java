@@ -166,9 +166,8 @@ class SyncReadsTest {
     return ask(new SyncQuery.Scan(domain, rest, maxBytes));
   }
 
-  @SuppressWarnings("unchecked")
-  private <T> T ask(SyncQuery<?> query) {
-    return (T) store.sync.answer(query);
+  private <T extends SyncResponse> T ask(SyncQuery<T> query) {
+    return store.sync.answer(query);
   }
 
   private List<SignedRecord> of(Domain domain) {

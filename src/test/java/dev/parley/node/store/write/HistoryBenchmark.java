@@ -110,7 +110,7 @@ final class HistoryBenchmark {
       int dialog = random.nextInt(dialogs);
       Address reader = Records.user(dialog);
       Address peer = Records.user(dialog + 1);
-      Query page =
+      Query.Messages page =
           new Query.Messages(reader, Ids.dmChat(reader, peer), peer, MessageRange.latest(50));
       nanos -= threadNanos();
       store.reads.answer(page);
