@@ -35,6 +35,7 @@
     <groups>none() | smoke</groups>
     <excludedGroups>release,fuzz</excludedGroups>
     <skipTests>false</skipTests>
+    <skipSurefire>${skipTests}</skipSurefire>
     <parley.web.skip>false</parley.web.skip>
     <skipWebTests>${skipTests}</skipWebTests>
     <!-- The minutes without progress after which tests are stopped, in Java and in Node.js. -->
@@ -338,7 +339,6 @@
         <version>3.6.1</version>
         <configuration>
           <runOrder>alphabetical</runOrder>
-          <!-- The antrun execution "choose-test-plugin" sets this property. -->
           <skipTests>${skipSurefire}</skipTests>
           <trimStackTrace>false</trimStackTrace>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
@@ -472,29 +472,8 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
-        <!-- With exportAntProperties, 3.2.0 prints a warning for each property of this file. -->
         <version>3.1.0</version>
         <executions>
-          <execution>
-            <!--
-              If the build reaches Failsafe, the unit tests run there instead of in Surefire. So all tests share one
-              warm JVM, and a failed unit test does not end the build before the others have run.
-            -->
-            <id>choose-test-plugin</id>
-            <phase>initialize</phase>
-            <goals><goal>run</goal></goals>
-            <configuration>
-              <exportAntProperties>true</exportAntProperties>
-              <target>
-                <condition property="skipSurefire" else="false">
-                  <or>
-                    <istrue value="${skipTests}"/>
-                    <matches string="${sun.java.command}" pattern="\s(verify|install|deploy)(\s|$)"/>
-                  </or>
-                </condition>
-              </target>
-            </configuration>
-          </execution>
           <execution>
             <id>scalar</id>
             <phase>process-resources</phase>
@@ -566,7 +545,6 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <includes><include>**/*Test.java</include><include>**/*IT.java</include></includes>
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
           <trimStackTrace>false</trimStackTrace>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
@@ -632,7 +610,6 @@
       <properties>
         <groups>any() | none()</groups>
         <enforcer.skip>true</enforcer.skip>
-        <skipSurefire>false</skipSurefire>
       </properties>
       <build>
         <directory>target/incremental</directory>
@@ -699,8 +676,25 @@
       <activation><property><name>it.test</name></property></activation>
       <properties>
         <groups>any() | none()</groups>
+        <skipSurefire>true</skipSurefire>
         <skipWebTests>true</skipWebTests>
       </properties>
+    </profile>
+    <profile>
+      <!--
+        .ci/run lets Failsafe run the unit tests too. So all tests share one warm JVM, and a failed unit test does not
+        end the build before the others have run.
+      -->
+      <id>one-jvm</id>
+      <properties><skipSurefire>true</skipSurefire></properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration><includes><include>**/*Test.java</include><include>**/*IT.java</include></includes></configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- -Dbench=… generates the code that JMH runs; tests don't need it. -->
