@@ -38,3 +38,18 @@ jobs:
           name: test-reports-${{ matrix.java }}
           path: target/*-reports
           retention-days: 14
+
+  analysis:
+    name: Error Prone and NullAway
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: mvn -B -ntp -Perrorprone compile
