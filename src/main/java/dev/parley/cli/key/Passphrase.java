@@ -50,7 +50,8 @@ final class Passphrase {
     return first;
   }
 
-  private Optional<char[]> provided() {
+  /** The passphrase from the file or the environment. Call it once: the file may be a pipe. */
+  Optional<char[]> provided() {
     if (file.isPresent()) {
       return Optional.of(firstLine(file.get()).toCharArray());
     }

@@ -47,7 +47,9 @@ final class UnlockedKeys {
 
   private static final int NONCE_LENGTH = 12;
   private static final int TAG_BITS = 128;
-  private static final int ENTRY_LENGTH = NONCE_LENGTH + 32 + TAG_BITS / 8;
+  private static final int KEY_LENGTH = 32;
+  private static final int HASH_LENGTH = 32;
+  private static final int ENTRY_LENGTH = NONCE_LENGTH + KEY_LENGTH + HASH_LENGTH + TAG_BITS / 8;
 
   private static final int FOR_OTHERS = 0077;
 
@@ -79,8 +81,13 @@ final class UnlockedKeys {
     }
   }
 
-  /** The cached key of {@code keyFile}; empty if there is no entry or it is invalid in any way. */
-  Optional<SigningKey> find(byte[] keyFile) {
+  /**
+   * The cached key of {@code keyFile}; empty if there is no entry or it is invalid in any way.
+   *
+   * @param passphrase must be the right one if it is given, or a misconfigured script would work
+   *     until the entry expires
+   */
+  Optional<SigningKey> find(byte[] keyFile, Optional<char[]> passphrase) {
     if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
       return Optional.empty();
     }
@@ -90,7 +97,11 @@ final class UnlockedKeys {
           Files.newDirectoryStream(directory, id(keyFile) + "-*")) {
         for (Path entry : entries) {
           if (isCurrent(entry)) {
-            return Optional.of(SigningKey.of(decrypt(entry, keyFile)));
+            byte[] content = decrypt(entry, keyFile);
+            byte[] key = Arrays.copyOf(content, KEY_LENGTH);
+            boolean isRight =
+                passphrase.map(one -> Arrays.equals(content, content(key, one))).orElse(true);
+            return isRight ? Optional.of(SigningKey.of(key)) : Optional.empty();
           }
           Files.deleteIfExists(entry);
         }
@@ -102,7 +113,7 @@ final class UnlockedKeys {
   }
 
   /** Caches a key for the given time. Does nothing if that cannot be done safely. */
-  void keep(byte[] keyFile, SigningKey key, Duration time) {
+  void keep(byte[] keyFile, char[] passphrase, SigningKey key, Duration time) {
     long expiry = clock.instant().plus(time).getEpochSecond();
     Path entry = directory.resolve(id(keyFile) + "-" + expiry);
     try {
@@ -113,7 +124,7 @@ final class UnlockedKeys {
       if (!Files.getFileStore(directory).type().equals("tmpfs")) {
         return;
       }
-      byte[] content = encrypt(entry, keyFile, key.privateKey());
+      byte[] content = encrypt(entry, keyFile, content(key.privateKey(), passphrase));
       try (var out =
           Files.newByteChannel(
               entry,
@@ -163,13 +174,23 @@ final class UnlockedKeys {
     return left > 0 && left <= LONGEST.toSeconds();
   }
 
-  private static byte[] encrypt(Path entry, byte[] keyFile, byte[] key)
+  /** The plaintext of an entry: the key, and a hash of the passphrase that is salted with it. */
+  private static byte[] content(byte[] key, char[] passphrase) {
+    byte[] text = new String(passphrase).getBytes(StandardCharsets.UTF_8);
+    byte[] salted = ByteBuffer.allocate(key.length + text.length).put(key).put(text).array();
+    return ByteBuffer.allocate(KEY_LENGTH + HASH_LENGTH)
+        .put(key)
+        .put(hash("passphrase", salted))
+        .array();
+  }
+
+  private static byte[] encrypt(Path entry, byte[] keyFile, byte[] plaintext)
       throws InvalidCipherTextException {
     byte[] nonce = new byte[NONCE_LENGTH];
     new SecureRandom().nextBytes(nonce);
     byte[] content = Arrays.copyOf(nonce, ENTRY_LENGTH);
     ChaCha20Poly1305 cipher = cipher(true, entry, keyFile, nonce);
-    int length = cipher.processBytes(key, 0, key.length, content, NONCE_LENGTH);
+    int length = cipher.processBytes(plaintext, 0, plaintext.length, content, NONCE_LENGTH);
     cipher.doFinal(content, NONCE_LENGTH + length);
     return content;
   }
@@ -183,9 +204,10 @@ final class UnlockedKeys {
     }
     byte[] nonce = Arrays.copyOf(content, NONCE_LENGTH);
     ChaCha20Poly1305 cipher = cipher(false, entry, keyFile, nonce);
-    byte[] key = new byte[ENTRY_LENGTH];
-    int length = cipher.processBytes(content, NONCE_LENGTH, content.length - NONCE_LENGTH, key, 0);
-    return Arrays.copyOf(key, length + cipher.doFinal(key, length));
+    byte[] plaintext = new byte[ENTRY_LENGTH];
+    int length =
+        cipher.processBytes(content, NONCE_LENGTH, content.length - NONCE_LENGTH, plaintext, 0);
+    return Arrays.copyOf(plaintext, length + cipher.doFinal(plaintext, length));
   }
 
   /** Creates the cipher. The entry's name is authenticated, so nobody can extend the expiry. */
@@ -202,10 +224,10 @@ final class UnlockedKeys {
     return HexFormat.of().formatHex(hash("id", keyFile), 0, 16);
   }
 
-  private static byte[] hash(String purpose, byte[] keyFile) {
+  private static byte[] hash(String purpose, byte[] data) {
     ByteArrayOutputStream input = new ByteArrayOutputStream();
     input.writeBytes(("parley unlocked key " + purpose + "\n").getBytes(StandardCharsets.UTF_8));
-    input.writeBytes(keyFile);
+    input.writeBytes(data);
     return Keccak256.hash(input.toByteArray());
   }
 

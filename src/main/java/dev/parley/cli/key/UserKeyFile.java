@@ -133,11 +133,13 @@ public final class UserKeyFile {
     Duration keeping = keeping();
     Optional<UnlockedKeys> kept =
         keeping.isZero() ? Optional.empty() : UnlockedKeys.of(command.terminal());
-    return kept.flatMap(keys -> keys.find(wallet))
+    Optional<char[]> provided = passphrase().provided();
+    return kept.flatMap(keys -> keys.find(wallet, provided))
         .orElseGet(
             () -> {
-              SigningKey key = decrypt(wallet);
-              kept.ifPresent(keys -> keys.keep(wallet, key, keeping));
+              char[] passphrase = provided.orElseGet(passphrase()::existing);
+              SigningKey key = Wallet.decrypt(wallet, passphrase);
+              kept.ifPresent(keys -> keys.keep(wallet, passphrase, key, keeping));
               return key;
             });
   }

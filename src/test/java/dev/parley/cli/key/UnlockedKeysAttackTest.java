@@ -12,6 +12,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 class UnlockedKeysAttackTest {
 
   private static final byte[] KEY_FILE = "{the key file}".getBytes(StandardCharsets.UTF_8);
+  private static final char[] PASSPHRASE = "right".toCharArray();
   private static final Duration TIME = Duration.ofSeconds(30);
 
   private final SigningKey key = SigningKey.random();
@@ -36,7 +38,7 @@ class UnlockedKeysAttackTest {
     parent = Files.createTempDirectory(memory, "parley-test");
     directory = parent.resolve("keys");
     keys = new UnlockedKeys(directory, () -> now);
-    keys.keep(KEY_FILE, key, TIME);
+    keys.keep(KEY_FILE, PASSPHRASE, key, TIME);
   }
 
   @AfterEach
@@ -53,12 +55,19 @@ class UnlockedKeysAttackTest {
   }
 
   private void assertNotFound() {
-    assertThat(keys.find(KEY_FILE)).isEmpty();
+    assertThat(keys.find(KEY_FILE, Optional.empty())).isEmpty();
+  }
+
+  @Test
+  void a_passphrase_that_is_given_must_be_the_right_one() {
+    assertThat(keys.find(KEY_FILE, Optional.of("wrong".toCharArray()))).isEmpty();
+    assertThat(keys.find(KEY_FILE, Optional.of(PASSPHRASE))).isPresent();
   }
 
   @Test
   void the_owner_finds_the_key_until_it_is_forgotten() throws IOException {
-    assertThat(keys.find(KEY_FILE).orElseThrow().address()).isEqualTo(key.address());
+    assertThat(keys.find(KEY_FILE, Optional.empty()).orElseThrow().address())
+        .isEqualTo(key.address());
     keys.forget();
     assertNotFound();
   }
@@ -73,7 +82,7 @@ class UnlockedKeysAttackTest {
 
   @Test
   void a_replaced_key_file_has_no_unlocked_key() {
-    assertThat(keys.find("{another}".getBytes(StandardCharsets.UTF_8))).isEmpty();
+    assertThat(keys.find("{another}".getBytes(StandardCharsets.UTF_8), Optional.empty())).isEmpty();
   }
 
   @Test
@@ -107,10 +116,10 @@ class UnlockedKeysAttackTest {
       Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString(permissions));
       assertNotFound();
       Files.delete(entry());
-      keys.keep(KEY_FILE, key, TIME);
+      keys.keep(KEY_FILE, PASSPHRASE, key, TIME);
       assertThat(directory).isEmptyDirectory();
       Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
-      keys.keep(KEY_FILE, key, TIME);
+      keys.keep(KEY_FILE, PASSPHRASE, key, TIME);
     }
   }
 
