@@ -23,8 +23,8 @@ public final class Page {
   private static final String FILE_POLICY = "default-src 'none'; sandbox";
 
   /**
-   * The CSP of the web client's scripts, which applies to those that run as workers. A sandbox would
-   * give a worker an opaque origin, and so take WebCrypto from it.
+   * The CSP of the web client's scripts, which applies to those that run as workers. A sandbox
+   * would give a worker an opaque origin, and so take WebCrypto from it.
    */
   private static final String SCRIPT_POLICY = "default-src 'none'";
 
