@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class NodeCommandTest {
 
   @Test
-  void everyApiVerticleGetsItsOwnEventLoop() throws Exception {
+  void every_api_verticle_gets_its_own_event_loop() throws Exception {
     int verticles = VertxOptions.DEFAULT_EVENT_LOOP_POOL_SIZE + 1;
     Set<Thread> threads = ConcurrentHashMap.newKeySet();
     Vertx vertx = Vertx.vertx(NodeCommand.vertxOptions(verticles));
