@@ -67,13 +67,15 @@ class LauncherIT {
   private Path cache;
 
   @BeforeEach
-  void build() throws IOException {
+  void build() throws Exception {
     launcher = directory.resolve("a launcher");
     cache = directory.resolve("cache");
-    try (OutputStream out = Files.newOutputStream(launcher)) {
-      Files.copy(Path.of("src/main/sh/parley"), out);
-      Files.copy(Path.of(System.getProperty("parley.jar", "target/parley.jar")), out);
-    }
+    // Another process writes the file. If this JVM did, the child process of a concurrent test
+    // could inherit the open file, and Linux would refuse to execute it (ETXTBSY).
+    String jar = System.getProperty("parley.jar", "target/parley.jar");
+    String script = "cat src/main/sh/parley \"$1\" >\"$0\"";
+    assertThat(new ProcessBuilder("sh", "-c", script, launcher.toString(), jar).start().waitFor())
+        .isZero();
     assertThat(launcher.toFile().setExecutable(true)).isTrue();
     // At a low priority, the archiving would be starved by the tests that run in parallel.
     replaceNice("");
