@@ -343,5 +343,5 @@ test('the worker that encrypts chat keys has WebCrypto, which is several times f
     page.evaluate(url => void (window.boxes = new Worker(url)), path),
   ]);
 
-  assert.equal(await worker.evaluate(() => typeof crypto.subtle), 'object');
+  await expect.poll(() => worker.evaluate(() => typeof crypto.subtle)).toBe('object');
 });
