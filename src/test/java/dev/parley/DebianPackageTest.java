@@ -3,8 +3,8 @@ package dev.parley;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.node.backup.Restore;
 import dev.parley.node.config.NodeConfig;
+import dev.parley.node.config.NodeFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -125,12 +125,12 @@ class DebianPackageTest {
   void for_a_restore_it_starts_no_node_also_when_it_is_configured_again() throws Exception {
     assertThat(run(DPKG + "-i new.deb", "chat.example.org\nrestore\n")).contains("parley restore");
 
-    assertThat(Restore.isUnfinished(root.resolve("var/lib/parley"))).isTrue();
+    assertThat(NodeFiles.hasUnfinishedRestore(root.resolve("var/lib/parley"))).isTrue();
     assertThat(activeSettings()).contains("domain = \"chat.example.org\"", "join = \"\"");
     assertThat(calls()).noneMatch(call -> call.contains("start parley.service"));
 
     run("DEBCONF_RECONFIGURE=1 $DPKG_ROOT/var/lib/dpkg/info/parley.postinst configure 1.0", "\n\n");
-    assertThat(Restore.isUnfinished(root.resolve("var/lib/parley"))).isTrue();
+    assertThat(NodeFiles.hasUnfinishedRestore(root.resolve("var/lib/parley"))).isTrue();
     assertThat(calls()).noneMatch(call -> call.contains("start parley.service"));
   }
 

@@ -48,13 +48,14 @@ class LayersTest {
       HTTP_ENDPOINTS + " node.http node.push node.turn node.monitoring node.site";
 
   /**
-   * Each layer, with those that it may use beside the three of {@code base}. A layer is a package
+   * Each layer, with those that it may use beside the four of {@code base}. A layer is a package
    * with those of its sub-packages that are not listed here.
    */
   private static final Map<String, String> LAYERS =
       Map.ofEntries(
           Map.entry("base", ""),
           Map.entry("base.async", ""),
+          Map.entry("base.failure", ""),
           Map.entry("base.netty", ""),
           Map.entry("protocol", ""),
           Map.entry("crypto", "protocol"),
@@ -73,17 +74,17 @@ class LayersTest {
           Map.entry("node.replication.roster", REPLICATION + " crypto"),
           Map.entry("node.pool", "protocol node.bus"),
           Map.entry("node.http.request", "protocol crypto node.bus"),
-          Map.entry("node.http.server", "protocol crypto node.bus node.pool node.http.request"),
+          Map.entry(
+              "node.http.server",
+              "protocol crypto node.bus node.pool node.monitoring node.http.request"),
           Map.entry(
               "node.http.authentication",
               "protocol crypto node.bus node.http.request node.http.server"),
-          Map.entry("node.push", HTTP_ENDPOINTS),
-          Map.entry("node.turn", HTTP_ENDPOINTS),
-          Map.entry("node.monitoring", HTTP_ENDPOINTS),
-          Map.entry("node.site", HTTP_ENDPOINTS),
-          Map.entry(
-              "node.http",
-              HTTP_ENDPOINTS + " node.export node.push node.turn node.monitoring node.site"),
+          Map.entry("node.push", HTTP_ENDPOINTS + " node.http"),
+          Map.entry("node.turn", HTTP_ENDPOINTS + " node.http"),
+          Map.entry("node.monitoring", "protocol crypto node.bus"),
+          Map.entry("node.site", HTTP_ENDPOINTS + " node.http"),
+          Map.entry("node.http", HTTP_ENDPOINTS + " node.export node.monitoring"),
           Map.entry(
               "node",
               HTTP
@@ -139,7 +140,8 @@ class LayersTest {
   @ParameterizedTest(name = "{0} may use {1}")
   @MethodSource("layers")
   void a_package_uses_only_the_packages_listed_for_it(String name, String used) {
-    List<String> allowed = List.of((name + " base base.async base.netty " + used).split(" "));
+    List<String> allowed =
+        List.of((name + " base base.async base.failure base.netty " + used).split(" "));
 
     noClasses()
         .that(inLayers(List.of(name)))
@@ -197,6 +199,11 @@ class LayersTest {
   @Test
   void top_level_packages_have_no_cycle() {
     slices().matching(ROOT + "(*)..").should().beFreeOfCycles().check(classes);
+  }
+
+  @Test
+  void the_packages_of_the_node_have_no_cycle() {
+    slices().matching(ROOT + "node.(*)..").should().beFreeOfCycles().check(classes);
   }
 
   @Test

@@ -1,9 +1,9 @@
 package dev.parley.cli;
 
+import dev.parley.base.failure.FailureText;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.Failure;
-import dev.parley.node.config.FailureText;
 import dev.parley.node.site.DocumentationFiles;
 import java.io.IOException;
 import java.nio.file.Path;

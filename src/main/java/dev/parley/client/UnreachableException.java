@@ -5,7 +5,7 @@ import dev.parley.base.MalformedException;
 import dev.parley.base.ParleyException;
 import dev.parley.base.Stable;
 import dev.parley.base.TlsFailure;
-import dev.parley.base.netty.SocketFailures;
+import dev.parley.base.failure.SocketFailures;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.net.URI;

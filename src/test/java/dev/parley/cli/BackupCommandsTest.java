@@ -8,7 +8,7 @@ import dev.parley.cli.Shell.Result;
 import dev.parley.client.WriteConcern;
 import dev.parley.node.Parley;
 import dev.parley.node.TestNetwork;
-import dev.parley.node.backup.BackupOptions;
+import dev.parley.node.config.BackupOptions;
 import dev.parley.node.config.NodeOptions;
 import dev.parley.node.store.StoreInspection;
 import dev.parley.protocol.Hash;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.cli.Shell.Result;
 import dev.parley.node.Parley;
 import dev.parley.node.TestNetwork;
-import dev.parley.node.backup.Restore;
+import dev.parley.node.config.NodeFiles;
 import dev.parley.protocol.Role;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -135,7 +135,7 @@ class LostServerTest {
     Files.createDirectories(network.data("new").resolve("restoring"));
 
     assertThat(fails("restore", "--from", backups, "--data", data("new"))).contains("damaged");
-    assertThat(Restore.isUnfinished(network.data("new"))).isTrue();
+    assertThat(NodeFiles.hasUnfinishedRestore(network.data("new"))).isTrue();
   }
 
   @Test

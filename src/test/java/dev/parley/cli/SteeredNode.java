@@ -176,7 +176,6 @@ final class SteeredNode {
             address -> true,
             Integer.parseInt(port),
             certificate == null ? null : new PemTrustOptions().addCertPath(certificate));
-    return options.withHttp(
-        options.http().withPush(Copy.with(options.http().push(), "network", local)));
+    return options.withPush(Copy.with(options.push(), "network", local));
   }
 }

@@ -11,16 +11,12 @@ import dev.parley.node.files.FileDirectory;
 import dev.parley.node.files.FilesVerticle;
 import dev.parley.node.http.HttpOptions;
 import dev.parley.node.http.HttpService;
-import dev.parley.node.http.membership.AccessControlOptions;
-import dev.parley.node.http.operator.OperatorOptions;
+import dev.parley.node.http.TestNode;
 import dev.parley.node.http.server.RateLimit;
-import dev.parley.node.monitoring.NodeDescription;
 import dev.parley.node.store.Store;
 import dev.parley.node.store.db.StoreOptions;
 import dev.parley.protocol.NodeId;
 import dev.parley.protocol.records.SignedRecord;
-import io.micrometer.prometheusmetrics.PrometheusConfig;
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Vertx;
 import java.net.URI;
 import java.nio.file.Path;
@@ -28,7 +24,6 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 
 /** A node on a free port. */
@@ -57,18 +52,7 @@ public final class ApiNode implements AutoCloseable {
     files = await(vertx.deployVerticle(FilesVerticle.of(addresses, directory, store, kept)));
     HttpOptions options =
         HttpOptions.defaults().listenOn("127.0.0.1", port).withInstances(1).withRates(limit, limit);
-    NodeDescription node = new NodeDescription(peerId, "test", Map.of());
-    PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    http =
-        await(
-            HttpService.open(
-                vertx,
-                options,
-                node,
-                OperatorOptions.NONE,
-                AccessControlOptions.NONE,
-                clock,
-                meters));
+    http = TestNode.serve(vertx, options, peerId, clock);
     int bound = http.port();
     successor = () -> new ApiNode(kept, limit, clock, key, bound);
   }

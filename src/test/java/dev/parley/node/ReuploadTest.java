@@ -24,6 +24,7 @@ import dev.parley.node.backup.BackupProgress;
 import dev.parley.node.backup.Restore;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.Committed;
+import dev.parley.node.config.BackupOptions;
 import dev.parley.node.http.HandedBack;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -125,7 +126,7 @@ class ReuploadTest {
     BackupDirectory target =
         new BackupDirectory(Files.createDirectory(directory.resolve("backups")));
     return new BackupJob(data, data.resolve("node.key"), target, 0, InstantSource.system())
-        .run(BackupJob.KEEP_AS_BEFORE, BackupProgress.NONE)
+        .run(BackupOptions.KEEP_AS_BEFORE, BackupProgress.NONE)
         .backup();
   }
 

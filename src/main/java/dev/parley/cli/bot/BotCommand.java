@@ -2,8 +2,10 @@ package dev.parley.cli.bot;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.parley.base.HostPort;
 import dev.parley.base.MalformedException;
 import dev.parley.base.SecretFile;
+import dev.parley.base.failure.FailureText;
 import dev.parley.cli.key.DefaultNode;
 import dev.parley.cli.key.UserKeyFile;
 import dev.parley.cli.shell.Argument;
@@ -22,8 +24,6 @@ import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SharedRandom;
 import dev.parley.crypto.SigningKey;
 import dev.parley.crypto.Wallet;
-import dev.parley.node.config.FailureText;
-import dev.parley.node.config.HostPort;
 import dev.parley.node.http.server.LocalMachine;
 import dev.parley.protocol.Bytes;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package dev.parley.cli.bot;
 
+import dev.parley.base.HostPort;
 import dev.parley.base.netty.PortUnavailableException;
 import dev.parley.client.chat.ChatClientImpl;
-import dev.parley.node.config.HostPort;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.VerticleBase;

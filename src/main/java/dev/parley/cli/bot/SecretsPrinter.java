@@ -1,7 +1,7 @@
 package dev.parley.cli.bot;
 
+import dev.parley.base.HostPort;
 import dev.parley.cli.shell.Printable;
-import dev.parley.node.config.HostPort;
 import dev.parley.protocol.Hash;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;

@@ -3,6 +3,7 @@ package dev.parley.cli.bot;
 import static dev.parley.client.Procedures.await;
 
 import dev.parley.base.MalformedException;
+import dev.parley.base.failure.FailureText;
 import dev.parley.cli.shell.Printable;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatClientImpl;
@@ -11,7 +12,6 @@ import dev.parley.client.chat.OutboxImpl;
 import dev.parley.client.content.Content;
 import dev.parley.client.e2ee.NoEncryptionException;
 import dev.parley.client.files.FileUpload;
-import dev.parley.node.config.FailureText;
 import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
 import java.nio.ByteBuffer;

@@ -2,6 +2,7 @@ package dev.parley.cli.chat;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.parley.base.failure.FailureText;
 import dev.parley.cli.chat.text.ContentText;
 import dev.parley.cli.chat.text.GroupInfoText;
 import dev.parley.cli.chat.text.MessageLines;
@@ -27,7 +28,6 @@ import dev.parley.client.content.Mention;
 import dev.parley.client.devices.SharedSettings;
 import dev.parley.client.e2ee.NewReader;
 import dev.parley.client.events.LiveEventRecords.GroupChangeImpl;
-import dev.parley.node.config.FailureText;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;

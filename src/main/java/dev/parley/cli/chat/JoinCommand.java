@@ -1,6 +1,7 @@
 package dev.parley.cli.chat;
 
 import dev.parley.base.MalformedException;
+import dev.parley.base.failure.FailureText;
 import dev.parley.cli.chat.text.ListedGroupText;
 import dev.parley.cli.chat.text.Notices;
 import dev.parley.cli.key.DefaultNode;
@@ -21,7 +22,6 @@ import dev.parley.client.network.LinkRefusedException;
 import dev.parley.client.network.LinkRefusedException.Reason;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.crypto.JoinLink;
-import dev.parley.node.config.FailureText;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;

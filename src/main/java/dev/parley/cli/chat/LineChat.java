@@ -3,6 +3,7 @@ package dev.parley.cli.chat;
 import static dev.parley.cli.shell.Await.await;
 import static java.util.Objects.requireNonNull;
 
+import dev.parley.base.failure.FailureText;
 import dev.parley.cli.chat.text.ContentText;
 import dev.parley.cli.chat.text.ListedGroupText;
 import dev.parley.cli.chat.text.Notices;
@@ -26,7 +27,6 @@ import dev.parley.client.content.Markup;
 import dev.parley.client.files.FileDownload;
 import dev.parley.client.files.FileUpload;
 import dev.parley.client.network.GroupListing;
-import dev.parley.node.config.FailureText;
 import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package dev.parley.cli.chat;
 
+import dev.parley.base.failure.FailureText;
 import dev.parley.cli.chat.text.FetchText;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.BlockingClient;
@@ -8,7 +9,6 @@ import dev.parley.cli.shell.Failure;
 import dev.parley.cli.shell.Printable;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatPage;
-import dev.parley.node.config.FailureText;
 import dev.parley.protocol.Address;
 import java.time.Instant;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.parley.cli.chat;
 
+import dev.parley.base.failure.FailureText;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.BlockingClient;
 import dev.parley.cli.shell.Command;
@@ -12,7 +13,6 @@ import dev.parley.client.content.Attachment;
 import dev.parley.client.e2ee.MissingKeysException;
 import dev.parley.client.e2ee.NoEncryptionException;
 import dev.parley.client.files.FileUpload;
-import dev.parley.node.config.FailureText;
 import dev.parley.protocol.Hash;
 import java.io.IOException;
 import java.nio.file.Path;

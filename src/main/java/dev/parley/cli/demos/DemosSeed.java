@@ -1,12 +1,12 @@
 package dev.parley.cli.demos;
 
+import dev.parley.base.failure.FailureText;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.Failure;
 import dev.parley.compat.demos.proof.ProofKeys;
 import dev.parley.crypto.HexSecretFile;
 import dev.parley.crypto.UnusableKeyException;
-import dev.parley.node.config.FailureText;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;

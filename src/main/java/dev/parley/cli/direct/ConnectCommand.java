@@ -1,12 +1,12 @@
 package dev.parley.cli.direct;
 
+import dev.parley.base.HostPort;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.Await;
 import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.LineConsole;
 import dev.parley.compat.direct.DirectClient;
 import dev.parley.compat.direct.DirectOptions;
-import dev.parley.node.config.HostPort;
 import io.vertx.core.Vertx;
 import java.util.concurrent.Callable;
 

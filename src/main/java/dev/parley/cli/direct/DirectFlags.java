@@ -1,11 +1,11 @@
 package dev.parley.cli.direct;
 
+import dev.parley.base.HostPort;
 import dev.parley.cli.key.UserKeyFile;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.LineConsole;
 import dev.parley.compat.direct.DirectOptions;
-import dev.parley.node.config.HostPort;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 

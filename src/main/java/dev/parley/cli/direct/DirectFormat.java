@@ -1,5 +1,6 @@
 package dev.parley.cli.direct;
 
+import dev.parley.base.HostPort;
 import dev.parley.cli.shell.Printable;
 import dev.parley.compat.direct.DirectEvent;
 import dev.parley.compat.direct.DirectEvent.Damaged;
@@ -9,7 +10,6 @@ import dev.parley.compat.direct.DirectEvent.NotProven;
 import dev.parley.compat.direct.DirectEvent.ParleyFound;
 import dev.parley.compat.direct.DirectEvent.Proven;
 import dev.parley.compat.direct.DirectSession;
-import dev.parley.node.config.HostPort;
 import dev.parley.protocol.Address;
 import io.netty.util.NetUtil;
 import io.vertx.core.net.SocketAddress;

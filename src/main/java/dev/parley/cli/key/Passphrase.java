@@ -1,9 +1,9 @@
 package dev.parley.cli.key;
 
+import dev.parley.base.failure.FailureText;
 import dev.parley.cli.shell.Failure;
 import dev.parley.cli.shell.Terminal;
 import dev.parley.client.chat.Account;
-import dev.parley.node.config.FailureText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,6 @@
 package dev.parley.cli.key;
 
+import dev.parley.base.failure.FailureText;
 import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.Failure;
 import dev.parley.cli.shell.NativeLibraries;
@@ -8,7 +9,6 @@ import dev.parley.client.chat.Account;
 import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.crypto.SigningKey;
 import dev.parley.crypto.Wallet;
-import dev.parley.node.config.FailureText;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.json.jackson.JacksonCodec;

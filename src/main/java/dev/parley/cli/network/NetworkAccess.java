@@ -2,6 +2,7 @@ package dev.parley.cli.network;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.parley.base.failure.FailureText;
 import dev.parley.cli.key.DefaultNode;
 import dev.parley.cli.key.UserKeyFile;
 import dev.parley.cli.shell.Argument;
@@ -13,7 +14,6 @@ import dev.parley.client.ClientOptions;
 import dev.parley.client.chat.Account;
 import dev.parley.crypto.HexSecretFile;
 import dev.parley.crypto.SigningKey;
-import dev.parley.node.config.FailureText;
 import dev.parley.node.config.UrlFile;
 import dev.parley.node.membership.RootKeyFile;
 import java.io.IOException;

@@ -9,7 +9,7 @@ import dev.parley.cli.shell.Printable;
 import dev.parley.node.backup.Backup;
 import dev.parley.node.backup.BackupDirectory;
 import dev.parley.node.backup.BackupJob;
-import dev.parley.node.backup.BackupOptions;
+import dev.parley.node.config.BackupOptions;
 import dev.parley.node.config.DataSettings;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

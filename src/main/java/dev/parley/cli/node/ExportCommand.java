@@ -4,12 +4,12 @@ import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.LateInit;
 import dev.parley.base.SecretFile;
+import dev.parley.base.failure.FailureText;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.Failure;
 import dev.parley.cli.shell.Progress;
 import dev.parley.node.Parley;
-import dev.parley.node.config.FailureText;
 import dev.parley.node.config.NodeOptions;
 import dev.parley.node.export.ExportWriter;
 import dev.parley.node.export.FeedWriter;

@@ -2,6 +2,7 @@ package dev.parley.cli.node;
 
 import dev.parley.base.DiskSpace;
 import dev.parley.base.Sizes;
+import dev.parley.base.failure.FailureText;
 import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.Command;
@@ -12,7 +13,6 @@ import dev.parley.crypto.Signatures;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Submission;
 import dev.parley.node.config.DataSettings;
-import dev.parley.node.config.FailureText;
 import dev.parley.node.config.NodeFiles;
 import dev.parley.node.config.NodeOptions;
 import dev.parley.node.export.ExportReader;

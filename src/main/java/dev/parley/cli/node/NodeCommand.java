@@ -1,5 +1,6 @@
 package dev.parley.cli.node;
 
+import dev.parley.base.HostPort;
 import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.Command;
@@ -10,7 +11,6 @@ import dev.parley.cli.shell.StandardOutput;
 import dev.parley.node.Parley;
 import dev.parley.node.cluster.Cluster;
 import dev.parley.node.config.ExtensionProvider;
-import dev.parley.node.config.HostPort;
 import dev.parley.node.config.NodeConfig;
 import dev.parley.node.config.NodeOptions;
 import dev.parley.node.config.NodeRole;

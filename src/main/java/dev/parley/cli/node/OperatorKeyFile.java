@@ -3,6 +3,7 @@ package dev.parley.cli.node;
 import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.MalformedException;
+import dev.parley.base.failure.FailureText;
 import dev.parley.cli.key.UserKeyFile;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.Command;
@@ -11,7 +12,6 @@ import dev.parley.cli.shell.Failure;
 import dev.parley.client.ApiException;
 import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.keys.HostKeyFile;
-import dev.parley.node.config.FailureText;
 import dev.parley.node.config.OperatorKey;
 import java.io.IOException;
 import java.net.URI;

@@ -1,6 +1,6 @@
 package dev.parley.cli.shell;
 
-import dev.parley.node.config.FailureText;
+import dev.parley.base.failure.FailureText;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;

@@ -1,6 +1,6 @@
 package dev.parley.compat.direct;
 
-import dev.parley.base.netty.SocketFailures;
+import dev.parley.base.failure.SocketFailures;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

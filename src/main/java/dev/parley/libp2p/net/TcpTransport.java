@@ -1,8 +1,8 @@
 package dev.parley.libp2p.net;
 
+import dev.parley.base.failure.SocketFailures;
 import dev.parley.base.netty.NettyContext;
 import dev.parley.base.netty.PortUnavailableException;
-import dev.parley.base.netty.SocketFailures;
 import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;

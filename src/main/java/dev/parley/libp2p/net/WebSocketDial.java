@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.parley.base.HttpsProxy;
 import dev.parley.base.LateInit;
 import dev.parley.base.TlsFailure;
-import dev.parley.base.netty.SocketFailures;
+import dev.parley.base.failure.SocketFailures;
 import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;

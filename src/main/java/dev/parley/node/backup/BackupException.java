@@ -1,6 +1,6 @@
 package dev.parley.node.backup;
 
-import dev.parley.node.config.FailureText;
+import dev.parley.base.failure.FailureText;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 

@@ -6,6 +6,7 @@ import dev.parley.base.DiskSpace;
 import dev.parley.base.SecretFile;
 import dev.parley.libp2p.keys.HostKeyFile;
 import dev.parley.node.Parley;
+import dev.parley.node.config.BackupOptions;
 import dev.parley.node.config.NodeOptions;
 import dev.parley.node.store.db.DiskGuard;
 import dev.parley.node.store.db.PinnedFiles;
@@ -34,9 +35,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record BackupJob(
     Path data, Path keyFile, BackupDirectory target, long minFreeDiskBytes, InstantSource clock) {
-
-  /** Keeps as many backups as the previous run did, which may have been one of the schedule. */
-  public static final int KEEP_AS_BEFORE = 0;
 
   /**
    * A finished backup.
@@ -134,7 +132,7 @@ public record BackupJob(
               node));
     }
     int usual = before == null ? BackupOptions.NONE.keep() : before.keep();
-    int keep = wanted == KEEP_AS_BEFORE ? usual : wanted;
+    int keep = wanted == BackupOptions.KEEP_AS_BEFORE ? usual : wanted;
     Instant time = clock.instant().truncatedTo(ChronoUnit.MILLIS);
     List<String> notes = new ArrayList<>();
     Transfer transfer = new Transfer(progress);

@@ -3,8 +3,9 @@ package dev.parley.node.backup;
 import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.Sizes;
+import dev.parley.base.failure.FailureText;
 import dev.parley.node.bus.Warning.Code;
-import dev.parley.node.config.FailureText;
+import dev.parley.node.config.BackupOptions;
 import dev.parley.node.config.NodeOptions;
 import dev.parley.node.store.db.Warnings;
 import java.nio.file.Files;

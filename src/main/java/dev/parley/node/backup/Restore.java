@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.parley.base.DiskSpace;
 import dev.parley.base.Sizes;
 import dev.parley.node.backup.Manifest.Entry;
+import dev.parley.node.config.NodeFiles;
 import dev.parley.node.files.FileDirectory;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -28,8 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class Restore {
 
   private static final String ROOT = "root";
-  private static final String UNFINISHED = "restoring";
-  private static final Set<String> IGNORED = Set.of(UNFINISHED, "lost+found");
+  private static final Set<String> IGNORED = Set.of(NodeFiles.RESTORE_MARKER, "lost+found");
 
   /** The backup and its manifest are null if only the keys are restored. */
   private final @Nullable Backup backup;
@@ -46,12 +46,7 @@ public final class Restore {
     this.manifest = backup == null ? null : backup.manifest();
     this.keys = keys;
     this.data = data;
-    this.unfinished = data.resolve(UNFINISHED);
-  }
-
-  /** Whether a restore into this data directory is running, or was interrupted. */
-  public static boolean isUnfinished(Path data) {
-    return Files.exists(data.resolve(UNFINISHED));
+    this.unfinished = data.resolve(NodeFiles.RESTORE_MARKER);
   }
 
   /**
@@ -106,7 +101,7 @@ public final class Restore {
     Owner heir = wasRoots && manifest != null ? Owner.named(manifest.owner(), data) : original;
     // An existing marker folder may be there to stop the node from creating a network, so it is
     // kept after a failure.
-    boolean wasUnfinished = isUnfinished(data);
+    boolean wasUnfinished = NodeFiles.hasUnfinishedRestore(data);
     PrivateFiles.createDirectory(unfinished);
     Path lockFile = unfinished.resolve("lock");
     try (FileChannel lock = Directories.tryLock(lockFile)) {

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.MalformedException;
 import dev.parley.base.SecretFile;
-import dev.parley.node.config.FailureText;
+import dev.parley.base.failure.FailureText;
 import dev.parley.node.http.tls.CertifiedKey;
 import dev.parley.node.http.tls.HttpsOptions;
 import io.vertx.core.json.JsonObject;

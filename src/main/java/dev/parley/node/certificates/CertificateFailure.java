@@ -1,7 +1,7 @@
 package dev.parley.node.certificates;
 
+import dev.parley.base.failure.FailureText;
 import dev.parley.node.bus.Warning;
-import dev.parley.node.config.FailureText;
 import java.nio.file.Path;
 
 /**

@@ -2,9 +2,9 @@ package dev.parley.node.certificates;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.parley.base.failure.FailureText;
 import dev.parley.node.CannotStartException;
 import dev.parley.node.bus.Warning;
-import dev.parley.node.config.FailureText;
 import dev.parley.node.http.server.FormerUrls;
 import dev.parley.node.http.tls.Certificates;
 import dev.parley.node.http.tls.HttpsOptions;

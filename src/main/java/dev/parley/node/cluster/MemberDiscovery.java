@@ -1,6 +1,6 @@
 package dev.parley.node.cluster;
 
-import dev.parley.node.config.HostPort;
+import dev.parley.base.HostPort;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;

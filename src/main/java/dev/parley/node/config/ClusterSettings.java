@@ -2,6 +2,8 @@ package dev.parley.node.config;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.parley.base.HostPort;
+import dev.parley.base.failure.FailureText;
 import dev.parley.crypto.UnusableKeyException;
 import dev.parley.node.cluster.ClusterOptions;
 import dev.parley.node.cluster.ClusterSecret;

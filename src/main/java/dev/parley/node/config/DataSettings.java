@@ -4,8 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.Contract;
 import dev.parley.node.InvalidSettingException;
-import dev.parley.node.backup.BackupJob;
-import dev.parley.node.backup.BackupOptions;
 import dev.parley.node.store.db.StoreOptions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -124,7 +122,7 @@ public final class DataSettings {
     boolean isSet = settings.has("backup.keep") && backups() != null;
     return isSet && isSame(directory, requireNonNull(backups()))
         ? backup.keep()
-        : BackupJob.KEEP_AS_BEFORE;
+        : BackupOptions.KEEP_AS_BEFORE;
   }
 
   public long minFreeDiskBytes() {

@@ -1,5 +1,6 @@
 package dev.parley.node.config;
 
+import dev.parley.base.HostPort;
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.peers.Reach;
 import dev.parley.node.http.HttpOptions;

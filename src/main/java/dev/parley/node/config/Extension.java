@@ -1,5 +1,6 @@
 package dev.parley.node.config;
 
+import dev.parley.base.HostPort;
 import dev.parley.libp2p.keys.PrivateKey;
 import dev.parley.node.bus.Warning;
 import io.micrometer.core.instrument.MeterRegistry;

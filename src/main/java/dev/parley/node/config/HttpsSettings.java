@@ -1,11 +1,12 @@
 package dev.parley.node.config;
 
+import dev.parley.base.HostPort;
+import dev.parley.base.failure.FailureText;
 import dev.parley.base.netty.PortUnavailableException;
 import dev.parley.node.CannotStartException;
 import dev.parley.node.InvalidSettingException;
 import dev.parley.node.http.HttpOptions;
 import dev.parley.node.http.tls.HttpsOptions;
-import dev.parley.node.push.PushOptions;
 import io.netty.util.NetUtil;
 import java.net.IDN;
 import java.net.InetAddress;
@@ -96,8 +97,7 @@ public final class HttpsSettings {
         result = result.withUrl(https.url(https.port()));
       }
     }
-    PushOptions push = options.http().push().withDefaultContact(result.membership().url());
-    return result.withHttp(options.http().withPush(push));
+    return result.withPush(options.push().withDefaultContact(result.membership().url()));
   }
 
   private static void requireNoConflict(HttpOptions http) {

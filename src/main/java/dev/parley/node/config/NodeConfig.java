@@ -5,8 +5,9 @@ import static java.util.Objects.requireNonNull;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
+import dev.parley.base.HostPort;
+import dev.parley.base.failure.FailureText;
 import dev.parley.node.InvalidSettingException;
-import dev.parley.node.backup.BackupOptions;
 import dev.parley.node.cluster.ClusterOptions;
 import dev.parley.node.http.HttpOptions;
 import dev.parley.node.http.HttpOptions.OperationsListener;
@@ -286,6 +287,8 @@ public record NodeConfig(
         keyFile(settings, data),
         ownRoles(roles),
         http(settings),
+        push(settings, PushOptions.DEFAULT),
+        TurnSettings.read(settings),
         store(settings, data),
         BackupOptions.read(settings),
         P2pSettings.read(settings),
@@ -350,11 +353,9 @@ public record NodeConfig(
         settings.list("http.cors_origins", defaults.corsOrigins()),
         otherNodes(settings),
         settings.flag("http.show_peers", defaults.showPeers()),
-        push(settings, defaults.push()),
         operations(settings, new HostPort(host, port)),
         https,
-        pool(settings),
-        TurnSettings.read(settings));
+        pool(settings));
   }
 
   /** Reads the pool settings. Errors omit the secret's value. */

@@ -1,11 +1,11 @@
 package dev.parley.node.config;
 
 import dev.parley.base.MalformedException;
+import dev.parley.base.failure.FailureText;
 import dev.parley.libp2p.keys.HostKeyFile;
 import dev.parley.libp2p.keys.KeyType;
 import dev.parley.libp2p.keys.PrivateKey;
 import dev.parley.node.CannotStartException;
-import dev.parley.node.backup.Restore;
 import dev.parley.node.store.db.Repair;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -23,11 +23,19 @@ public final class NodeFiles {
 
   private static final Logger LOG = LoggerFactory.getLogger(NodeFiles.class);
 
+  /** Exists in a data directory until a restore into it has finished. */
+  public static final String RESTORE_MARKER = "restoring";
+
   private NodeFiles() {}
+
+  /** Whether a restore into this data directory is running, or was interrupted. */
+  public static boolean hasUnfinishedRestore(Path data) {
+    return Files.exists(data.resolve(RESTORE_MARKER));
+  }
 
   /** Creates the data directory if it is missing. Only its owner may read the messages in it. */
   public static void requireDirectory(Path data) {
-    if (Restore.isUnfinished(data)) {
+    if (hasUnfinishedRestore(data)) {
       throw new CannotStartException(
           CannotStartException.Reason.STORAGE,
           String.format(

@@ -4,12 +4,13 @@ import dev.parley.crypto.JoinLink;
 import dev.parley.node.InvalidSettingException;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
-import dev.parley.node.backup.BackupOptions;
 import dev.parley.node.http.HttpOptions;
 import dev.parley.node.http.operator.LogControl;
 import dev.parley.node.membership.MembershipOptions;
 import dev.parley.node.membership.NetworkFile;
+import dev.parley.node.push.PushOptions;
 import dev.parley.node.store.db.StoreOptions;
+import dev.parley.node.turn.TurnOptions;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * @param keyFile the file of the node's key, created on the first start
  * @param roles the parts of the node that this process runs; may be empty if it has an extension
  * @param http options of the HTTP server
+ * @param push notifications of browsers whose web client is closed
+ * @param turn the TURN server for calls
  * @param store options of the store
  * @param backup the backups that the node makes by itself
  * @param network options of the peer-to-peer part
@@ -46,6 +50,8 @@ public record NodeOptions(
     Path keyFile,
     Set<NodeRole> roles,
     HttpOptions http,
+    PushOptions push,
+    TurnOptions turn,
     StoreOptions store,
     BackupOptions backup,
     NetworkOptions network,
@@ -70,6 +76,8 @@ public record NodeOptions(
         data.resolve(DataSettings.KEY_FILE),
         NodeRole.DEFAULT,
         HttpOptions.defaults(),
+        PushOptions.DEFAULT,
+        TurnOptions.NONE,
         StoreOptions.at(database(data)),
         BackupOptions.NONE,
         NetworkOptions.DEFAULT,
@@ -95,71 +103,23 @@ public record NodeOptions(
   }
 
   public NodeOptions withHttp(HttpOptions http) {
-    return new NodeOptions(
-        data,
-        keyFile,
-        roles,
-        http,
-        store,
-        backup,
-        network,
-        membership,
-        extensions,
-        operators,
-        log,
-        clock,
-        meterRegistry);
+    return with(copy -> copy.http = http);
+  }
+
+  public NodeOptions withPush(PushOptions push) {
+    return with(copy -> copy.push = push);
   }
 
   public NodeOptions withStore(StoreOptions store) {
-    return new NodeOptions(
-        data,
-        keyFile,
-        roles,
-        http,
-        store,
-        backup,
-        network,
-        membership,
-        extensions,
-        operators,
-        log,
-        clock,
-        meterRegistry);
+    return with(copy -> copy.store = store);
   }
 
   public NodeOptions withBackup(BackupOptions backup) {
-    return new NodeOptions(
-        data,
-        keyFile,
-        roles,
-        http,
-        store,
-        backup,
-        network,
-        membership,
-        extensions,
-        operators,
-        log,
-        clock,
-        meterRegistry);
+    return with(copy -> copy.backup = backup);
   }
 
   public NodeOptions withNetwork(NetworkOptions network) {
-    return new NodeOptions(
-        data,
-        keyFile,
-        roles,
-        http,
-        store,
-        backup,
-        network,
-        membership,
-        extensions,
-        operators,
-        log,
-        clock,
-        meterRegistry);
+    return with(copy -> copy.network = network);
   }
 
   @Override
@@ -192,142 +152,83 @@ public record NodeOptions(
   }
 
   public NodeOptions withMembership(MembershipOptions membership) {
-    return new NodeOptions(
-        data,
-        keyFile,
-        roles,
-        http,
-        store,
-        backup,
-        network,
-        membership,
-        extensions,
-        operators,
-        log,
-        clock,
-        meterRegistry);
+    return with(copy -> copy.membership = membership);
   }
 
   public NodeOptions withExtensions(List<Extension> extensions) {
-    return new NodeOptions(
-        data,
-        keyFile,
-        roles,
-        http,
-        store,
-        backup,
-        network,
-        membership,
-        extensions,
-        operators,
-        log,
-        clock,
-        meterRegistry);
+    return with(copy -> copy.extensions = extensions);
   }
 
   @Override
   public NodeOptions withOperators(List<Address> operators) {
-    return new NodeOptions(
-        data,
-        keyFile,
-        roles,
-        http,
-        store,
-        backup,
-        network,
-        membership,
-        extensions,
-        operators,
-        log,
-        clock,
-        meterRegistry);
+    return with(copy -> copy.operators = operators);
   }
 
   public NodeOptions withLog(@Nullable LogControl log) {
-    return new NodeOptions(
-        data,
-        keyFile,
-        roles,
-        http,
-        store,
-        backup,
-        network,
-        membership,
-        extensions,
-        operators,
-        log,
-        clock,
-        meterRegistry);
+    return with(copy -> copy.log = log);
   }
 
   @Override
   public NodeOptions withKeyFile(Path keyFile) {
-    return new NodeOptions(
-        data,
-        keyFile,
-        roles,
-        http,
-        store,
-        backup,
-        network,
-        membership,
-        extensions,
-        operators,
-        log,
-        clock,
-        meterRegistry);
+    return with(copy -> copy.keyFile = keyFile);
   }
 
   public NodeOptions withRoles(Set<NodeRole> roles) {
-    return new NodeOptions(
-        data,
-        keyFile,
-        roles,
-        http,
-        store,
-        backup,
-        network,
-        membership,
-        extensions,
-        operators,
-        log,
-        clock,
-        meterRegistry);
+    return with(copy -> copy.roles = roles);
   }
 
   @Override
   public NodeOptions withClock(InstantSource clock) {
-    return new NodeOptions(
-        data,
-        keyFile,
-        roles,
-        http,
-        store,
-        backup,
-        network,
-        membership,
-        extensions,
-        operators,
-        log,
-        clock,
-        meterRegistry);
+    return with(copy -> copy.clock = clock);
   }
 
   @Override
   public NodeOptions withMeterRegistry(MeterRegistry meterRegistry) {
-    return new NodeOptions(
-        data,
-        keyFile,
-        roles,
-        http,
-        store,
-        backup,
-        network,
-        membership,
-        extensions,
-        operators,
-        log,
-        clock,
-        meterRegistry);
+    return with(copy -> copy.meterRegistry = meterRegistry);
+  }
+
+  private NodeOptions with(Consumer<Copy> change) {
+    Copy copy = new Copy();
+    change.accept(copy);
+    return copy.toOptions();
+  }
+
+  /** A mutable copy of the options, for the {@code with} methods. */
+  private final class Copy {
+
+    Path data = data();
+    Path keyFile = keyFile();
+    Set<NodeRole> roles = roles();
+    HttpOptions http = http();
+    PushOptions push = push();
+    TurnOptions turn = turn();
+    StoreOptions store = store();
+    BackupOptions backup = backup();
+    NetworkOptions network = network();
+    MembershipOptions membership = membership();
+    List<Extension> extensions = extensions();
+    List<Address> operators = operators();
+    @Nullable LogControl log = log();
+    InstantSource clock = clock();
+    @Nullable MeterRegistry meterRegistry = meterRegistry();
+
+    NodeOptions toOptions() {
+      return new NodeOptions(
+          data,
+          keyFile,
+          roles,
+          http,
+          push,
+          turn,
+          store,
+          backup,
+          network,
+          membership,
+          extensions,
+          operators,
+          log,
+          clock,
+          meterRegistry);
+    }
   }
 }

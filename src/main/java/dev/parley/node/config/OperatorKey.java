@@ -2,6 +2,7 @@ package dev.parley.node.config;
 
 import dev.parley.base.MalformedException;
 import dev.parley.base.SecretFile;
+import dev.parley.base.failure.FailureText;
 import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.keys.PrivateKey;
 import dev.parley.node.CannotStartException;

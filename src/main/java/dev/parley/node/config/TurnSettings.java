@@ -2,6 +2,8 @@ package dev.parley.node.config;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.parley.base.HostPort;
+import dev.parley.base.failure.FailureText;
 import dev.parley.node.InvalidSettingException;
 import dev.parley.node.turn.TurnOptions;
 import dev.parley.node.turn.TurnUrl;

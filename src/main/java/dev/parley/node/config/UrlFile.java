@@ -1,5 +1,7 @@
 package dev.parley.node.config;
 
+import dev.parley.base.HostPort;
+import dev.parley.base.failure.FailureText;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;

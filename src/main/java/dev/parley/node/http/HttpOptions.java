@@ -7,8 +7,6 @@ import dev.parley.node.http.server.LocalMachine;
 import dev.parley.node.http.server.RateLimit;
 import dev.parley.node.http.tls.HttpsOptions;
 import dev.parley.node.pool.PoolOptions;
-import dev.parley.node.push.PushOptions;
-import dev.parley.node.turn.TurnOptions;
 import dev.parley.protocol.Access;
 import java.util.List;
 import java.util.function.Consumer;
@@ -34,11 +32,9 @@ import org.jspecify.annotations.Nullable;
  *     this machine's if the server {@linkplain #isLocal is local}
  * @param otherNodes where clients go on when this node fails, unless it is private; none
  * @param showPeers whether {@code GET /node} shows the peers' identities to everybody; off
- * @param push notifications of browsers whose web client is closed
  * @param operations a separate port for metrics and health; null to serve no metrics
  * @param https a second port, with TLS; off
  * @param pool what a node behind a load balancer needs; nothing
- * @param turn the TURN server for calls; none
  */
 public record HttpOptions(
     boolean listens,
@@ -55,11 +51,9 @@ public record HttpOptions(
     List<String> corsOrigins,
     List<OtherNode> otherNodes,
     boolean showPeers,
-    PushOptions push,
     @Nullable OperationsListener operations,
     HttpsOptions https,
-    PoolOptions pool,
-    TurnOptions turn) {
+    PoolOptions pool) {
 
   private static final long INSTANCE_HEAP = 64 << 20;
 
@@ -99,11 +93,9 @@ public record HttpOptions(
         List.of(),
         List.of(),
         false,
-        PushOptions.DEFAULT,
         null,
         HttpsOptions.OFF,
-        PoolOptions.NONE,
-        TurnOptions.NONE);
+        PoolOptions.NONE);
   }
 
   /**
@@ -127,7 +119,7 @@ public record HttpOptions(
   }
 
   /** Whether the metrics have a listener that other machines can reach. */
-  boolean exposesMetrics() {
+  public boolean exposesMetrics() {
     return operations != null && !LocalMachine.isHost(operations.host());
   }
 
@@ -168,20 +160,12 @@ public record HttpOptions(
         });
   }
 
-  public HttpOptions withPush(PushOptions push) {
-    return with(copy -> copy.push = push);
-  }
-
   public HttpOptions withOperations(OperationsListener operations) {
     return with(copy -> copy.operations = operations);
   }
 
   public HttpOptions withHttps(HttpsOptions https) {
     return with(copy -> copy.https = https);
-  }
-
-  public HttpOptions withTurn(TurnOptions turn) {
-    return with(copy -> copy.turn = turn);
   }
 
   private static void checkPort(int port) {
@@ -212,11 +196,9 @@ public record HttpOptions(
     List<String> corsOrigins = corsOrigins();
     List<OtherNode> otherNodes = otherNodes();
     boolean showPeers = showPeers();
-    PushOptions push = push();
     @Nullable OperationsListener operations = operations();
     HttpsOptions https = https();
     PoolOptions pool = pool();
-    TurnOptions turn = turn();
 
     HttpOptions toOptions() {
       return new HttpOptions(
@@ -234,11 +216,9 @@ public record HttpOptions(
           corsOrigins,
           otherNodes,
           showPeers,
-          push,
           operations,
           https,
-          pool,
-          turn);
+          pool);
     }
   }
 }

@@ -2,25 +2,18 @@ package dev.parley.node.http;
 
 import dev.parley.base.netty.PortUnavailableException;
 import dev.parley.base.netty.ReservedPorts;
-import dev.parley.node.bus.Warning;
-import dev.parley.node.http.membership.AccessControlOptions;
-import dev.parley.node.http.operator.OperatorOptions;
-import dev.parley.node.http.tls.Certificates;
-import dev.parley.node.monitoring.NodeDescription;
-import dev.parley.node.pool.Readiness;
+import dev.parley.protocol.NodeId;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
 import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Deployable;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
@@ -43,14 +36,10 @@ public final class HttpService {
   private final List<String> deployments = new CopyOnWriteArrayList<>();
 
   private HttpService(
-      Vertx vertx,
-      HttpOptions options,
-      NodeDescription node,
-      MeterRegistry meters,
-      ApiFactory factory) {
+      Vertx vertx, HttpOptions options, NodeId node, MeterRegistry meters, ApiFactory factory) {
     this.vertx = vertx;
     this.options = options;
-    this.nodeId = node.id().toString();
+    this.nodeId = node.toString();
     this.meters = meters;
     this.factory = factory;
     this.mounted = new MountedApi(vertx, factory);
@@ -61,24 +50,10 @@ public final class HttpService {
     garbageCollections.bindTo(meters);
   }
 
-  /**
-   * Starts the server.
-   *
-   * @param clock the clock with which signed times are compared
-   * @param meters the metrics that {@code /metrics} serves
-   */
+  /** Starts the server. */
   public static Future<HttpService> open(
-      Vertx vertx,
-      HttpOptions options,
-      NodeDescription node,
-      OperatorOptions operators,
-      AccessControlOptions accessControl,
-      InstantSource clock,
-      PrometheusMeterRegistry meters) {
-    return vertx
-        .executeBlocking(
-            () -> new ApiFactory(vertx, options, node, operators, accessControl, clock, meters))
-        .compose(factory -> new HttpService(vertx, options, node, meters, factory).open());
+      Vertx vertx, HttpOptions options, NodeId node, MeterRegistry meters, ApiFactory factory) {
+    return new HttpService(vertx, options, node, meters, factory).open();
   }
 
   /** A new router with the API, for the server of an application. */
@@ -101,28 +76,9 @@ public final class HttpService {
     return verticles.isEmpty() ? -1 : verticles.get(0).httpsPort();
   }
 
-  public Certificates certificates() {
-    return factory.certificates();
-  }
-
   /** The port of the metrics; -1 if they are not served. */
   public int operationsPort() {
     return operations == null ? -1 : operations.port();
-  }
-
-  /** The one-time code that makes a user the operator. */
-  public @Nullable String operatorCode() {
-    return factory.operators().code();
-  }
-
-  /** Returns the readiness state for load balancers. */
-  public Readiness readiness() {
-    return factory.readiness();
-  }
-
-  /** Returns the warnings about push services. Does not block. */
-  public List<Warning> warnings() {
-    return factory.pushWarnings();
   }
 
   /** Stops listening and closes all connections. */

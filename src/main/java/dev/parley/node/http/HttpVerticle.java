@@ -33,9 +33,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class HttpVerticle extends VerticleBase {
 
-  /** TCP user timeout: a client that has lost its network is disconnected after this time. */
-  private static final int UNACKNOWLEDGED_MS = 60_000;
-
   /** The graceful shutdown timeout for in-flight requests, after the node has drained. */
   private static final int LAST_REQUESTS_SECONDS = 10;
 
@@ -107,7 +104,7 @@ final class HttpVerticle extends VerticleBase {
     if (listenOn == null) {
       return Future.succeededFuture();
     }
-    server = create(serverOptions(options), pipeline, router);
+    server = create(ConnectionSettings.serverOptions(options.limits()), pipeline, router);
     return bind(server, options.host(), listenOn);
   }
 
@@ -120,7 +117,8 @@ final class HttpVerticle extends VerticleBase {
           request.response().putHeader(HSTS, HALF_A_YEAR);
           router.handle(request);
         };
-    HttpServerOptions secure = factory.tls().secure(serverOptions(options));
+    HttpServerOptions secure =
+        factory.tls().secure(ConnectionSettings.serverOptions(options.limits()));
     secureServer = create(secure, pipeline, options.https().isStrict() ? strict : router);
     return bind(secureServer, options.https().host(), secureOn)
         .andThen(bound -> factory.setHttpsPort(httpsPort()));
@@ -186,22 +184,5 @@ final class HttpVerticle extends VerticleBase {
             ? Http2Limits.watch(connection, options.limits(), http2Streams)
             : ConnectionSettings.apply(connection, options.limits(), factory.metrics());
     connections.opened(connection, ClientIp.of(connection.remoteAddress()), activity);
-  }
-
-  static HttpServerOptions serverOptions(HttpOptions options) {
-    HttpLimits limits = options.limits();
-    HttpServerOptions server = new HttpServerOptions();
-    server.setAcceptBacklog(limits.backlog()).setTcpNoDelay(true);
-    server.setTcpUserTimeout(UNACKNOWLEDGED_MS);
-    server.setIdleTimeout((int) limits.idle().toMillis()).setIdleTimeoutUnit(TimeUnit.MILLISECONDS);
-    server.setMaxHeaderSize(limits.headerBytes()).setMaxInitialLineLength(limits.uriBytes());
-    // Disable cleartext HTTP/2 (h2c), which no browser uses.
-    server.setHttp2ClearTextEnabled(false);
-    // Strict thread mode saves a 5 KiB queue per connection for writes from other threads.
-    server.setStrictThreadMode(true);
-    // Disable WebSocket compression: its handler closes a connection that pipelines many requests.
-    server.setPerMessageWebSocketCompressionSupported(false);
-    server.setPerFrameWebSocketCompressionSupported(false);
-    return server;
   }
 }

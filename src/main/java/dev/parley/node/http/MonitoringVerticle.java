@@ -27,7 +27,7 @@ final class MonitoringVerticle extends VerticleBase {
     RequestPipeline pipeline = factory.monitoring();
     server =
         vertx
-            .createHttpServer(HttpVerticle.serverOptions(options))
+            .createHttpServer(ConnectionSettings.serverOptions(options.limits()))
             .connectionHandler(
                 connection ->
                     ConnectionSettings.apply(connection, options.limits(), factory.metrics()))

@@ -4,13 +4,13 @@ import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.LateInit;
 import dev.parley.base.SecretFile;
+import dev.parley.base.failure.FailureText;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.JoinLinks;
 import dev.parley.node.bus.Invitation;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.RosterQuery;
-import dev.parley.node.config.FailureText;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;

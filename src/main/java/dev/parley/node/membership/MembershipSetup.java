@@ -3,9 +3,9 @@ package dev.parley.node.membership;
 import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.SecretFile;
+import dev.parley.base.failure.FailureText;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.CannotStartException;
-import dev.parley.node.config.FailureText;
 import dev.parley.node.membership.NetworkFile.Stage;
 import dev.parley.node.store.Store;
 import dev.parley.node.store.db.Repair;

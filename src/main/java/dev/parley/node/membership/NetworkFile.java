@@ -1,8 +1,8 @@
 package dev.parley.node.membership;
 
 import dev.parley.base.SecretFile;
+import dev.parley.base.failure.FailureText;
 import dev.parley.node.CannotStartException;
-import dev.parley.node.config.FailureText;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;

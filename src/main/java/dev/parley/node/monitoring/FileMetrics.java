@@ -7,12 +7,12 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.util.function.ToLongFunction;
 
 /** The metrics of attachment storage. */
-final class FileMetrics {
+public final class FileMetrics {
 
   private final MeterRegistry registry;
   private volatile FileStats stats = FileStats.NONE;
 
-  FileMetrics(MeterRegistry registry) {
+  public FileMetrics(MeterRegistry registry) {
     this.registry = registry;
     gauge("parley.files.stored", "Files on the disk, also unfinished ones", FileStats::files);
     gauge("parley.files.disk", "Bytes of their pieces", FileStats::bytes);
@@ -29,7 +29,7 @@ final class FileMetrics {
   }
 
   /** Sets the values for the next scrape. */
-  void update(FileStats latest) {
+  public void update(FileStats latest) {
     stats = latest;
   }
 

@@ -1,7 +1,6 @@
 package dev.parley.node.monitoring;
 
 import dev.parley.node.bus.Addresses;
-import dev.parley.node.http.server.FormerUrls;
 import dev.parley.protocol.NodeId;
 import java.net.URI;
 import java.util.Map;
@@ -17,15 +16,10 @@ import org.jspecify.annotations.Nullable;
  * @param url the node's public URL
  */
 public record NodeDescription(
-    NodeId id,
-    String version,
-    long releasedMs,
-    Map<String, Integer> listening,
-    @Nullable URI url,
-    FormerUrls formerUrls) {
+    NodeId id, String version, long releasedMs, Map<String, Integer> listening, @Nullable URI url) {
 
   public NodeDescription(NodeId id, String version, Map<String, Integer> listening) {
-    this(id, version, 0, listening, null, FormerUrls.none());
+    this(id, version, 0, listening, null);
   }
 
   /** The event bus addresses of the writer, the reader and the network. */

@@ -5,7 +5,6 @@ import dev.parley.node.bus.StoreCondition;
 import dev.parley.node.bus.StoreStats;
 import dev.parley.node.bus.files.FileStats;
 import dev.parley.node.bus.network.NetworkState;
-import dev.parley.node.http.server.ErrorCounters;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,5 @@
 package dev.parley.node.monitoring;
 
-import dev.parley.node.http.server.ErrorCounters;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;

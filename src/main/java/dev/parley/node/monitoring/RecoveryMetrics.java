@@ -34,7 +34,7 @@ public final class RecoveryMetrics {
         .register(registry);
   }
 
-  void update(@Nullable RecoveryState state, List<RecoveryCheck> found) {
+  public void update(@Nullable RecoveryState state, List<RecoveryCheck> found) {
     admins = state == null || state.roster() == null ? 0 : state.roster().admins();
     facts = found;
   }

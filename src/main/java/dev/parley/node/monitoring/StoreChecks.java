@@ -3,7 +3,6 @@ package dev.parley.node.monitoring;
 import dev.parley.base.Sizes;
 import dev.parley.node.bus.StoreCondition;
 import dev.parley.node.bus.Warning;
-import dev.parley.node.http.server.ErrorCounters;
 import dev.parley.node.monitoring.Problem.Code;
 import java.util.List;
 import java.util.Locale;

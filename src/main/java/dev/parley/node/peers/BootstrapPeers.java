@@ -3,7 +3,8 @@ package dev.parley.node.peers;
 import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.Backoff;
-import dev.parley.base.netty.SocketFailures;
+import dev.parley.base.failure.FailureText;
+import dev.parley.base.failure.SocketFailures;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.ConnectionRules;
 import dev.parley.libp2p.Host;
@@ -18,7 +19,6 @@ import dev.parley.libp2p.address.WebSocketAddress;
 import dev.parley.libp2p.keys.PeerId;
 import dev.parley.libp2p.peers.Redialer;
 import dev.parley.node.bus.network.NetworkState;
-import dev.parley.node.config.FailureText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -3,6 +3,7 @@ package dev.parley.node.peers;
 import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.MalformedException;
+import dev.parley.base.failure.FailureText;
 import dev.parley.libp2p.ConnectionRules;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.address.Multiaddr;
@@ -11,7 +12,6 @@ import dev.parley.libp2p.peers.Reach;
 import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.bus.network.PeerCommand;
 import dev.parley.node.bus.network.PeerCommand.Refused;
-import dev.parley.node.config.FailureText;
 import dev.parley.node.config.NetworkOptions;
 import dev.parley.node.config.NodeOptions;
 import dev.parley.protocol.Access;

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.parley.base.BoundedMap;
 import dev.parley.base.MalformedException;
 import dev.parley.node.bus.Notification;
+import dev.parley.node.http.membership.Subscribers;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.clock.Hlc;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * All subscriptions of a node, within limits. When the node is full, the network with the most
  * loses one, so that a flood does not keep others out. Thread-safe; does no disk I/O.
  */
-public final class Subscriptions {
+public final class Subscriptions implements Subscribers {
 
   static final int PER_USER = 5;
   public static final int MAX = 10_000;
@@ -214,6 +215,7 @@ public final class Subscriptions {
    * Removes a user's subscriptions at this node only, since each node of a pool decides whom it
    * serves.
    */
+  @Override
   public synchronized void removeAll(Address user) {
     of(user).forEach(subscription -> removeHere(user, subscription.id()));
   }
@@ -285,6 +287,7 @@ public final class Subscriptions {
         .forEach(old -> removeHere(old.user(), old.id()));
   }
 
+  @Override
   public synchronized Set<Address> users() {
     return Set.copyOf(owners.keySet());
   }

@@ -100,7 +100,7 @@ final class ClientCapacity {
     if (http > 0 && options.http().https().isOn()) {
       HttpLimits limits = options.http().limits();
       http += limits.handshakes();
-      if (options.http().turn().backend() != null) {
+      if (options.turn().backend() != null) {
         // A forwarded connection has a second socket, also while it counts as a handshake.
         http += limits.handshakes() + 2L * TurnForwarder.maxConnections(limits);
       }

@@ -1,7 +1,7 @@
 package dev.parley.node.startup;
 
 import dev.parley.base.async.AsyncLoop;
-import dev.parley.node.config.FailureText;
+import dev.parley.base.failure.FailureText;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -2,19 +2,20 @@ package dev.parley.node.startup;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.parley.base.HostPort;
+import dev.parley.base.failure.FailureText;
 import dev.parley.base.netty.PortUnavailableException;
 import dev.parley.node.CannotStartException;
 import dev.parley.node.bus.Warning;
 import dev.parley.node.certificates.CertificateVerticle;
 import dev.parley.node.certificates.CertificateVerticle.Listener;
-import dev.parley.node.config.FailureText;
-import dev.parley.node.config.HostPort;
 import dev.parley.node.config.HttpsSettings;
 import dev.parley.node.config.NodeOptions;
 import dev.parley.node.config.NodeRole;
 import dev.parley.node.config.Release;
 import dev.parley.node.config.TurnSettings;
 import dev.parley.node.config.UrlFile;
+import dev.parley.node.http.HttpOptions;
 import dev.parley.node.http.HttpService;
 import dev.parley.node.http.events.StreamQuota;
 import dev.parley.node.http.membership.AccessControlOptions;
@@ -23,6 +24,7 @@ import dev.parley.node.http.server.FormerUrls;
 import dev.parley.node.http.tls.HttpsOptions;
 import dev.parley.node.membership.MembershipClient;
 import dev.parley.node.monitoring.NodeDescription;
+import dev.parley.node.push.PushOptions;
 import dev.parley.node.turn.TurnOptions;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Future;
@@ -49,6 +51,8 @@ public final class HttpPart implements NodePart {
   private final P2pPart p2p;
   private final ExtensionsPart extensions;
   private final PrometheusMeterRegistry meters;
+
+  private @Nullable ApiWiring api;
 
   private @Nullable HttpService service;
 
@@ -83,7 +87,7 @@ public final class HttpPart implements NodePart {
         .compose(
             read -> {
               formerUrls = read;
-              return vertx.executeBlocking(() -> TurnSettings.loadSecret(options.http().turn()));
+              return vertx.executeBlocking(() -> TurnSettings.loadSecret(options.turn()));
             })
         .compose(this::open)
         .recover(failure -> Future.failedFuture(explain(failure)))
@@ -121,7 +125,7 @@ public final class HttpPart implements NodePart {
 
   /** Completes when the first certificate is available. Requires an HTTPS port. */
   public Future<Void> certified() {
-    return requireNonNull(service).certificates().first();
+    return requireNonNull(api).certificates().first();
   }
 
   /**
@@ -139,19 +143,21 @@ public final class HttpPart implements NodePart {
   }
 
   public @Nullable String operatorCode() {
-    return service == null ? null : service.operatorCode();
+    return api == null ? null : api.operatorCode();
   }
 
   /** Tells a load balancer that the node is ready, as soon as it has caught up with its peers. */
   void becomeReady() {
     if (service != null && options.http().pool().isOn()) {
-      p2p.caughtUp().onSuccess(done -> requireNonNull(service).readiness().caughtUp());
+      p2p.caughtUp().onSuccess(done -> requireNonNull(api).readiness().caughtUp());
     }
   }
 
   /** Tells a load balancer that the node stops, and gives it time to notice. */
   public Future<Void> drain() {
-    return service == null ? Future.succeededFuture() : service.readiness().drain(vertx);
+    return service == null
+        ? Future.succeededFuture()
+        : requireNonNull(api).readiness().drain(vertx);
   }
 
   private FormerUrls readFormerUrls() {
@@ -167,28 +173,29 @@ public final class HttpPart implements NodePart {
     OperatorOptions operators =
         new OperatorOptions(options.operators(), operatorFile(), key.operator(), options.log())
             .withBlockedFile(options.data().resolve("blocked-users"));
-    return HttpService.open(
-        vertx,
-        options
-            .http()
-            .withAccess(store.membership().access())
-            .withTurn(turn)
-            .withPush(options.http().push().withDirectory(options.data())),
+    AccessControlOptions accessControl =
+        new AccessControlOptions(
+            key.signingKey(),
+            new MembershipClient(key.node())::joined,
+            p2p.webSocketPeers(),
+            p2p.pool());
+    HttpOptions http = options.http().withAccess(store.membership().access());
+    PushOptions push = options.push().withDirectory(options.data());
+    ApiOptions all = new ApiOptions(http, push, turn, operators, accessControl, formerUrls);
+    NodeDescription node =
         new NodeDescription(
             key.node().id(),
             Release.CURRENT.version(),
             Release.CURRENT.time().toEpochMilli(),
             extensions.ports(),
-            options.membership().url(),
-            formerUrls),
-        operators,
-        new AccessControlOptions(
-            key.signingKey(),
-            new MembershipClient(key.node())::joined,
-            p2p.webSocketPeers(),
-            p2p.pool()),
-        options.clock(),
-        meters);
+            options.membership().url());
+    return vertx
+        .executeBlocking(() -> new ApiWiring(vertx, all, node, options.clock(), meters))
+        .compose(
+            wired -> {
+              api = wired;
+              return HttpService.open(vertx, http, node.id(), meters, wired);
+            });
   }
 
   /**
@@ -258,7 +265,7 @@ public final class HttpPart implements NodePart {
     }
     URI outside = Objects.requireNonNullElse(options.membership().url(), https.url(httpsPort()));
     Listener listener =
-        new Listener(requireNonNull(service).certificates(), httpsPort(), outside, formerUrls);
+        new Listener(requireNonNull(api).certificates(), httpsPort(), outside, formerUrls);
     certificates = new CertificateVerticle(https, listener, options.data(), options.clock());
     return closers.deploy(vertx, certificates);
   }
@@ -282,8 +289,8 @@ public final class HttpPart implements NodePart {
     if (certificates != null) {
       all.addAll(certificates.warnings());
     }
-    if (service != null) {
-      all.addAll(service.warnings());
+    if (api != null) {
+      all.addAll(api.pushWarnings());
     }
     return new Warning.OfProcess(all);
   }

@@ -1,9 +1,9 @@
 package dev.parley.node.startup;
 
+import dev.parley.base.failure.FailureText;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.node.CannotStartException;
-import dev.parley.node.config.FailureText;
 import dev.parley.node.config.NodeOptions;
 import dev.parley.node.config.NodeRole;
 import dev.parley.node.http.server.PeerAcceptor;

@@ -1,4 +1,4 @@
-/** Starts the components of a node in dependency order, and stops them in reverse order. */
+/** Wires the components of a node, starts them in dependency order, and stops them in reverse. */
 @NullMarked
 package dev.parley.node.startup;
 

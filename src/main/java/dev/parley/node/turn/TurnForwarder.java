@@ -4,6 +4,7 @@ import dev.parley.base.netty.Channels;
 import dev.parley.node.http.server.ClientIp;
 import dev.parley.node.http.server.HttpLimits;
 import dev.parley.node.http.server.HttpMetrics;
+import dev.parley.node.http.tls.PortSharing;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -29,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * takes credentials. So strangers get the limits and the timeout of handshakes, and cannot displace
  * a call. Connections with an allocation are counted here, apart from those of HTTP.
  */
-public final class TurnForwarder {
+public final class TurnForwarder implements PortSharing {
 
   private static final Logger LOG = LoggerFactory.getLogger(TurnForwarder.class);
 
@@ -60,11 +61,7 @@ public final class TurnForwarder {
     return Math.max(64, limits.connections() / 8);
   }
 
-  /**
-   * Takes a new connection over if its first byte is that of TURN.
-   *
-   * @param endHandshake lifts the limits of handshakes from the connection
-   */
+  @Override
   public void watch(Channel client, Runnable endHandshake) {
     client
         .pipeline()

@@ -2,12 +2,12 @@ package dev.parley.cli.direct;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.base.HostPort;
 import dev.parley.cli.DirectConversation;
 import dev.parley.cli.DirectConversation.Running;
 import dev.parley.cli.Shell;
 import dev.parley.cli.Shell.Result;
 import dev.parley.compat.direct.RawPeer;
-import dev.parley.node.config.HostPort;
 import io.vertx.core.net.SocketAddress;
 import java.net.InetAddress;
 import java.net.ServerSocket;

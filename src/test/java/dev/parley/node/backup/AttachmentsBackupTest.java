@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.node.backup.BackupJob.Result;
+import dev.parley.node.config.BackupOptions;
 import dev.parley.node.files.FakeLiveness;
 import dev.parley.node.files.FileDirectory;
 import dev.parley.node.files.FileStore;
@@ -48,7 +49,7 @@ class AttachmentsBackupTest {
   }
 
   private Result backUp() {
-    return job.run(BackupJob.KEEP_AS_BEFORE, BackupProgress.NONE);
+    return job.run(BackupOptions.KEEP_AS_BEFORE, BackupProgress.NONE);
   }
 
   private static FileDirectory filesOf(Result result) {

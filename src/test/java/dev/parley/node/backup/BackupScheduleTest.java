@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Copy;
 import dev.parley.node.bus.Warning;
+import dev.parley.node.config.BackupOptions;
 import dev.parley.node.config.NodeOptions;
 import dev.parley.node.store.db.Warnings;
 import java.io.IOException;

@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.parley.Programs;
 import dev.parley.node.backup.BackupJob.Result;
 import dev.parley.node.backup.Manifest.Entry;
+import dev.parley.node.config.BackupOptions;
 import dev.parley.node.config.NodeOptions;
 import dev.parley.node.store.integrity.Verifier;
 import dev.parley.protocol.Bytes;
@@ -62,7 +63,7 @@ class BackupTest {
   }
 
   private Result backUp() {
-    return job.run(BackupJob.KEEP_AS_BEFORE, BackupProgress.NONE);
+    return job.run(BackupOptions.KEEP_AS_BEFORE, BackupProgress.NONE);
   }
 
   private Path restore(Backup backup) {

@@ -3,7 +3,7 @@ package dev.parley.node.cluster;
 import static dev.parley.Wait.await;
 
 import dev.parley.FreePort;
-import dev.parley.node.config.HostPort;
+import dev.parley.base.HostPort;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.internal.VertxInternal;

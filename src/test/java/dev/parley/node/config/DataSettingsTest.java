@@ -2,7 +2,6 @@ package dev.parley.node.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.backup.BackupJob;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -119,7 +118,7 @@ class DataSettingsTest {
 
   @Test
   void backups_elsewhere_are_kept_as_before() throws IOException {
-    assertThat(load(SERVICE, null).keepIn(OTHER)).isEqualTo(BackupJob.KEEP_AS_BEFORE);
+    assertThat(load(SERVICE, null).keepIn(OTHER)).isEqualTo(BackupOptions.KEEP_AS_BEFORE);
   }
 
   @ParameterizedTest
@@ -128,7 +127,7 @@ class DataSettingsTest {
     DataSettings settings = load(SERVICE.replace("keep = 30", line), null);
 
     assertThat(settings.mistake()).hasMessageContaining("backup.ke");
-    assertThat(settings.keepIn(Path.of("/backups"))).isEqualTo(BackupJob.KEEP_AS_BEFORE);
+    assertThat(settings.keepIn(Path.of("/backups"))).isEqualTo(BackupOptions.KEEP_AS_BEFORE);
   }
 
   @ParameterizedTest

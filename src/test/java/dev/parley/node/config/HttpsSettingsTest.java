@@ -60,7 +60,7 @@ class HttpsSettingsTest {
     NodeOptions options = read(Map.of("domain", domain));
 
     assertThat(options.membership().url()).hasToString(url);
-    assertThat(options.http().push().contact()).isEqualTo(isName ? url : "");
+    assertThat(options.push().contact()).isEqualTo(isName ? url : "");
     assertThat(options.http().isLocal()).isFalse();
   }
 
@@ -73,7 +73,7 @@ class HttpsSettingsTest {
   })
   void behind_a_proxy_the_vapid_subject_follows_the_url_unless_apple_would_refuse_that(
       String url, String subject) {
-    assertThat(read(Map.of("http.url", url)).http().push().subject()).isEqualTo(subject);
+    assertThat(read(Map.of("http.url", url)).push().subject()).isEqualTo(subject);
   }
 
   @Test
@@ -83,7 +83,7 @@ class HttpsSettingsTest {
     NodeOptions set = read(Map.of("domain", NAME, "http.url", url, "http.push_contact", contact));
 
     assertThat(set.membership().url()).hasToString(url);
-    assertThat(set.http().push().contact()).isEqualTo(contact);
+    assertThat(set.push().contact()).isEqualTo(contact);
     assertThat(read(Map.of("domain", NAME, "https.port", "8443")).membership().url())
         .hasToString(url);
   }

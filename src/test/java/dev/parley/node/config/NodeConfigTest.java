@@ -3,6 +3,7 @@ package dev.parley.node.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.parley.base.HostPort;
 import dev.parley.crypto.HexSecretFile;
 import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.ConnectionRules;

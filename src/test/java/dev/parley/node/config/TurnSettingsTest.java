@@ -20,7 +20,7 @@ class TurnSettingsTest {
   private static final String SECRET = "hunter2-hunter2-hunter2";
 
   private static TurnOptions read(JsonObject turn) {
-    return TurnSettings.loadSecret(NodeOptions.fromJson(JsonObject.of("turn", turn)).http().turn());
+    return TurnSettings.loadSecret(NodeOptions.fromJson(JsonObject.of("turn", turn)).turn());
   }
 
   private static void assertRefused(JsonObject turn, String reason) {

@@ -8,18 +8,12 @@ import dev.parley.FreePort;
 import dev.parley.libp2p.keys.KeyType;
 import dev.parley.libp2p.keys.PrivateKey;
 import dev.parley.node.bus.BusCodec;
-import dev.parley.node.http.membership.AccessControlOptions;
-import dev.parley.node.http.operator.OperatorOptions;
-import dev.parley.node.monitoring.NodeDescription;
 import dev.parley.protocol.NodeId;
-import io.micrometer.prometheusmetrics.PrometheusConfig;
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Vertx;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.security.SecureRandom;
 import java.time.InstantSource;
-import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -81,14 +75,6 @@ class HttpServiceTest {
   private HttpService open(HttpOptions options) {
     NodeId node =
         NodeId.of(PrivateKey.generate(KeyType.SECP256K1, new SecureRandom()).peerId().bytes());
-    return await(
-        HttpService.open(
-            vertx,
-            options,
-            new NodeDescription(node, "test", Map.of()),
-            OperatorOptions.NONE,
-            AccessControlOptions.NONE,
-            InstantSource.system(),
-            new PrometheusMeterRegistry(PrometheusConfig.DEFAULT)));
+    return TestNode.serve(vertx, options, node, InstantSource.system());
   }
 }

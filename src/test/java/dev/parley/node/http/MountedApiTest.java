@@ -11,6 +11,7 @@ import dev.parley.client.ParleyClient;
 import dev.parley.node.http.TestUser.Reply;
 import dev.parley.node.http.events.EventStreamLimits;
 import dev.parley.node.http.server.HttpLimits;
+import dev.parley.node.site.WebClientVerticle;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.records.Message;
 import dev.parley.protocol.records.RandomRecords;

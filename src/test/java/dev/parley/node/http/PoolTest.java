@@ -19,6 +19,7 @@ import dev.parley.crypto.SigningKey;
 import dev.parley.node.Parley;
 import dev.parley.node.TestNetwork;
 import dev.parley.node.config.NodeOptions;
+import dev.parley.node.push.PushOptions;
 import dev.parley.protocol.Role;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
@@ -101,8 +102,8 @@ class PoolTest {
   }
 
   private NodeOptions settings(NodeOptions options) {
-    HttpOptions http = options.http().withPush(Copy.with(service.options(null), "delay", DELAY));
-    return inPool(Duration.ZERO, SECRET).apply(options.withHttp(http));
+    PushOptions push = Copy.with(service.options(null), "delay", DELAY);
+    return inPool(Duration.ZERO, SECRET).apply(options.withPush(push));
   }
 
   @AfterAll

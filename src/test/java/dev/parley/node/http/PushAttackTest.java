@@ -38,7 +38,7 @@ class PushAttackTest {
   }
 
   private void open(PushOptions options) {
-    node = TestNode.withStore(directory.resolve("db"), TestNode.options().withPush(options));
+    node = TestNode.withPush(directory.resolve("db"), options);
   }
 
   @ParameterizedTest

@@ -35,7 +35,7 @@ class PushDeliveryTest {
     service = new LocalPushService(directory);
     PushOptions withoutContact =
         service.options(directory).withServices(List.of(LocalPushService.HOST), "");
-    node = TestNode.withStore(directory.resolve("db"), TestNode.options().withPush(withoutContact));
+    node = TestNode.withPush(directory.resolve("db"), withoutContact);
   }
 
   @AfterEach

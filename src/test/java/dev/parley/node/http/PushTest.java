@@ -74,7 +74,7 @@ class PushTest {
   }
 
   private void open(PushOptions options) {
-    node = TestNode.withStore(directory.resolve("db"), TestNode.options().withPush(options));
+    node = TestNode.withPush(directory.resolve("db"), options);
   }
 
   @Test

@@ -19,13 +19,18 @@ import dev.parley.node.files.FilesVerticle;
 import dev.parley.node.http.membership.AccessControlOptions;
 import dev.parley.node.http.membership.JoinListener;
 import dev.parley.node.http.operator.OperatorOptions;
+import dev.parley.node.http.server.FormerUrls;
 import dev.parley.node.http.server.PeerAcceptor;
 import dev.parley.node.http.server.RateLimit;
 import dev.parley.node.http.tls.Certificates;
 import dev.parley.node.monitoring.NodeDescription;
 import dev.parley.node.pool.Pool;
+import dev.parley.node.push.PushOptions;
+import dev.parley.node.startup.ApiOptions;
+import dev.parley.node.startup.ApiWiring;
 import dev.parley.node.store.Store;
 import dev.parley.node.store.db.StoreOptions;
+import dev.parley.node.turn.TurnOptions;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.NodeId;
 import dev.parley.protocol.records.SignedRecord;
@@ -70,6 +75,9 @@ public final class TestNode implements AutoCloseable {
   private Store store;
   private FileDirectory files;
   private String filesDeployment;
+  private PushOptions push = PushOptions.DEFAULT;
+  private TurnOptions turn = TurnOptions.NONE;
+  private ApiWiring api;
   private HttpService server;
   private String baseUrl;
   private HttpClient client = TestUser.HTTP;
@@ -106,13 +114,26 @@ public final class TestNode implements AutoCloseable {
       StoreOptions store, HttpOptions options, OperatorOptions operators, InstantSource time) {
     TestNode node = new TestNode(operators);
     node.time = time;
-    node.store = Store.open(store, time);
-    await(node.store.deploy(node.vertx, node.addresses()));
-    node.files = FileDirectory.in(store.directory());
-    FilesVerticle files = FilesVerticle.of(node.addresses(), node.files, node.store, store);
-    node.filesDeployment = await(node.vertx.deployVerticle(files));
-    node.open(options);
-    return node;
+    return node.open(store, options);
+  }
+
+  /** A node that sends push notifications. */
+  public static TestNode withPush(Path directory, PushOptions push) {
+    return withPush(StoreOptions.at(directory), options(), push, OperatorOptions.NONE);
+  }
+
+  public static TestNode withPush(
+      StoreOptions store, HttpOptions options, PushOptions push, OperatorOptions operators) {
+    TestNode node = new TestNode(operators);
+    node.push = push;
+    return node.open(store, options);
+  }
+
+  /** A node with a TURN server. */
+  public static TestNode withTurn(Path directory, HttpOptions options, TurnOptions turn) {
+    TestNode node = new TestNode(OperatorOptions.NONE);
+    node.turn = turn;
+    return node.open(StoreOptions.at(directory), options);
   }
 
   /** A node before a store that does what a test tells it to. */
@@ -125,6 +146,23 @@ public final class TestNode implements AutoCloseable {
     store.serve(node.vertx, node.addresses());
     node.open(options);
     return node;
+  }
+
+  /** Starts only the HTTP server, without operators, on a Vert.x that the caller owns. */
+  public static HttpService serve(
+      Vertx vertx, HttpOptions options, NodeId id, InstantSource clock) {
+    PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    ApiOptions all =
+        new ApiOptions(
+            options,
+            PushOptions.DEFAULT,
+            TurnOptions.NONE,
+            OperatorOptions.NONE,
+            AccessControlOptions.NONE,
+            FormerUrls.none());
+    ApiWiring api =
+        new ApiWiring(vertx, all, new NodeDescription(id, "test", Map.of()), clock, meters);
+    return await(HttpService.open(vertx, options, id, meters, api));
   }
 
   /** Two instances on a free port, without limits on how often a test may call. */
@@ -186,7 +224,7 @@ public final class TestNode implements AutoCloseable {
   }
 
   public Certificates certificates() {
-    return server.certificates();
+    return api.certificates();
   }
 
   void closeServer() {
@@ -194,12 +232,12 @@ public final class TestNode implements AutoCloseable {
   }
 
   List<Warning> warnings() {
-    return server.warnings();
+    return api.pushWarnings();
   }
 
   /** The code for the first operator. */
   public String operatorCode() {
-    return server.operatorCode();
+    return api.operatorCode();
   }
 
   /** A peer-to-peer side beside it. */
@@ -243,24 +281,38 @@ public final class TestNode implements AutoCloseable {
     return Addresses.of(id);
   }
 
+  private TestNode open(StoreOptions storeOptions, HttpOptions options) {
+    store = Store.open(storeOptions, time);
+    await(store.deploy(vertx, addresses()));
+    files = FileDirectory.in(storeOptions.directory());
+    filesDeployment =
+        await(vertx.deployVerticle(FilesVerticle.of(addresses(), files, store, storeOptions)));
+    open(options);
+    return this;
+  }
+
   private void open(HttpOptions options) {
     warmUp();
-    server = serve(options, meters);
+    server = serve(options, push, turn, meters);
     loops = BlockedLoops.watchWork(vertx);
   }
 
-  private HttpService serve(HttpOptions options, PrometheusMeterRegistry registry) {
+  private HttpService serve(
+      HttpOptions options, PushOptions push, TurnOptions turn, PrometheusMeterRegistry registry) {
     NodeDescription node = new NodeDescription(id, "test", Map.of());
     InstantSource clock = () -> time.instant().plus(later.get());
     AccessControlOptions accessControl =
         new AccessControlOptions(key, JoinListener.NONE, PeerAcceptor.NONE, Pool.NONE);
-    return await(HttpService.open(vertx, options, node, operators, accessControl, clock, registry));
+    ApiOptions all =
+        new ApiOptions(options, push, turn, operators, accessControl, FormerUrls.none());
+    api = new ApiWiring(vertx, all, node, clock, registry);
+    return await(HttpService.open(vertx, options, id, registry, api));
   }
 
   /** With the first requests, event loops load the classes that they run. */
   private void warmUp() {
     PrometheusMeterRegistry unread = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    server = serve(options(), unread);
+    server = serve(options(), PushOptions.DEFAULT, TurnOptions.NONE, unread);
     TestUser first = new TestUser(this);
     String path = "/dialogs/" + first.address() + "/messages";
     for (int i = 0; i < 3; i++) {

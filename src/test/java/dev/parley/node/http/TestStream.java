@@ -85,7 +85,7 @@ public final class TestStream implements AutoCloseable {
     return open(node.port(), request);
   }
 
-  static TestStream open(int port, String request) {
+  public static TestStream open(int port, String request) {
     try {
       return new TestStream(new Socket(), port, request);
     } catch (IOException e) {

@@ -10,7 +10,6 @@ import dev.parley.node.bus.files.FileStats;
 import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.bus.network.NetworkState.DomainState;
 import dev.parley.node.bus.network.NetworkState.Peer;
-import dev.parley.node.http.server.ErrorCounters;
 import dev.parley.node.monitoring.Problem.Code;
 import dev.parley.protocol.records.Domain;
 import java.util.List;

@@ -10,7 +10,6 @@ import dev.parley.node.bus.RecoveryState.Roster;
 import dev.parley.node.bus.RecoveryState.Saved;
 import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.bus.network.NetworkState.Peer;
-import dev.parley.node.http.server.FormerUrls;
 import dev.parley.node.monitoring.RecoveryCheck.Risk;
 import dev.parley.node.monitoring.RecoveryCheck.Topic;
 import dev.parley.protocol.NodeId;
@@ -27,8 +26,7 @@ class RecoveryReadinessTest {
   private static final NodeId SELF = newNode();
   private static final NodeId HOME = newNode();
 
-  static final NodeDescription NODE =
-      new NodeDescription(SELF, "1.0.0", RELEASED, Map.of(), null, FormerUrls.none());
+  static final NodeDescription NODE = new NodeDescription(SELF, "1.0.0", RELEASED, Map.of(), null);
 
   private long now = RELEASED + 30 * DAY;
   private Saved saved = new Saved(now, now, 0, now, true);

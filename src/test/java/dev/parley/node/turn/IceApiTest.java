@@ -39,7 +39,7 @@ class IceApiTest {
   @TempDir private Path directory;
 
   private TestNode start(TurnOptions turn, Access access) {
-    return TestNode.withStore(directory, TestNode.options().withTurn(turn).withAccess(access));
+    return TestNode.withTurn(directory, TestNode.options().withAccess(access), turn);
   }
 
   @Test

@@ -35,9 +35,10 @@ class RelayAttackTest {
     coturn = new Coturn(directory);
     InetSocketAddress backend = InetSocketAddress.createUnresolved("localhost", coturn.port);
     node =
-        TestNode.withStore(
+        TestNode.withTurn(
             directory.resolve("db"),
-            TestTls.options().withTurn(new TurnOptions(List.of(), backend, Coturn.SECRET, null)));
+            TestTls.options(),
+            new TurnOptions(List.of(), backend, Coturn.SECRET, null));
     JsonObject ice = new TestUser(node).get("/ice").json();
     member = new TurnCredentials(ice.getString("username"), ice.getString("credential"));
   }

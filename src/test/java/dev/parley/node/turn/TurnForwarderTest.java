@@ -74,11 +74,10 @@ class TurnForwarderTest {
     InetSocketAddress address =
         InetSocketAddress.createUnresolved("127.0.0.1", backend.getLocalPort());
     node =
-        TestNode.withStore(
+        TestNode.withTurn(
             directory,
-            TestTls.options()
-                .withLimits(limits)
-                .withTurn(new TurnOptions(List.of(), address, Coturn.SECRET, null)));
+            TestTls.options().withLimits(limits),
+            new TurnOptions(List.of(), address, Coturn.SECRET, null));
     node.certificates().set(TestTls.FIRST);
     node.servedAt(
         "https://127.0.0.1:" + node.httpsPort(),

@@ -14,6 +14,7 @@ import dev.parley.node.http.request.Credentials;
 import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.request.QueryParameters;
 import dev.parley.node.http.request.Siblings;
+import dev.parley.node.http.server.FormerUrls;
 import dev.parley.node.http.server.HttpCall;
 import dev.parley.node.http.server.HttpLimits;
 import dev.parley.node.monitoring.CachedReply;
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 public final class NodeApi {
 
   private final NodeDescription node;
+  private final FormerUrls formerUrls;
   private final Access access;
   private final InstantSource clock;
   private final Predicate<Credentials> isOperator;
@@ -57,6 +59,7 @@ public final class NodeApi {
    */
   public NodeApi(
       NodeDescription node,
+      FormerUrls formerUrls,
       Access access,
       InstantSource clock,
       boolean showPeers,
@@ -66,6 +69,7 @@ public final class NodeApi {
       P2pClient network,
       ReaderClient reader) {
     this.node = node;
+    this.formerUrls = formerUrls;
     this.access = access;
     this.clock = clock;
     this.showPeers = showPeers;
@@ -120,7 +124,7 @@ public final class NodeApi {
       StoreCondition.@Nullable Limits kept,
       List<Warning> found,
       boolean withPeers) {
-    List<URI> former = node.formerUrls().toLeave();
+    List<URI> former = formerUrls.toLeave();
     if (state != cachedState
         || found != cachedWarnings
         || !Objects.equals(kept, cachedLimits)
@@ -169,7 +173,7 @@ public final class NodeApi {
     if (!siblings.addresses().isEmpty()) {
       json.field("has_siblings", true);
     }
-    List<URI> former = node.formerUrls().toLeave();
+    List<URI> former = formerUrls.toLeave();
     if (!former.isEmpty()) {
       json.field("url", requireNonNull(node.url()).toString()).name("former_urls").array();
       former.forEach(url -> json.string(url.toString()));

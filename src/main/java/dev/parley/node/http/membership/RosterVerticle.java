@@ -8,7 +8,6 @@ import dev.parley.node.bus.RosterSummary;
 import dev.parley.node.bus.RosterWatch;
 import dev.parley.node.http.events.StreamQuota;
 import dev.parley.node.pool.Readiness;
-import dev.parley.node.push.Subscriptions;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Limits;
 import io.vertx.core.Future;
@@ -47,7 +46,7 @@ public final class RosterVerticle extends VerticleBase {
   private final Members members;
   private final GuestMailboxes guests;
   private final StreamQuota streams;
-  private final Subscriptions subscriptions;
+  private final Subscribers subscribers;
   private final Readiness readiness;
   private ReaderClient reader;
   private RosterWatch watch;
@@ -64,14 +63,14 @@ public final class RosterVerticle extends VerticleBase {
       Members members,
       GuestMailboxes guests,
       StreamQuota streams,
-      Subscriptions subscriptions,
+      Subscribers subscribers,
       Readiness readiness) {
     this.addresses = addresses;
     this.clock = clock;
     this.members = members;
     this.guests = guests;
     this.streams = streams;
-    this.subscriptions = subscriptions;
+    this.subscribers = subscribers;
     this.readiness = readiness;
   }
 
@@ -137,7 +136,7 @@ public final class RosterVerticle extends VerticleBase {
     isChecking = true;
     checkedRemoval = members.roster().lastRemoval();
     List<Address> unknown =
-        Stream.concat(streams.users().stream(), subscriptions.users().stream())
+        Stream.concat(streams.users().stream(), subscribers.users().stream())
             .filter(user -> !members.isCached(user))
             .distinct()
             .toList();
@@ -182,7 +181,7 @@ public final class RosterVerticle extends VerticleBase {
             statuses -> {
               for (int i = 0; i < users.size(); i++) {
                 if (statuses.get(i) != RosterStatus.WAITING && !statuses.get(i).isPerson()) {
-                  subscriptions.removeAll(users.get(i));
+                  subscribers.removeAll(users.get(i));
                 }
               }
             });

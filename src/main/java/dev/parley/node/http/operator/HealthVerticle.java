@@ -11,7 +11,6 @@ import dev.parley.node.bus.network.P2pClient;
 import dev.parley.node.http.server.HttpMetrics;
 import dev.parley.node.http.tls.Certificates;
 import dev.parley.node.monitoring.HealthMonitor;
-import dev.parley.node.monitoring.MetricsScraper;
 import dev.parley.node.monitoring.NodeDescription;
 import dev.parley.node.monitoring.Observation;
 import io.vertx.core.Future;

@@ -15,13 +15,35 @@ import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.ReferenceCountUtil;
 import io.vertx.core.http.Http1ServerConfig;
 import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpServerOptions;
+import java.util.concurrent.TimeUnit;
 
-/** Settings of every connection that Vert.x has no options for. */
+/** The settings of every connection, including those that Vert.x has no options for. */
 public final class ConnectionSettings {
 
   private static final int READ_BYTES = 16 * 1024;
 
+  /** TCP user timeout: a client that has lost its network is disconnected after this time. */
+  private static final int UNACKNOWLEDGED_MS = 60_000;
+
   private ConnectionSettings() {}
+
+  /** Returns the options of an HTTP server with the given limits. */
+  public static HttpServerOptions serverOptions(HttpLimits limits) {
+    HttpServerOptions server = new HttpServerOptions();
+    server.setAcceptBacklog(limits.backlog()).setTcpNoDelay(true);
+    server.setTcpUserTimeout(UNACKNOWLEDGED_MS);
+    server.setIdleTimeout((int) limits.idle().toMillis()).setIdleTimeoutUnit(TimeUnit.MILLISECONDS);
+    server.setMaxHeaderSize(limits.headerBytes()).setMaxInitialLineLength(limits.uriBytes());
+    // Disable cleartext HTTP/2 (h2c), which no browser uses.
+    server.setHttp2ClearTextEnabled(false);
+    // Strict thread mode saves a 5 KiB queue per connection for writes from other threads.
+    server.setStrictThreadMode(true);
+    // Disable WebSocket compression: its handler closes a connection that pipelines many requests.
+    server.setPerMessageWebSocketCompressionSupported(false);
+    server.setPerFrameWebSocketCompressionSupported(false);
+    return server;
+  }
 
   /** Configures a newly accepted channel. With TLS, call this before the handshake. */
   public static void accepted(Channel channel) {

@@ -5,6 +5,7 @@ import dev.parley.node.bus.StoreStats;
 import dev.parley.node.bus.Warning;
 import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.request.ErrorCode;
+import dev.parley.node.monitoring.ErrorCounters;
 import dev.parley.protocol.records.Domain;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.FunctionCounter;

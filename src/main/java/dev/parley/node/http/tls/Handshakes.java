@@ -7,7 +7,6 @@ import dev.parley.node.http.server.HttpLimits;
 import dev.parley.node.http.server.HttpMetrics;
 import dev.parley.node.http.server.RateLimit;
 import dev.parley.node.http.server.RateLimiter;
-import dev.parley.node.turn.TurnForwarder;
 import io.netty.channel.Channel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.vertx.core.net.SocketAddress;
@@ -41,18 +40,18 @@ final class Handshakes {
   private final long timeoutMs;
   private final RateLimiter perIp;
   private final HttpMetrics metrics;
-  private final @Nullable TurnForwarder turn;
+  private final @Nullable PortSharing sharing;
   private final ThreadPoolExecutor threads;
   private final Map<Channel, Pending> pending = new HashMap<>();
   private final Map<Object, Set<Channel>> byIp = new LinkedHashMap<>();
 
   Handshakes(
-      HttpLimits limits, RateLimit perIp, HttpMetrics metrics, @Nullable TurnForwarder turn) {
+      HttpLimits limits, RateLimit perIp, HttpMetrics metrics, @Nullable PortSharing sharing) {
     this.max = limits.handshakes();
     this.timeoutMs = limits.request().toMillis();
     this.perIp = new RateLimiter("handshakes", perIp, System::nanoTime);
     this.metrics = metrics;
-    this.turn = turn;
+    this.sharing = sharing;
     int count = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
     threads =
         new ThreadPoolExecutor(
@@ -82,8 +81,8 @@ final class Handshakes {
     Future<?> timeout = channel.eventLoop().schedule(close, timeoutMs, TimeUnit.MILLISECONDS);
     Channel replaced = add(channel, new Pending(ip, timeout));
     channel.closeFuture().addListener(closed -> end(channel));
-    if (turn != null) {
-      turn.watch(channel, () -> end(channel));
+    if (sharing != null) {
+      sharing.watch(channel, () -> end(channel));
     }
     if (replaced != null) {
       metrics.connectionRefused();

@@ -5,7 +5,6 @@ import dev.parley.node.http.server.Http2Limits;
 import dev.parley.node.http.server.HttpLimits;
 import dev.parley.node.http.server.HttpMetrics;
 import dev.parley.node.http.server.RateLimit;
-import dev.parley.node.turn.TurnForwarder;
 import io.netty.handler.ssl.SslContext;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerOptions;
@@ -30,10 +29,10 @@ public final class TlsPort {
       HttpLimits limits,
       RateLimit perIp,
       HttpMetrics metrics,
-      @Nullable TurnForwarder turn) {
+      @Nullable PortSharing sharing) {
     this.limits = limits;
     keys = new ServerKeys(certificates);
-    handshakes = new Handshakes(limits, perIp, metrics, turn);
+    handshakes = new Handshakes(limits, perIp, metrics, sharing);
     try {
       context = new ServerContext(keys, handshakes);
     } catch (SSLException e) {

@@ -1,6 +1,6 @@
 package dev.parley.compat.demos.bench;
 
-import dev.parley.base.netty.SocketFailures;
+import dev.parley.base.failure.SocketFailures;
 import dev.parley.cli.bench.BenchOptions;
 import dev.parley.cli.load.SpawnedNode;
 import dev.parley.cli.shell.Argument;

@@ -47,7 +47,7 @@ class AccessControlTest {
   @BeforeEach
   void start() {
     PushOptions push = PushOptions.DEFAULT.withDirectory(directory);
-    network = new PrivateNode(directory.resolve("db"), TestNode.options().withPush(push));
+    network = new PrivateNode(directory.resolve("db"), push);
   }
 
   @AfterEach
@@ -126,7 +126,7 @@ class AccessControlTest {
     Files.writeString(
         other.resolve("push"),
         String.format(Locale.ROOT, line, network.stranger().address(), System.currentTimeMillis()));
-    HttpOptions options = TestNode.options().withPush(PushOptions.DEFAULT.withDirectory(other));
+    PushOptions options = PushOptions.DEFAULT.withDirectory(other);
 
     try (PrivateNode started = new PrivateNode(other.resolve("db"), options)) {
       await()

@@ -7,7 +7,6 @@ import static dev.parley.node.http.membership.PrivateNode.signed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.crypto.Consent;
-import dev.parley.node.http.TestNode;
 import dev.parley.node.http.TestStream;
 import dev.parley.node.http.TestUser;
 import dev.parley.node.http.TestUser.Reply;
@@ -40,7 +39,7 @@ class KeyReplacementTest {
   @BeforeEach
   void start() {
     PushOptions push = PushOptions.DEFAULT.withDirectory(directory);
-    network = new PrivateNode(directory.resolve("db"), TestNode.options().withPush(push));
+    network = new PrivateNode(directory.resolve("db"), push);
     dora = network.member();
   }
 

@@ -13,6 +13,7 @@ import dev.parley.node.http.TestNode;
 import dev.parley.node.http.TestUser;
 import dev.parley.node.http.TestUser.Reply;
 import dev.parley.node.http.operator.OperatorOptions;
+import dev.parley.node.push.PushOptions;
 import dev.parley.node.store.db.StoreOptions;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
@@ -77,15 +78,24 @@ final class PrivateNode implements AutoCloseable {
   }
 
   PrivateNode(Path directory, HttpOptions options) {
+    this(directory, options, PushOptions.DEFAULT);
+  }
+
+  PrivateNode(Path directory, PushOptions push) {
+    this(directory, TestNode.options(), push);
+  }
+
+  private PrivateNode(Path directory, HttpOptions options, PushOptions push) {
     SigningKey rootKey = SigningKey.random();
     SigningKey operatorKey = SigningKey.random();
     SigningKey namedKey = SigningKey.random();
     Bytes nonce = nonce();
     roster = new Chat(Ids.groupChat(rootKey.address(), ChatKind.NETWORK, nonce), ChatKind.NETWORK);
     node =
-        TestNode.withStore(
+        TestNode.withPush(
             StoreOptions.at(directory).withNetwork(roster.id()),
             options.withAccess(Access.PRIVATE),
+            push,
             new OperatorOptions(List.of(namedKey.address()), null, operatorKey.address(), null));
     root = new TestUser(node, rootKey);
     operator = new TestUser(node, operatorKey);

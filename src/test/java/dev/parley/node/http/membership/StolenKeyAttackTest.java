@@ -43,7 +43,7 @@ class StolenKeyAttackTest {
   @BeforeEach
   void start() {
     PushOptions push = PushOptions.DEFAULT.withDirectory(directory);
-    network = new PrivateNode(directory.resolve("db"), TestNode.options().withPush(push));
+    network = new PrivateNode(directory.resolve("db"), push);
     dora = network.member();
   }
 

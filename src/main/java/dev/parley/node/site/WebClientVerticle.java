@@ -1,8 +1,9 @@
-package dev.parley.node.http;
+package dev.parley.node.site;
 
 import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.netty.PortUnavailableException;
+import dev.parley.node.http.HttpOptions;
 import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.request.Endpoint.Access;
 import dev.parley.node.http.request.ErrorCode;
@@ -19,8 +20,6 @@ import dev.parley.node.http.server.OpenConnections;
 import dev.parley.node.http.server.OriginCheck;
 import dev.parley.node.http.server.ResponseWriter;
 import dev.parley.node.http.server.RoutedRequest;
-import dev.parley.node.site.Pages;
-import dev.parley.node.site.PagesApi;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -78,7 +77,7 @@ public final class WebClientVerticle extends VerticleBase {
         Stream.of(Endpoint.values()).filter(one -> !one.isOperations()).toList();
     server =
         vertx
-            .createHttpServer(HttpVerticle.serverOptions(options))
+            .createHttpServer(ConnectionSettings.serverOptions(options.limits()))
             .connectionHandler(connection -> opened(connections, connection))
             .requestHandler(EndpointRouter.forServer(vertx, served, this::handle));
     return vertx

@@ -1,4 +1,4 @@
-package dev.parley.node.monitoring;
+package dev.parley.node.http.operator;
 
 import dev.parley.node.bus.RecoveryState;
 import dev.parley.node.bus.StoreCondition;
@@ -6,6 +6,12 @@ import dev.parley.node.bus.StoreStats;
 import dev.parley.node.bus.files.FileStats;
 import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.http.server.HttpMetrics;
+import dev.parley.node.monitoring.FileMetrics;
+import dev.parley.node.monitoring.NetworkMetrics;
+import dev.parley.node.monitoring.NodeDescription;
+import dev.parley.node.monitoring.Observation;
+import dev.parley.node.monitoring.RecoveryMetrics;
+import dev.parley.node.monitoring.RecoveryReadiness;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;

@@ -1,4 +1,4 @@
-package dev.parley.node.http;
+package dev.parley.node.site;
 
 import dev.parley.base.BaseUrl;
 import dev.parley.base.netty.Channels;

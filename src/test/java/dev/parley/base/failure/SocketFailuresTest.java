@@ -1,4 +1,4 @@
-package dev.parley.base.netty;
+package dev.parley.base.failure;
 
 import static dev.parley.Wait.failure;
 import static org.assertj.core.api.Assertions.assertThat;

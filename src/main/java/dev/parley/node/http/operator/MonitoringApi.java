@@ -1,4 +1,4 @@
-package dev.parley.node.monitoring;
+package dev.parley.node.http.operator;
 
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.RecoveryState;
@@ -17,6 +17,8 @@ import dev.parley.node.http.request.HttpError;
 import dev.parley.node.http.server.Cors;
 import dev.parley.node.http.server.HttpCall;
 import dev.parley.node.http.server.HttpMetrics;
+import dev.parley.node.monitoring.NodeDescription;
+import dev.parley.node.monitoring.StoreWarnings;
 import dev.parley.protocol.codec.JsonWriter;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

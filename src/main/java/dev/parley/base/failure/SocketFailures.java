@@ -1,4 +1,4 @@
-package dev.parley.base.netty;
+package dev.parley.base.failure;
 
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.unix.Errors;

@@ -1,6 +1,5 @@
-package dev.parley.node.config;
+package dev.parley.base.failure;
 
-import dev.parley.base.netty.SocketFailures;
 import java.net.UnknownHostException;
 import java.nio.channels.UnresolvedAddressException;
 import java.nio.charset.CharacterCodingException;

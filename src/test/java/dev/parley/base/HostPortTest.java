@@ -1,7 +1,8 @@
-package dev.parley.node.config;
+package dev.parley.base;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.node.config.UrlFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -1,4 +1,4 @@
-package dev.parley.node.config;
+package dev.parley.base;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,4 +1,4 @@
-package dev.parley.node.monitoring;
+package dev.parley.node.http.operator;
 
 import static dev.parley.node.http.FakeNetwork.COMMANDS;
 import static dev.parley.node.http.FakeNetwork.equalAt;

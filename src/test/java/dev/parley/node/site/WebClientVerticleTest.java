@@ -1,11 +1,16 @@
-package dev.parley.node.http;
+package dev.parley.node.site;
 
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import dev.parley.node.http.FakeFeed;
+import dev.parley.node.http.FaultyStore;
+import dev.parley.node.http.RawConnection;
+import dev.parley.node.http.TestNode;
+import dev.parley.node.http.TestStream;
+import dev.parley.node.http.TestUser;
 import dev.parley.node.http.TestUser.Reply;
-import dev.parley.node.site.ClientFiles;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.records.Message;
 import dev.parley.protocol.records.RandomRecords;
@@ -27,7 +32,9 @@ class WebClientVerticleTest {
 
   @AfterEach
   void stop() {
-    node.close();
+    if (node != null) {
+      node.close();
+    }
   }
 
   private WebClientVerticle before(String url) {

@@ -1,6 +1,5 @@
-package dev.parley.node.backup;
+package dev.parley.node.config;
 
-import dev.parley.node.config.Settings;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 public record BackupOptions(@Nullable Path directory, Duration interval, int keep) {
 
   public static final int MAX_KEPT_BACKUPS = 1_000;
+
+  /** Keeps as many backups as the previous run did, which may have been one of the schedule. */
+  public static final int KEEP_AS_BEFORE = 0;
 
   public static final BackupOptions NONE = new BackupOptions(null, Duration.ofHours(24), 7);
 

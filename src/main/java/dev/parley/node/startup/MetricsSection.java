@@ -1,4 +1,4 @@
-package dev.parley.node.http;
+package dev.parley.node.startup;
 
 import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.bus.network.NetworkState.Discovery;
@@ -6,6 +6,7 @@ import dev.parley.node.bus.network.NetworkState.DomainState;
 import dev.parley.node.bus.network.NetworkState.Gossip;
 import dev.parley.node.bus.network.NetworkState.Peer;
 import dev.parley.node.bus.network.NetworkState.Sync;
+import dev.parley.node.http.HttpOptions;
 import dev.parley.node.http.api.ReplicationMetrics;
 import dev.parley.node.http.events.StreamMetrics;
 import dev.parley.node.http.events.StreamQuota;

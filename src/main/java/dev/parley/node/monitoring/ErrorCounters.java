@@ -1,4 +1,4 @@
-package dev.parley.node.http.server;
+package dev.parley.node.monitoring;
 
 /**
  * Counters of what went wrong since the start.
