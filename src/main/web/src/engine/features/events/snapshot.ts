@@ -156,9 +156,10 @@ function asPublished({ id, author, ts, hlc, content }: PostedResponse): Publishe
   return { id, author, ts, hlc, kind, subKey, payload, text };
 }
 
+/** Returns at least one part, since an event without responses is published too. */
 function splitBySize(responses: readonly PublishedResponse[]): PublishedResponse[][] {
-  const parts: PublishedResponse[][] = [];
-  let room = 0;
+  const parts: PublishedResponse[][] = [[]];
+  let room = MAX_RESPONSE_BYTES;
   for (const response of responses) {
     const { length } = encodePublishedResponse(response);
     if (length > room) {
