@@ -22,7 +22,7 @@ export class Clock {
   private begun = 0;
   private ended = 0;
   /** Web Crypto runs on other threads, so the devices would otherwise look idle while they wait for it. */
-  private readonly cryptoSpies = (['importKey', 'deriveBits'] as const).map(name => {
+  private readonly cryptoSpies = (['importKey', 'exportKey', 'generateKey', 'deriveBits'] as const).map(name => {
     const original = crypto.subtle[name].bind(crypto.subtle) as (...args: unknown[]) => Promise<never>;
     return mock.method(crypto.subtle, name, (...args: unknown[]) => original(...args).finally(this.begin()));
   });
