@@ -10,6 +10,7 @@ import dev.parley.Wait;
 import dev.parley.base.HostPort;
 import dev.parley.client.WriteConcern;
 import dev.parley.crypto.HexSecretFile;
+import dev.parley.crypto.SigningKey;
 import dev.parley.node.Parley;
 import dev.parley.node.cluster.TestMember;
 import dev.parley.node.config.NodeOptions;
@@ -31,6 +32,7 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
  * only one name for all of them, as in Kubernetes.
  */
 @NeedsLinux
-@Tag("smoke")
+@Tag("slow")
 @Order(1)
 class ClusterIT {
 
@@ -61,13 +63,21 @@ class ClusterIT {
     }
   }
 
-  /** The sockets of a killed member are reset if they have unread data, and Vert.x logs that. */
-  @Test
-  @ExpectedErrors("failed with error(-104)")
-  void members_find_each_other_by_a_name_and_outlive_each_other() throws Exception {
+  @BeforeEach
+  void writeSecretAndHosts() throws IOException {
     HexSecretFile.create(directory.resolve("secret"), new byte[32]);
     Files.writeString(
         directory.resolve("hosts"), STORE + " members.test\n" + FRONT + " members.test\n");
+  }
+
+  /**
+   * The sockets of a killed member are reset if they have unread data, and the test's Vert.x logs
+   * that.
+   */
+  @Test
+  @Tag("smoke")
+  @ExpectedErrors("failed with error(-104)")
+  void members_find_each_other_by_a_name_and_outlive_each_other() throws Exception {
     JarNode store = start(STORE, "store");
     JarNode front = start(FRONT, "http");
     TestMember member = TestMember.join(TestMember.SECRET, List.of(new HostPort(STORE, port)));
@@ -113,7 +123,63 @@ class ClusterIT {
     assertThat(back.terminate()).isZero();
   }
 
-  private JarNode start(String host, String role) throws IOException {
+  @Test
+  void commands_at_the_store_name_the_option_that_they_need() throws Exception {
+    start(STORE, "store");
+
+    assertThat(atStore("doctor").err()).contains("--node", "--url");
+    assertThat(atStore("compact").err()).contains("--url");
+  }
+
+  @Test
+  void commands_work_at_a_store_that_has_a_url() throws Exception {
+    String address = "127.0.0.1:" + FreePort.next();
+    start(STORE, "store,p2p", "--private", "--url", "http://" + address);
+    start(FRONT, "http", "--http", address);
+    await()
+        .until(
+            () -> atStore("network", "add", SigningKey.random().address().toString()).code() == 0);
+
+    assertThat(atStore("doctor", "--json").out()).contains("\"state\"");
+    for (String command :
+        List.of("stats", "verify", "compact", "export dump", "import dump", "backup copy")) {
+      Jar.Result result = atStore(command.split(" "));
+      assertThat(result.code()).as("%s: %s", command, result).isZero();
+    }
+  }
+
+  @Test
+  void a_lost_member_is_one_line_in_the_log() throws Exception {
+    JarNode store = start(STORE, "store");
+    JarNode front = start(FRONT, "http");
+    Vertx vertx = Vertx.vertx();
+    started.add(() -> await(vertx.close()));
+    Writing writing = slowWriting(vertx);
+    await().until(() -> writing.isTaken(front.url()));
+    int before = front.log().length();
+
+    store.kill();
+    await()
+        .until(
+            () ->
+                !writing.isTaken(front.url())
+                    && front.log().substring(before).contains("members of the cluster"));
+
+    assertThat(front.log().substring(before).lines())
+        .filteredOn(line -> !line.contains("the store does not respond"))
+        .singleElement()
+        .asString()
+        .contains("WARN  lost " + STORE);
+  }
+
+  private Jar.Result atStore(String... command) throws Exception {
+    String[] words =
+        Stream.concat(Stream.of(command), Stream.of("--data", "store")).toArray(String[]::new);
+    return Jar.run(directory, Map.of("PARLEY_NODE_KEY_FILE", "node.key"), words);
+  }
+
+  /** Starts a member, whose data directory is named after its first role. */
+  private JarNode start(String host, String roles, String... flags) throws IOException {
     Map<String, String> settings = new HashMap<>(JarNode.UNLIMITED);
     settings.put("PARLEY_CLUSTER_ENABLED", "true");
     settings.put("PARLEY_CLUSTER_HOST", host);
@@ -122,9 +188,11 @@ class ClusterIT {
     settings.put("PARLEY_CLUSTER_MEMBERS", "nobody.test,members.test");
     settings.put("PARLEY_CLUSTER_SECRET_FILE", "secret");
     settings.put("PARLEY_NODE_KEY_FILE", "node.key");
+    settings.put("PARLEY_HTTP_PORT", "0");
+    settings.put("PARLEY_P2P_LISTEN", "/ip4/127.0.0.1/tcp/0");
     ProcessBuilder starting =
-        Jar.process(
-            directory, settings, "node", "--roles", role, "--data", role, "--http", "127.0.0.1:0");
+        Jar.process(directory, settings, "node", "--roles", roles, "--data", roles.split(",")[0]);
+    starting.command().addAll(List.of(flags));
     starting.command().add(1, "-Djdk.net.hosts.file=hosts");
     JarNode node = new JarNode(starting);
     started.add(node);

@@ -21,6 +21,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -123,6 +124,7 @@ public final class NodeCommand extends Command implements Callable<Integer> {
   public Integer call() throws Exception {
     NodeConfig settings = NodeConfig.load(config.get(), System.getenv(), flags());
     Logging.configure(settings.logLevel(), settings.jsonLog());
+    settings.cluster().ifPresent(cluster -> Logging.silenceClusterConnections());
     Logging.watchErrors(this::endUnlessStarted);
     NativeLibraries.loadAll(settings.options().data());
     log().info("signatures by {}", Secp256k1.load().name());
@@ -297,6 +299,11 @@ public final class NodeCommand extends Command implements Callable<Integer> {
     int code = 0;
     try {
       node.close().eventually(vertx::close).await(seconds, TimeUnit.SECONDS);
+      if (archivesClassesAtExit()) {
+        log()
+            .info(
+                "stopped; writing a class archive for faster starts, once. This can take half a minute");
+      }
     } catch (TimeoutException e) {
       System.err.println("parley node: did not stop cleanly within " + seconds + " seconds");
       code = 1;
@@ -309,5 +316,11 @@ public final class NodeCommand extends Command implements Callable<Integer> {
       code = 1;
     }
     Runtime.getRuntime().halt(code);
+  }
+
+  /** Whether the launcher has asked Java for a class archive, which delays the exit. */
+  private static boolean archivesClassesAtExit() {
+    return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+        .anyMatch(argument -> argument.startsWith("-XX:ArchiveClassesAtExit="));
   }
 }

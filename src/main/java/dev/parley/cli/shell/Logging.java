@@ -48,6 +48,18 @@ public final class Logging {
     silenceLibraries(context, root.getLevel());
   }
 
+  /**
+   * Silences the libraries' reports of broken connections, except at debug level. Each of them
+   * reports a lost member of the cluster again, which the node logs once.
+   */
+  public static void silenceClusterConnections() {
+    LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
+    if (!context.getLogger(Logger.ROOT_LOGGER_NAME).isDebugEnabled()) {
+      context.getLogger("io.vertx.core.eventbus.impl.clustered").setLevel(Level.ERROR);
+      context.getLogger("io.vertx.core.net.impl.ConnectionBase").setLevel(Level.OFF);
+    }
+  }
+
   /** Changes how much the node itself logs; libraries keep their level. */
   public static LogControl control() {
     LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();

@@ -7,7 +7,9 @@ import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.spi.FilterReply;
 import dev.parley.base.TokenBucket;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +26,9 @@ final class NetworkNoise extends Filter<ILoggingEvent> {
 
   @Override
   public FilterReply decide(ILoggingEvent event) {
+    if (isFailedBusWrite(event.getThrowableProxy())) {
+      return FilterReply.DENY;
+    }
     String logger = event.getLoggerName();
     boolean isLimited =
         event.getLevel().isGreaterOrEqual(Level.WARN)
@@ -54,5 +59,25 @@ final class NetworkNoise extends Filter<ILoggingEvent> {
     StackTraceElement top = thrown.getStackTraceElementProxyArray()[0].getStackTraceElement();
     return top.getClassName().endsWith(".Http2ConnectionImpl")
         && top.getMethodName().equals("onConnectionError");
+  }
+
+  /**
+   * Recognizes the harmless exception that Vert.x throws after it has handled a failed write to a
+   * lost member of the cluster: its {@code SendContext.tryFail} always returns false.
+   */
+  private static boolean isFailedBusWrite(@Nullable IThrowableProxy thrown) {
+    if (thrown == null || !thrown.getClassName().equals(IllegalStateException.class.getName())) {
+      return false;
+    }
+    List<String> classes =
+        Stream.of(thrown.getStackTraceElementProxyArray())
+            .map(frame -> frame.getStackTraceElement().getClassName())
+            .toList();
+    return classes.indexOf("io.vertx.core.Promise") == 0
+        && classes.stream()
+            .anyMatch(
+                name ->
+                    name.endsWith(".DelegatingChannelPromise")
+                        || name.endsWith(".OutboundConnection"));
   }
 }

@@ -75,9 +75,9 @@ final class RejoiningClusterManager extends InfinispanClusterManager {
     }
     List<String> members = getNodes();
     if (!members.equals(knownMembers)) {
+      logChange(members);
       knownMembers = members;
       writtenIn = -1;
-      LOG.info("members of the cluster: {}", String.join(", ", members));
     }
     int topology =
         caches
@@ -92,6 +92,18 @@ final class RejoiningClusterManager extends InfinispanClusterManager {
       own.forEach(this::writeAgain);
       // Invalidate the routing cache: subscriptions merged from another member fire no event.
       router.registrationsLost();
+    }
+  }
+
+  private void logChange(List<String> members) {
+    List<String> lost = knownMembers.stream().filter(known -> !members.contains(known)).toList();
+    if (lost.isEmpty()) {
+      LOG.info("members of the cluster: {}", String.join(", ", members));
+    } else {
+      LOG.warn(
+          "lost {}; members of the cluster: {}",
+          String.join(", ", lost),
+          String.join(", ", members));
     }
   }
 

@@ -35,7 +35,11 @@ public final class UrlFile {
     return WILDCARDS.contains(host);
   }
 
-  /** Saves the URL. A failure is only logged, since a node with a full disk must still start. */
+  /**
+   * Saves the URL. A failure is only logged, since a node with a full disk must still start.
+   *
+   * @param url empty if the process has none
+   */
   public static void write(Path data, String url) {
     if (!Files.isDirectory(data)) {
       return;
@@ -58,10 +62,11 @@ public final class UrlFile {
             "the node of %s has not saved its address. Probably it is not running, or is still"
                 + " starting: see its log",
             data)
-        : "cannot read the node's address from " + data + ": name it with --node";
+        : data
+            + " does not say where the node serves HTTP: name that URL with --node, or start the node with --url";
   }
 
-  /** The node's URL; empty if the file is missing or damaged. */
+  /** The node's URL; empty if the file is missing, empty or damaged. */
   public static Optional<URI> read(Path data) {
     try {
       return Optional.of(new URI(Files.readString(data.resolve(NAME)).strip()))

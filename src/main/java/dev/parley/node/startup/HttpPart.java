@@ -80,7 +80,7 @@ public final class HttpPart implements NodePart {
   @Override
   public Future<?> start(Closers closers) {
     if (!options.roles().contains(NodeRole.HTTP)) {
-      return answerWarnings();
+      return vertx.executeBlocking(this::writeUrl).compose(written -> answerWarnings());
     }
     return vertx
         .executeBlocking(this::readFormerUrls)
@@ -241,13 +241,14 @@ public final class HttpPart implements NodePart {
 
   /**
    * Saves the node's URL for CLI commands. Without its own port, that is where the application has
-   * mounted the API.
+   * mounted the API, or where the other processes of the cluster serve it.
    */
   private @Nullable Void writeUrl() {
-    if (options.http().listens()) {
+    URI url = options.membership().url();
+    if (options.roles().contains(NodeRole.HTTP) && options.http().listens()) {
       UrlFile.write(options.data(), UrlFile.localUrl(options.http().host(), port()));
-    } else if (options.membership().url() != null) {
-      UrlFile.write(options.data(), options.membership().url().toString());
+    } else {
+      UrlFile.write(options.data(), url == null ? "" : url.toString());
     }
     return null;
   }

@@ -35,6 +35,19 @@ class NetworkNoiseTest {
     assertThat(logged(NETTY, 0, new NullPointerException())).isEqualTo(5);
   }
 
+  @Test
+  void a_failed_write_to_a_lost_member_is_not_logged_as_a_bug() {
+    StackTraceElement fail = new StackTraceElement("io.vertx.core.Promise", "fail", null, 1);
+    String write = "io.vertx.core.net.impl.DelegatingChannelPromise";
+    Exception thrown = new IllegalStateException();
+
+    thrown.setStackTrace(
+        new StackTraceElement[] {fail, new StackTraceElement(write, "tryFailure", null, 1)});
+    assertThat(logged("dev.parley.cli.node.NodeCommand", 0, thrown)).isZero();
+    thrown.setStackTrace(new StackTraceElement[] {fail});
+    assertThat(logged("dev.parley.cli.node.NodeCommand", 0, thrown)).isEqualTo(100);
+  }
+
   /** How many of 100 errors pass. */
   private long logged(String logger, long millis, Exception thrown) {
     LoggingEvent event = new LoggingEvent();
