@@ -230,6 +230,21 @@ class LauncherIT {
   }
 
   @Test
+  void a_node_says_why_its_first_stop_is_slow() throws Exception {
+    Map<String, String> environment = Map.of("XDG_CACHE_HOME", cache.toString());
+    for (boolean isFirst : List.of(true, false)) {
+      ProcessBuilder starting =
+          new ProcessBuilder(
+              launcher.toString(), "node", "--http=127.0.0.1:0", "--p2p=/ip4/127.0.0.1/tcp/0");
+      starting.directory(directory.toFile()).environment().putAll(environment);
+      try (JarNode node = new JarNode(starting)) {
+        assertThat(node.terminate()).isZero();
+        assertThat(node.log().contains("writing a class archive")).isEqualTo(isFirst);
+      }
+    }
+  }
+
+  @Test
   void it_uses_only_programs_and_options_that_bsd_has_too() throws Exception {
     Path calls = directory.resolve("calls");
     for (String program : PORTABLE_OPTIONS.keySet()) {
