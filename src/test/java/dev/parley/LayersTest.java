@@ -277,11 +277,9 @@ class LayersTest {
   }
 
   @Test
-  void only_a_few_classes_use_the_internal_api_of_vertx() {
+  void only_one_package_uses_the_internal_api_of_vertx() {
     noClasses()
         .that(notIn(inside("base.netty")))
-        .and()
-        .doNotHaveSimpleName("BlockedThreads")
         .should()
         .dependOnClassesThat(resideInAnyPackage("io.vertx..internal..", "io.vertx..impl.."))
         .check(classes);

@@ -26,6 +26,8 @@ public final class CannotStartException extends ParleyException {
     ACCESS,
     /** The network of the join link is unreachable, or refuses the link. */
     JOIN_FAILED,
+    /** The application has a version of Vert.x that Parley does not support. */
+    VERTX_VERSION,
     /** None of the other reasons; see the cause. */
     OTHER
   }

@@ -1,6 +1,7 @@
 package dev.parley.node;
 
 import dev.parley.base.Stable;
+import dev.parley.base.VertxVersion;
 import dev.parley.crypto.JoinLink;
 import dev.parley.node.config.NodeOptions;
 import dev.parley.protocol.Access;
@@ -16,8 +17,13 @@ import java.util.List;
 @Stable
 public interface ParleyOptions {
 
-  /** Returns the defaults, with all files below {@code data}. */
+  /**
+   * Returns the defaults, with all files below {@code data}.
+   *
+   * @throws CannotStartException if Parley does not support the application's version of Vert.x
+   */
   static ParleyOptions at(Path data) {
+    requireSupportedVertx();
     return NodeOptions.at(data);
   }
 
@@ -26,9 +32,19 @@ public interface ParleyOptions {
    * {"data": "chat", "http": {"port": 8080}}}. Files and environment variables are not read.
    *
    * @throws InvalidSettingException for an unknown name or an invalid value
+   * @throws CannotStartException if Parley does not support the application's version of Vert.x
    */
   static ParleyOptions fromJson(JsonObject json) {
+    requireSupportedVertx();
     return NodeOptions.fromJson(json);
+  }
+
+  /** Checked here, since the class {@link Parley} does not even load with Vert.x 4. */
+  private static void requireSupportedVertx() {
+    if (VertxVersion.PROBLEM != null) {
+      throw new CannotStartException(
+          CannotStartException.Reason.VERTX_VERSION, VertxVersion.PROBLEM);
+    }
   }
 
   /** Returns the data directory. */

@@ -142,7 +142,13 @@ class ClusterIT {
 
     assertThat(atStore("doctor", "--json").out()).contains("\"state\"");
     for (String command :
-        List.of("stats", "verify", "compact", "export dump", "import dump", "backup copy")) {
+        List.of(
+            "stats",
+            "verify",
+            "compact",
+            "export --to dump",
+            "import --from dump",
+            "backup --to copy")) {
       Jar.Result result = atStore(command.split(" "));
       assertThat(result.code()).as("%s: %s", command, result).isZero();
     }

@@ -3,7 +3,6 @@ package dev.parley.cli;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Programs;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
@@ -12,7 +11,6 @@ import dev.parley.client.chat.ChatMessages;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.crypto.SigningKey;
-import dev.parley.node.Parley;
 import dev.parley.protocol.Address;
 import io.vertx.core.Vertx;
 import java.io.File;
@@ -20,10 +18,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -43,13 +39,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Order(2)
 class EmbeddingIT {
 
-  private static final Path PROJECT = Path.of("src/test/embedding");
   private static final String[] ONLY_FOR_THE_COMMAND_LINE = {
     "infinispan", "jgroups", "logback", "picocli", "jline", "scalar", "conscrypt", "epoll"
   };
 
   @TempDir private static Path directory;
 
+  private static HostProject project;
   private static Vertx vertx;
   private static JarTalker app;
   private static URI chat;
@@ -57,14 +53,9 @@ class EmbeddingIT {
   @BeforeAll
   static void buildAndStart() throws Exception {
     vertx = Vertx.vertx();
-    copyProject();
-    ProcessBuilder maven =
-        new ProcessBuilder(
-            "mvn", "-B", "-ntp", "-q", "-Dmaven.repo.local=" + repository(), "package");
-    maven.environment().merge("MAVEN_OPTS", " -XX:TieredStopAtLevel=1", String::concat);
-    Programs.run(maven.directory(directory.toFile()));
-
-    app = java("-cp", "app/target/lib/*", "org.example.app.App", "0");
+    project = new HostProject(Path.of("src/test/embedding"), directory);
+    project.maven("package");
+    app = project.java("-cp", "app/target/lib/*", "org.example.app.App", "0");
     chat = URI.create(wordAfter("Open ", app));
   }
 
@@ -74,48 +65,6 @@ class EmbeddingIT {
       app.close();
     }
     await(vertx.close());
-  }
-
-  private static void copyProject() throws IOException {
-    try (Stream<Path> files = Files.walk(PROJECT)) {
-      for (Path file : files.filter(Files::isRegularFile).map(PROJECT::relativize).toList()) {
-        if (!file.toString().contains("target")) {
-          Files.createDirectories(directory.resolve(file).getParent());
-          Files.copy(PROJECT.resolve(file), directory.resolve(file));
-        }
-      }
-    }
-  }
-
-  /**
-   * A local repository with this build of Parley. All else in it is linked to the user's, which
-   * saves the downloads and keeps any Parley that is installed there.
-   */
-  private static Path repository() throws Exception {
-    Path vertxJar =
-        Path.of(Vertx.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-    Path users = vertxJar.resolve("../../../../..").normalize();
-    Path own = directory.resolve("repository");
-    String version = Parley.version();
-    Path parley = Files.createDirectories(own.resolve("dev/parley/parley/" + version));
-    Files.copy(Path.of("pom.xml"), parley.resolve("parley-" + version + ".pom"));
-    Files.copy(
-        Jar.FILE.resolveSibling("parley-classes.jar"),
-        parley.resolve("parley-" + version + ".jar"));
-    try (Stream<Path> groups = Files.list(users)) {
-      for (Path group : groups.filter(one -> !one.endsWith("dev")).toList()) {
-        Files.createSymbolicLink(own.resolve(group.getFileName()), group);
-      }
-    }
-    return own;
-  }
-
-  private static JarTalker java(String... args) throws IOException {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
-    command.addAll(List.of(args));
-    return new JarTalker(new ProcessBuilder(command).directory(directory.toFile()), directory);
   }
 
   private static String wordAfter(String words, JarTalker program) {
@@ -170,7 +119,7 @@ class EmbeddingIT {
   @Test
   void the_bot_runs_alone_with_the_libraries_of_a_client() throws IOException {
     try (JarTalker bot =
-        java("-cp", "bot/target/lib/*", "org.example.bot.EchoBot", chat.toString())) {
+        project.java("-cp", "bot/target/lib/*", "org.example.bot.EchoBot", chat.toString())) {
       assertAnswersEncrypted(bot);
     }
   }
@@ -186,7 +135,7 @@ class EmbeddingIT {
                         jar -> "bot/target/lib/" + jar, Collectors.joining(File.pathSeparator))));
 
     try (JarTalker bot =
-        java(
+        project.java(
             "--class-path=" + paths.get(true),
             "--module-path=" + paths.get(false),
             "--add-modules=ALL-MODULE-PATH",

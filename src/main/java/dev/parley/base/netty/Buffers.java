@@ -5,7 +5,10 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.impl.buffer.VertxByteBufAllocator;
 import io.vertx.core.internal.buffer.BufferInternal;
 
-/** Converts between the buffers of Vert.x and those of Netty, without a copy. */
+/**
+ * Converts between the buffers of Vert.x and those of Netty. The public API of Vert.x would copy
+ * them.
+ */
 public final class Buffers {
 
   private Buffers() {}

@@ -7,11 +7,13 @@ import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.EventLoop;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.ssl.SslHandler;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.WebSocketBase;
 import io.vertx.core.internal.PromiseInternal;
 import io.vertx.core.internal.VertxInternal;
@@ -19,15 +21,39 @@ import io.vertx.core.internal.http.WebSocketInternal;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.impl.ConnectionBase;
+import java.lang.reflect.Method;
 import java.nio.channels.ClosedChannelException;
 
-/** Gives access to the Netty channels behind Vert.x connections. */
+/**
+ * Gives access to the Netty channels behind Vert.x connections. The public API of Vert.x cannot
+ * limit reads, add a handler, or close a connection without flushing it.
+ */
 public final class Channels {
 
   /** The name of the last handler of a pipeline, which passes messages to Vert.x. */
   private static final String VERTX_HANDLER = "handler";
 
+  /** Called by reflection, because it returns an int in Vert.x 5.0 and a long in later versions. */
+  private static final Method STREAM_ID = streamIdMethod();
+
   private Channels() {}
+
+  private static Method streamIdMethod() {
+    try {
+      return HttpServerRequest.class.getMethod("streamId");
+    } catch (NoSuchMethodException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** Returns the id of a request's HTTP/2 stream. */
+  public static int streamId(HttpServerRequest request) {
+    try {
+      return ((Number) STREAM_ID.invoke(request)).intValue();
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException(e);
+    }
+  }
 
   public static Channel of(HttpConnection connection) {
     return ((ConnectionBase) connection).channel();
@@ -35,6 +61,11 @@ public final class Channels {
 
   public static Channel of(WebSocketBase socket) {
     return ((WebSocketInternal) socket).channelHandlerContext().channel();
+  }
+
+  /** Whether a server's connection speaks HTTP/2. Vert.x 5.0 tells that only for a request. */
+  public static boolean isHttp2(HttpConnection connection) {
+    return of(connection).pipeline().get(Http2ConnectionHandler.class) != null;
   }
 
   /** Returns a bootstrap for TCP connections with the transport and the name resolver of Vert.x. */

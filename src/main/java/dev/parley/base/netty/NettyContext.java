@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Wraps a Vert.x context, and exposes the internals that Netty code needs to run on its event loop.
+ * The public API of Vert.x has neither the loop, nor the transport, nor the name resolver.
  */
 public final class NettyContext {
 

@@ -1,6 +1,6 @@
 /**
- * Access to the Netty layer below Vert.x. This package uses internal Vert.x APIs, so review it at
- * each Vert.x upgrade.
+ * Access to the internal APIs of Vert.x, and to Netty below it. No other package may use those
+ * APIs, and each class says why it does. Review them at each upgrade of Vert.x.
  */
 @NullMarked
 package dev.parley.base.netty;

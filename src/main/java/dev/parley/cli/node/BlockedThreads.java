@@ -1,8 +1,7 @@
 package dev.parley.cli.node;
 
+import dev.parley.base.netty.ThreadChecker;
 import io.vertx.core.Vertx;
-import io.vertx.core.internal.VertxInternal;
-import io.vertx.core.internal.threadchecker.BlockedThreadEvent;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
@@ -25,25 +24,22 @@ final class BlockedThreads {
   BlockedThreads() {}
 
   static void report(Vertx vertx) {
-    BlockedThreads threads = new BlockedThreads();
-    ((VertxInternal) vertx).blockedThreadChecker().setThreadBlockedHandler(threads::blocked);
+    ThreadChecker.onBlocked(vertx, new BlockedThreads()::blocked);
   }
 
-  void blocked(BlockedThreadEvent event) {
+  void blocked(Thread thread, long nanos) {
     if (LOG.isDebugEnabled()) {
-      String stack = Arrays.toString(event.thread().getStackTrace());
-      LOG.debug("{} is blocked in {}", event.thread().getName(), stack);
+      String stack = Arrays.toString(thread.getStackTrace());
+      LOG.debug("{} is blocked in {}", thread.getName(), stack);
     }
     long now = System.nanoTime();
     long last = lastWarning.get();
-    if (event.duration() < MIN_DELAY
-        || now - last < INTERVAL
-        || !lastWarning.compareAndSet(last, now)) {
+    if (nanos < MIN_DELAY || now - last < INTERVAL || !lastWarning.compareAndSet(last, now)) {
       return;
     }
-    double seconds = event.duration() / 1e9;
+    double seconds = nanos / 1e9;
     LOG.warn(
-        event.thread().getName().contains("eventloop")
+        thread.getName().contains("eventloop")
             ? "clients and peers had to wait for {} s: the machine is overloaded, or was suspended"
             : "a task had to wait for the disk or the CPU for {} s: the machine is overloaded",
         String.format(Locale.ROOT, "%.1f", seconds));

@@ -3,6 +3,7 @@ package dev.parley.client.http;
 import dev.parley.base.BaseUrl;
 import dev.parley.base.HttpsProxy;
 import dev.parley.base.MalformedException;
+import dev.parley.base.VertxVersion;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.http.HttpTransport.Response;
@@ -52,6 +53,9 @@ public final class VertxHttp implements HttpTransport.Http {
   private final HangWatch hangs;
 
   public VertxHttp(Vertx vertx, ClientOptions options, NodeList nodes) {
+    if (VertxVersion.PROBLEM != null) {
+      throw new IllegalStateException(VertxVersion.PROBLEM);
+    }
     this.vertx = vertx;
     this.options = options;
     HttpClientOptions settings =

@@ -1,5 +1,6 @@
 package dev.parley.node.bus;
 
+import dev.parley.base.netty.RequestSpan;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.records.SignedRecord;
@@ -15,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Client that submits records to the writer. The records of one event loop turn are sent as one
- * message, to save work under load.
+ * message, to save work under load. With a tracer each request has its own message, since a message
+ * belongs to one trace.
  *
  * <p>Confined to one Vert.x context.
  */
@@ -26,8 +28,11 @@ public final class WriterClient {
   private final String address;
   private final Source source;
   private final int maxInFlight;
-  private final Batch applied = new Batch(false);
-  private final Batch durable = new Batch(true);
+  private final boolean isTraced;
+
+  /** The batches that are sent in the next turn of the event loop. */
+  private final List<Batch> open = new ArrayList<>();
+
   private int inFlight;
   private @Nullable Promise<Void> nextSync;
 
@@ -41,6 +46,7 @@ public final class WriterClient {
     this.address = addresses.writer();
     this.source = source;
     this.maxInFlight = maxInFlight;
+    this.isTraced = RequestSpan.isEnabled(vertx);
   }
 
   /**
@@ -54,7 +60,20 @@ public final class WriterClient {
       return Future.failedFuture(Refusal.OVERLOADED.toException("the writer's queue is full"));
     }
     inFlight++;
-    return (untilDurable ? durable : applied).add(record);
+    return batchFor(untilDurable).add(record);
+  }
+
+  private Batch batchFor(boolean untilDurable) {
+    Context context = vertx.getOrCreateContext();
+    for (Batch batch : open) {
+      if (batch.untilDurable == untilDurable && (!isTraced || batch.context == context)) {
+        return batch;
+      }
+    }
+    Batch batch = new Batch(context, untilDurable);
+    open.add(batch);
+    context.runOnContext(turn -> batch.send());
+    return batch;
   }
 
   /** Submits the records that a user re-uploads. They go together, since ops depend on others. */
@@ -89,29 +108,25 @@ public final class WriterClient {
   private final class Batch {
 
     private final boolean untilDurable;
-    private List<SignedRecord> records = new ArrayList<>();
-    private List<Promise<Outcome>> promises = new ArrayList<>();
+    private final Context context;
+    private final List<SignedRecord> records = new ArrayList<>();
+    private final List<Promise<Outcome>> waiting = new ArrayList<>();
 
-    Batch(boolean untilDurable) {
+    Batch(Context context, boolean untilDurable) {
+      this.context = context;
       this.untilDurable = untilDurable;
     }
 
     Future<Outcome> add(SignedRecord record) {
       Promise<Outcome> promise = Promise.promise();
       records.add(record);
-      promises.add(promise);
-      if (records.size() == 1) {
-        Context context = vertx.getOrCreateContext();
-        context.runOnContext(turn -> send());
-      }
+      waiting.add(promise);
       return promise.future();
     }
 
     private void send() {
-      List<Promise<Outcome>> waiting = promises;
+      open.remove(this);
       Submission submission = new Submission(records, source, untilDurable);
-      records = new ArrayList<>();
-      promises = new ArrayList<>();
       vertx
           .eventBus()
           .<Outcomes>request(address, submission, timeout)

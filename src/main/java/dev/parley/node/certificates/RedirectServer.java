@@ -2,18 +2,19 @@ package dev.parley.node.certificates;
 
 import dev.parley.base.netty.Channels;
 import dev.parley.base.netty.PortUnavailableException;
-import dev.parley.base.netty.RequestDecoder;
 import dev.parley.node.http.server.ConnectionSettings;
 import dev.parley.node.http.server.FormerUrls;
+import dev.parley.node.http.server.RequestDecoder;
+import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.http.Http1ServerConfig;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.net.HostAndPort;
+import io.vertx.core.tracing.TracingPolicy;
 import java.net.URI;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -52,7 +53,10 @@ final class RedirectServer {
   /** Listens until the calling verticle is undeployed, and returns the port. */
   Future<Integer> listen(String host, int port) {
     return vertx
-        .createHttpServer(new HttpServerOptions().setHttp2ClearTextEnabled(false))
+        .createHttpServer(
+            new HttpServerOptions()
+                .setHttp2ClearTextEnabled(false)
+                .setTracingPolicy(TracingPolicy.IGNORE))
         .connectionHandler(this::admit)
         .exceptionHandler(ignored -> {})
         .requestHandler(this::answer)
@@ -69,7 +73,7 @@ final class RedirectServer {
   /** Evicts the oldest connection at the limit, so that idle ones cannot block ACME validation. */
   private void admit(HttpConnection connection) {
     ConnectionSettings.accepted(Channels.of(connection));
-    RequestDecoder.install(connection, new Http1ServerConfig());
+    RequestDecoder.install(connection, new HttpDecoderConfig());
     if (connections.size() >= MAX_CONNECTIONS) {
       HttpConnection oldest = connections.iterator().next();
       connections.remove(oldest);

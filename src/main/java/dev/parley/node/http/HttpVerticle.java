@@ -1,5 +1,6 @@
 package dev.parley.node.http;
 
+import dev.parley.base.netty.Channels;
 import dev.parley.base.netty.PortUnavailableException;
 import dev.parley.node.http.events.EventStreams;
 import dev.parley.node.http.server.ClientIp;
@@ -22,7 +23,6 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.http.HttpVersion;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -180,7 +180,7 @@ final class HttpVerticle extends VerticleBase {
       factory.tls().opened(connection);
     }
     ConnectionActivity activity =
-        connection.protocolVersion() == HttpVersion.HTTP_2
+        Channels.isHttp2(connection)
             ? Http2Limits.watch(connection, options.limits(), http2Streams)
             : ConnectionSettings.apply(connection, options.limits(), factory.metrics());
     connections.opened(connection, ClientIp.of(connection.remoteAddress()), activity);

@@ -17,6 +17,7 @@ import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.SocketAddress;
+import io.vertx.core.tracing.TracingPolicy;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
@@ -98,6 +99,8 @@ final class PushSender {
     this.metrics = metrics;
     this.hasNews = hasNews;
     HttpClientOptions options = new HttpClientOptions().setSsl(true).setConnectTimeout(CONNECT_MS);
+    // A span would record the subscription's URL, which is a secret.
+    options.setTracingPolicy(TracingPolicy.IGNORE);
     if (push.options().network().trust() != null) {
       options.setTrustOptions(push.options().network().trust());
     }

@@ -6,7 +6,6 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.parley.OwnJvm;
-import io.vertx.core.internal.threadchecker.BlockedThreadEvent;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,7 +32,7 @@ class BlockedThreadsTest {
 
   private void block(long millis) {
     Thread loop = new Thread(() -> {}, "vert.x-eventloop-thread-0");
-    threads.blocked(new BlockedThreadEvent(loop, TimeUnit.MILLISECONDS.toNanos(millis), 0, 0));
+    threads.blocked(loop, TimeUnit.MILLISECONDS.toNanos(millis));
   }
 
   @Test

@@ -1,7 +1,6 @@
 package dev.parley.node.http.server;
 
 import dev.parley.base.netty.Channels;
-import dev.parley.base.netty.RequestDecoder;
 import dev.parley.node.http.request.ErrorCode;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
@@ -10,12 +9,14 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOutboundInvoker;
 import io.netty.channel.ChannelPipeline;
+import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.ReferenceCountUtil;
-import io.vertx.core.http.Http1ServerConfig;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.net.TCPSSLOptions;
+import io.vertx.core.tracing.TracingPolicy;
 import java.util.concurrent.TimeUnit;
 
 /** The settings of every connection, including those that Vert.x has no options for. */
@@ -32,9 +33,12 @@ public final class ConnectionSettings {
   public static HttpServerOptions serverOptions(HttpLimits limits) {
     HttpServerOptions server = new HttpServerOptions();
     server.setAcceptBacklog(limits.backlog()).setTcpNoDelay(true);
-    server.setTcpUserTimeout(UNACKNOWLEDGED_MS);
+    // Vert.x 5.0 has this method only in the superclass.
+    ((TCPSSLOptions) server).setTcpUserTimeout(UNACKNOWLEDGED_MS);
     server.setIdleTimeout((int) limits.idle().toMillis()).setIdleTimeoutUnit(TimeUnit.MILLISECONDS);
     server.setMaxHeaderSize(limits.headerBytes()).setMaxInitialLineLength(limits.uriBytes());
+    // HttpExchange traces each request instead, without its URL.
+    server.setTracingPolicy(TracingPolicy.IGNORE);
     // Disable cleartext HTTP/2 (h2c), which no browser uses.
     server.setHttp2ClearTextEnabled(false);
     // Strict thread mode saves a 5 KiB queue per connection for writes from other threads.
@@ -69,7 +73,7 @@ public final class ConnectionSettings {
     }
     RequestDecoder.install(
         connection,
-        new Http1ServerConfig()
+        new HttpDecoderConfig()
             .setMaxHeaderSize(limits.headerBytes())
             .setMaxInitialLineLength(limits.uriBytes()));
     Channels.addBeforeVertx(channel.pipeline(), new RequestHeadValidator());

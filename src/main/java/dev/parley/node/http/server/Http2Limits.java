@@ -109,7 +109,7 @@ public final class Http2Limits implements ConnectionActivity {
     request.headers().clear();
     Http2Limits connection = of(request);
     if (connection != null) {
-      connection.heads.cleared((int) request.streamId());
+      connection.heads.cleared(Channels.streamId(request));
     }
   }
 
@@ -158,7 +158,7 @@ public final class Http2Limits implements ConnectionActivity {
 
   /** Resets a stream even after its response has ended, which Vert.x does not allow. */
   void reset(HttpServerRequest request, Http2Error reason) {
-    int stream = (int) request.streamId();
+    int stream = Channels.streamId(request);
     if (codec.connection().stream(stream) != null) {
       codec.resetStream(context, stream, reason.code(), context.newPromise());
       context.channel().flush();

@@ -3,6 +3,7 @@ package dev.parley.node.http.server;
 import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.MalformedException;
+import dev.parley.base.netty.RequestSpan;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.request.ErrorCode;
@@ -38,6 +39,7 @@ public final class HttpExchange {
   private final ResponseWriter writer;
   private final HttpMetrics metrics;
   private final MissingStoreLog missingStore;
+  private final @Nullable RequestSpan span;
   private final long startedNanos = System.nanoTime();
   private @Nullable String id;
   private @Nullable Endpoint endpoint;
@@ -71,6 +73,8 @@ public final class HttpExchange {
     this.writer = writer;
     this.metrics = metrics;
     this.missingStore = missingStore;
+    this.span =
+        routed == null ? null : RequestSpan.start(request, routed.template(), routed.isMounted());
   }
 
   public HttpServerRequest request() {
@@ -180,6 +184,14 @@ public final class HttpExchange {
 
   /** Runs a step, and responds with an error if it throws. */
   public void run(Runnable step) {
+    if (span == null) {
+      runOrFail(step);
+    } else {
+      span.run(() -> runOrFail(step));
+    }
+  }
+
+  private void runOrFail(Runnable step) {
     if (isAnsweredByApplication()) {
       abandon();
       return;
@@ -279,6 +291,9 @@ public final class HttpExchange {
     }
     // Do this first, so that metrics and the slot are up to date when the client has the response.
     metrics.answered(endpoint, status, System.nanoTime() - startedNanos);
+    if (span != null) {
+      span.end(status);
+    }
     if (onEnd != null) {
       onEnd.run();
     }
@@ -290,6 +305,9 @@ public final class HttpExchange {
       return;
     }
     ended = true;
+    if (span != null) {
+      span.abandon();
+    }
     if (memory != null) {
       memory.release();
     }

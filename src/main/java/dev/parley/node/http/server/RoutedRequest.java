@@ -72,6 +72,12 @@ public record RoutedRequest(
     return null;
   }
 
+  /** The route template of the request's endpoint; null if there is none. */
+  @Nullable String template() {
+    Endpoint endpoint = endpoint();
+    return endpoint == null ? null : endpoint.template();
+  }
+
   /** The value of the Allow header. */
   String allow() {
     return endpoints.stream()

@@ -1,0 +1,105 @@
+package dev.parley.base.netty;
+
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.internal.http.HttpServerRequestInternal;
+import io.vertx.core.spi.tracing.SpanKind;
+import io.vertx.core.spi.tracing.TagExtractor;
+import io.vertx.core.spi.tracing.VertxTracer;
+import io.vertx.core.tracing.TracingPolicy;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The span of an HTTP request in the application's tracer, which the public API of Vert.x does not
+ * expose. The span that Vert.x would make is named only by the method, and records the URL, which
+ * contains user addresses. This one has the route template instead.
+ */
+public final class RequestSpan {
+
+  private static final TagExtractor<Map<String, String>> TAGS = new MapTags();
+
+  private final ContextInternal context;
+  private final VertxTracer<Object, ?> tracer;
+  private final Object span;
+
+  private RequestSpan(ContextInternal context, VertxTracer<Object, ?> tracer, Object span) {
+    this.context = context;
+    this.tracer = tracer;
+    this.span = span;
+  }
+
+  /** Whether the application has configured a tracer. */
+  public static boolean isEnabled(Vertx vertx) {
+    return ((VertxInternal) vertx).tracer() != null;
+  }
+
+  /**
+   * Starts a span, which is the parent of the event bus messages that are sent in its context.
+   *
+   * @param route the route template; null if no route matches the request
+   * @param isMounted whether the server is the application's, which has begun the trace or not
+   * @return null if the request is not traced
+   */
+  public static @Nullable RequestSpan start(
+      HttpServerRequest request, @Nullable String route, boolean isMounted) {
+    ContextInternal context = ((HttpServerRequestInternal) request).context();
+    @SuppressWarnings("unchecked") // Vert.x returns the raw type.
+    VertxTracer<Object, ?> tracer = context.tracer();
+    if (tracer == null) {
+      return null;
+    }
+    String method = request.method().name();
+    Object span =
+        tracer.receiveRequest(
+            context,
+            SpanKind.RPC,
+            isMounted ? TracingPolicy.PROPAGATE : TracingPolicy.ALWAYS,
+            route == null ? Map.of() : Map.of("http.request.method", method, "http.route", route),
+            route == null ? "HTTP" : method + " " + route,
+            isMounted ? List.of() : request.headers(),
+            TAGS);
+    return span == null ? null : new RequestSpan(context, tracer, span);
+  }
+
+  /**
+   * Runs a step in the span's context, even if another request has completed what it waited for.
+   */
+  public void run(Runnable step) {
+    context.dispatch(step);
+  }
+
+  /** Ends the span of a request that got a response. */
+  public void end(int status) {
+    end(Map.of("http.response.status_code", Integer.toString(status)));
+  }
+
+  /** Ends the span of a request that got no response. */
+  public void abandon() {
+    end(Map.of());
+  }
+
+  private void end(Map<String, String> tags) {
+    tracer.sendResponse(context, tags, span, null, TAGS);
+  }
+
+  private static final class MapTags implements TagExtractor<Map<String, String>> {
+    @Override
+    public int len(Map<String, String> tags) {
+      return tags.size();
+    }
+
+    @Override
+    public String name(Map<String, String> tags, int index) {
+      return List.copyOf(tags.keySet()).get(index);
+    }
+
+    @Override
+    public String value(Map<String, String> tags, int index) {
+      return List.copyOf(tags.values()).get(index);
+    }
+  }
+}
