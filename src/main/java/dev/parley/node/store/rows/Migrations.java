@@ -1,16 +1,16 @@
 package dev.parley.node.store.rows;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
+import dev.parley.base.MalformedException;
 import dev.parley.node.store.db.MigratingDatabase;
 import dev.parley.node.store.db.Migration;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.records.Domain;
-import dev.parley.protocol.records.MemberOp;
-import dev.parley.protocol.records.OpType;
-import dev.parley.protocol.records.RecordCodec;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
 /** The migrations of the database of records, oldest first. */
@@ -33,24 +33,41 @@ final class Migrations {
   private static void resolveGroups(MigratingDatabase database) throws RocksDBException {
     byte opForm = 0;
     byte rosterAddForm = 23;
+    CBORMapper cbor = new CBORMapper();
     scheduleReplays(database);
     database.forEach(
         "members",
         (key, value) -> {
-          if (key[Hash.LENGTH] == opForm
-              && RecordCodec.decode(Domain.MEMBERS, value) instanceof MemberOp op
-              && op.kind() == ChatKind.NETWORK
-              && op.type() == OpType.ADD
-              && !op.role().isLimited()) {
+          byte[] target = key[Hash.LENGTH] == opForm ? userAddedToRoster(cbor, value) : null;
+          if (target != null) {
             ByteBuffer index = ByteBuffer.allocate(key.length + Address.LENGTH);
             index
-                .put(op.chat().view())
+                .put(key, 0, Hash.LENGTH)
                 .put(rosterAddForm)
-                .put(op.target().view())
-                .put(op.key().view());
+                .put(target)
+                .put(key, Hash.LENGTH + 1, Hash.LENGTH);
             database.put("members", index.array(), EMPTY);
           }
         });
+  }
+
+  /**
+   * Returns the member or admin whom an op of format 10 adds to a roster; null for any other op.
+   */
+  private static byte @Nullable [] userAddedToRoster(CBORMapper cbor, byte[] value) {
+    int network = 3;
+    int add = 1;
+    int admin = 1;
+    try {
+      JsonNode op = cbor.readTree(value);
+      boolean isAdd =
+          op.path("kind").asInt() == network
+              && op.path("op_type").asInt() == add
+              && op.path("role").asInt() <= admin;
+      return isAdd ? op.path("target").binaryValue() : null;
+    } catch (IOException e) {
+      throw new MalformedException("a stored op is damaged");
+    }
   }
 
   /**
