@@ -127,11 +127,12 @@ final class SteeredNode {
       case "unblock" -> tellPeers(new PeerCommand.Unblock(words[1]));
       case "dial" -> dial(words[1]);
       case "upkeep" -> {
-        Query.UpkeepOf query = new Query.UpkeepOf(Signatures.addressOf(node.peerId()), null);
+        Query.MaintenanceOf query =
+            new Query.MaintenanceOf(Signatures.addressOf(node.peerId()), null);
         var answer =
             vertx
                 .eventBus()
-                .<ListedGroup.Upkeep>request(Addresses.of(node.peerId()).reader(), query);
+                .<ListedGroup.Maintenance>request(Addresses.of(node.peerId()).reader(), query);
         return Integer.toString(answer.await().body().tasks().size());
       }
       case "digest" -> {

@@ -122,8 +122,8 @@ final class SimListedGroups {
     users.know(create);
   }
 
-  private static ListedGroup.Upkeep upkeepOf(SimMachine machine) {
-    return machine.store().answer(new Query.UpkeepOf(machine.signer().address(), null));
+  private static ListedGroup.Maintenance upkeepOf(SimMachine machine) {
+    return machine.store().answer(new Query.MaintenanceOf(machine.signer().address(), null));
   }
 
   /** One task at a time, so that other ops and crashes come in between. */

@@ -183,13 +183,13 @@ public final class KeyChangeClient {
     boolean terminatesAuthority =
         old.grants().stream()
             .anyMatch(
-                grant -> grant.hasAuthority() && power.seniority().isOlderThan(grant.seniority()));
+                grant -> grant.hasAuthority() && power.seniority().isSeniorTo(grant.seniority()));
     return steps.isEmpty() && terminatesAuthority ? List.of(Change.configure(Terms.NONE)) : steps;
   }
 
   private static boolean mayRemove(Grant power, Membership target) {
     return target.isMember()
         && (!target.isAdmin()
-            || power.seniority().isOlderThan(requireNonNull(target.seniorGrant()).seniority()));
+            || power.seniority().isSeniorTo(requireNonNull(target.seniorGrant()).seniority()));
   }
 }

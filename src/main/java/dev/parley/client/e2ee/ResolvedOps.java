@@ -145,7 +145,7 @@ record ResolvedOps(List<MemberOp> ops, GroupState state, Map<Hash, Integer> dept
             .flatMap(user -> user.grants().stream())
             .noneMatch(
                 grant ->
-                    grant.hasAuthority() && !grant.isOpen() && rank.isOlderThan(grant.seniority()));
+                    grant.hasAuthority() && !grant.isOpen() && rank.isSeniorTo(grant.seniority()));
   }
 
   private GroupState stateAfter(GroupOp op, Seniority place) {

@@ -40,8 +40,8 @@ public record GroupInfo(String description, List<Pin> pins) {
    */
   public static GroupInfo of(GroupState state, Collection<MemberOp> ops) {
     return new GroupInfo(
-        state.youngest(ops, GroupInfo::descriptionIn).orElse(""),
-        state.youngest(ops, GroupInfo::pinsIn).orElse(List.of()));
+        state.lastWrite(ops, GroupInfo::descriptionIn).orElse(""),
+        state.lastWrite(ops, GroupInfo::pinsIn).orElse(List.of()));
   }
 
   /** Returns the description that an op sets, without checking its authorization. */

@@ -232,7 +232,7 @@ public final class Housekeeping {
                         grant ->
                             grant.hasAuthority()
                                 && !grant.isOpen()
-                                && own.isOlderThan(grant.seniority()))
+                                && own.isSeniorTo(grant.seniority()))
                     .flatMap(
                         grant ->
                             terminateAuthority(user, state.revokers().get(grant.seniority().op()))))

@@ -56,7 +56,7 @@ public final class BusCodec<T> implements MessageCodec<T, T> {
           Invitation.Page.class,
           Invitation.Offer.class,
           ListedGroup.Page.class,
-          ListedGroup.Upkeep.class,
+          ListedGroup.Maintenance.class,
           RosterSummary.class,
           RosterQuery.Ops.class,
           RosterStatus.Page.class,

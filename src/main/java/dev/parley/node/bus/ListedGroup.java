@@ -58,11 +58,11 @@ public record ListedGroup(
   public record Page(List<ListedGroup> groups, @Nullable Hash next) {}
 
   /**
-   * The response to {@link Query.UpkeepOf}.
+   * The response to {@link Query.MaintenanceOf}.
    *
    * @param later the groups about which the node must ask again in a moment
    */
-  public record Upkeep(List<Task> tasks, List<Hash> later) {}
+  public record Maintenance(List<Task> tasks, List<Hash> later) {}
 
   /**
    * An op that the node which maintains a group must sign.

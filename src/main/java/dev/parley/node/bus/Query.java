@@ -27,7 +27,7 @@ public sealed interface Query<R>
         Query.InvitationOf,
         Query.ListedGroups,
         Query.ListedGroupOf,
-        Query.UpkeepOf,
+        Query.MaintenanceOf,
         Query.CurrentRoster,
         Query.RosterStatusesOf,
         Query.StoredBy,
@@ -143,7 +143,8 @@ public sealed interface Query<R>
    *
    * @param chats null for all; groups that the node does not maintain are skipped
    */
-  record UpkeepOf(Address node, @Nullable List<Hash> chats) implements Query<ListedGroup.Upkeep> {}
+  record MaintenanceOf(Address node, @Nullable List<Hash> chats)
+      implements Query<ListedGroup.Maintenance> {}
 
   /** The roster of the node's network. */
   record CurrentRoster() implements Query<RosterSummary> {}

@@ -48,7 +48,7 @@ public sealed interface RosterQuery extends Query<RosterQuery.Ops> {
    * The newest add of a link with approval that has ended because its author has left or stepped
    * down, unless another link with approval is open.
    */
-  record AddOfOrphanedPoster() implements RosterQuery {}
+  record AddOfEndedApprovalLink() implements RosterQuery {}
 
   /** Selects the joins of users whom the root key has invited as admins, but not yet appointed. */
   record JoinsOfNewAdmins() implements RosterQuery {}

@@ -79,7 +79,7 @@ final class DepartedAdmins {
    */
   private Future<Void> renewPoster(OpWriter root) {
     return reader
-        .rosterOps(new RosterQuery.AddOfOrphanedPoster())
+        .rosterOps(new RosterQuery.AddOfEndedApprovalLink())
         .compose(adds -> AsyncLoop.forEach(adds, add -> addAgain(root, add)))
         .onFailure(e -> LOG.warn("cannot renew the link with approval: {}", e.getMessage()));
   }

@@ -124,18 +124,18 @@ final class ListedGroupMaintenance {
   }
 
   private Future<Void> pass() {
-    Query.UpkeepOf query =
-        new Query.UpkeepOf(key.address(), isAllChanged ? null : List.copyOf(changed));
+    Query.MaintenanceOf query =
+        new Query.MaintenanceOf(key.address(), isAllChanged ? null : List.copyOf(changed));
     isAllChanged = false;
     changed.clear();
     return reader
         .ask(query)
         .compose(
-            upkeep -> {
-              changed.addAll(upkeep.later());
+            maintenance -> {
+              changed.addAll(maintenance.later());
               // A failure in one group does not abort the others.
               return AsyncLoop.forEach(
-                  upkeep.tasks(),
+                  maintenance.tasks(),
                   task ->
                       carryOut(task)
                           .otherwise(

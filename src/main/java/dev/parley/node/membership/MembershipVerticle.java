@@ -36,7 +36,7 @@ public final class MembershipVerticle extends VerticleBase {
   private final AdminLinks adminLinks;
   private final Admissions admissions;
   @LateInit private DepartedAdmins departedAdmins;
-  private @Nullable ListedGroupMaintenance upkeep;
+  private @Nullable ListedGroupMaintenance maintenance;
   private @Nullable RosterWatch watch;
 
   public MembershipVerticle(LocalNode node, NetworkFile file, SigningKey key) {
@@ -51,14 +51,14 @@ public final class MembershipVerticle extends VerticleBase {
   public Future<?> start() {
     if (file.membership().isPrivate()) {
       departedAdmins = new DepartedAdmins(node, requireNonNull(file.membership().network()));
-      upkeep = new ListedGroupMaintenance(node, file.membership().network(), key);
+      maintenance = new ListedGroupMaintenance(node, file.membership().network(), key);
       watch = new RosterWatch(vertx, node.addresses(), this::rosterChanged);
       revokeLater(new EndedLinks(node, file.membership().network()));
     }
     return storeFounding()
         .onSuccess(stored -> appointAdmins())
         .compose(stored -> listen())
-        .compose(listening -> upkeep == null ? Future.succeededFuture() : upkeep.start());
+        .compose(listening -> maintenance == null ? Future.succeededFuture() : maintenance.start());
   }
 
   @Override
@@ -68,7 +68,7 @@ public final class MembershipVerticle extends VerticleBase {
 
   private void rosterChanged(RosterSummary roster) {
     departedAdmins.check();
-    requireNonNull(upkeep).rosterChanged(roster);
+    requireNonNull(maintenance).rosterChanged(roster);
     appointAdmins();
   }
 

@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The kind and title of a group. The kind never changes, because the chat id derives from it.
  *
- * @param takesResponses whether it is a channel in which all members may send messages
+ * @param allowsResponses whether it is a channel in which all members may send messages
  * @param isListed whether everybody in the network may join. Its creator is then a node
  */
-public record Group(ChatKind kind, String title, boolean takesResponses, boolean isListed) {
+public record Group(ChatKind kind, String title, boolean allowsResponses, boolean isListed) {
 
   public static Group of(GroupOp create, String title) {
     boolean isChannel = create.kind() == ChatKind.CHANNEL;
@@ -23,7 +23,7 @@ public record Group(ChatKind kind, String title, boolean takesResponses, boolean
   }
 
   public Group withTitle(String next) {
-    return new Group(kind, next, takesResponses, isListed);
+    return new Group(kind, next, allowsResponses, isListed);
   }
 
   /**
@@ -37,6 +37,6 @@ public record Group(ChatKind kind, String title, boolean takesResponses, boolean
 
   /** Whether a role may send any message, even if only a response in a channel. */
   public boolean maySend(@Nullable Role role) {
-    return mayWrite(role) || role == Role.MEMBER && takesResponses;
+    return mayWrite(role) || role == Role.MEMBER && allowsResponses;
   }
 }

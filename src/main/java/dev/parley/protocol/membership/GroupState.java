@@ -65,7 +65,7 @@ public record GroupState(
         .filter(op -> titled != null && op.key().equals(titled.op()))
         .findFirst()
         .filter(maySet(ops))
-        .or(() -> youngest(ops, op -> Optional.of(op).filter(GroupState::hasTitle)));
+        .or(() -> lastWrite(ops, op -> Optional.of(op).filter(GroupState::hasTitle)));
   }
 
   private static boolean hasTitle(MemberOp op) {
@@ -106,7 +106,7 @@ public record GroupState(
   }
 
   private long setting(Term term, Collection<MemberOp> ops) {
-    return youngest(
+    return lastWrite(
             ops,
             op ->
                 hasTitle(op) && op.terms().has(term)
@@ -119,7 +119,7 @@ public record GroupState(
    * Resolves a setting by last write wins among the authorized ops. Of the ops of a listed group's
    * node, only the create is considered.
    */
-  public <T> Optional<T> youngest(Collection<MemberOp> ops, Function<MemberOp, Optional<T>> read) {
+  public <T> Optional<T> lastWrite(Collection<MemberOp> ops, Function<MemberOp, Optional<T>> read) {
     Map<Hash, T> values = new HashMap<>();
     Predicate<MemberOp> maySet = maySet(ops);
     for (MemberOp op : ops) {
@@ -199,8 +199,8 @@ public record GroupState(
   }
 
   /** Whether this is a channel in which all members may respond. */
-  public boolean takesResponses() {
-    return group != null && group.takesResponses();
+  public boolean allowsResponses() {
+    return group != null && group.allowsResponses();
   }
 
   /** A user's current and past roles in the group. */

@@ -16,7 +16,7 @@ public record Seniority(int depth, Hash op) implements Comparable<Seniority> {
     return depth != other.depth ? Integer.compare(depth, other.depth) : op.compareTo(other.op);
   }
 
-  public boolean isOlderThan(Seniority other) {
+  public boolean isSeniorTo(Seniority other) {
     return compareTo(other) < 0;
   }
 }

@@ -112,10 +112,10 @@ public final class History {
 
   /** The messages that a chat lists, oldest first; of equal stamps the lower id first. */
   public List<Message> visible(Hash chat, ChatKind kind) {
-    boolean takesResponses = chat.equals(group(WITH_RESPONSES));
+    boolean allowsResponses = chat.equals(group(WITH_RESPONSES));
     return stored(chat, kind)
         .filter(message -> !message.directive().isAddressed())
-        .filter(message -> mayWrite(message, kind == ChatKind.CHANNEL && !takesResponses))
+        .filter(message -> mayWrite(message, kind == ChatKind.CHANNEL && !allowsResponses))
         .toList();
   }
 

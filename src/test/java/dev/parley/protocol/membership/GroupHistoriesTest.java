@@ -191,7 +191,7 @@ class GroupHistoriesTest {
 
   private static boolean hasPowerBefore(GroupState state, Address user, Seniority rank) {
     return state.membership(user).grants().stream()
-        .anyMatch(grant -> grant.hasAuthority() && grant.seniority().isOlderThan(rank));
+        .anyMatch(grant -> grant.hasAuthority() && grant.seniority().isSeniorTo(rank));
   }
 
   private static Seniority rank(GroupState state, Address admin) {

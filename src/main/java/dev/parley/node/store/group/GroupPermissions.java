@@ -162,7 +162,7 @@ final class GroupPermissions {
     for (Grant grant : open(target.membership())) {
       // An undo invalidates the op by which the admin has stepped down.
       if (op.canRevoke(grant) && !(undoesAdmin && grant.by().equals(op.target()))) {
-        if (grant.isAdmin() && authority != null && !authority.isOlderThan(grant.seniority())) {
+        if (grant.isAdmin() && authority != null && !authority.isSeniorTo(grant.seniority())) {
           return Refusal.NOT_ADMIN;
         }
         if (!(undoesAdmin && hasUnseenGrantor(grant))) {
@@ -203,7 +203,7 @@ final class GroupPermissions {
             .anyMatch(
                 grant ->
                     grant.isAdmin()
-                        && authority.isOlderThan(grant.seniority())
+                        && authority.isSeniorTo(grant.seniority())
                         && isSeen(grant.seniority().op()));
   }
 

@@ -32,7 +32,7 @@ public final class GroupReplayQueue {
   private static final Logger LOG = LoggerFactory.getLogger(GroupReplayQueue.class);
 
   private static final long SLOW_MS = 100;
-  private static final int REST = 10;
+  private static final int COOLDOWN_FACTOR = 10;
 
   /**
    * The maximum number of rows to write in one turn of the writer, so that other records are not
@@ -94,8 +94,8 @@ public final class GroupReplayQueue {
 
   /** Queues the groups that the writer could not update incrementally. Call it after writes. */
   public void schedulePending() {
-    for (Hash chat : groups.takeToReplay()) {
-      if (coolingDown.computeIfPresent(chat, (rests, again) -> true) == null) {
+    for (Hash chat : groups.takeMarkedForReplay()) {
+      if (coolingDown.computeIfPresent(chat, (group, again) -> true) == null) {
         add(chat);
       }
     }
@@ -190,16 +190,16 @@ public final class GroupReplayQueue {
             long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
             if (done.succeeded()) {
               write(chat, done.result(), 0, tookMs);
-            } else if (done.cause() instanceof GroupTooLarge cause) {
+            } else if (done.cause() instanceof GroupTooLargeException cause) {
               tooLarge(chat, cause, tookMs);
             } else if (!stopped) {
               LOG.error("cannot replay group {}", chat, done.cause());
-              rest(chat, RETRY_MS, true);
+              coolDown(chat, RETRY_MS, true);
             }
           });
     }
 
-    private void tooLarge(Hash chat, GroupTooLarge cause, long tookMs) {
+    private void tooLarge(Hash chat, GroupTooLargeException cause, long tookMs) {
       if (this == quick) {
         knownSlow.put(chat, true);
         groups.repeatReplay(chat);
@@ -209,7 +209,7 @@ public final class GroupReplayQueue {
       LOG.warn(describeFrozen(chat, cause.mainAuthor));
       groups.freeze(chat, cause);
       updateWarning();
-      rest(chat, REST * tookMs, false);
+      coolDown(chat, COOLDOWN_FACTOR * tookMs, false);
     }
 
     private void write(Hash chat, List<GroupReplay.Change> changes, int from, long tookMs) {
@@ -228,17 +228,17 @@ public final class GroupReplayQueue {
         written.run();
       } catch (RocksDBException | RuntimeException e) {
         LOG.error("cannot write the rows of group {}", chat, e);
-        rest(chat, RETRY_MS, true);
+        coolDown(chat, RETRY_MS, true);
         return;
       }
       updateWarning();
       if (tookMs > SLOW_MS) {
         knownSlow.put(chat, true);
       }
-      rest(chat, REST * tookMs, false);
+      coolDown(chat, COOLDOWN_FACTOR * tookMs, false);
     }
 
-    private void rest(Hash chat, long millis, boolean again) {
+    private void coolDown(Hash chat, long millis, boolean again) {
       if (millis == 0) {
         finishAndContinue();
         return;

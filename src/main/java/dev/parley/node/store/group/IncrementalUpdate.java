@@ -328,7 +328,7 @@ final class IncrementalUpdate {
           membership.grants().stream()
               .map(
                   grant ->
-                      !grant.isOpen() && authority.seniority().isOlderThan(grant.seniority())
+                      !grant.isOpen() && authority.seniority().isSeniorTo(grant.seniority())
                           ? grant.withoutAuthority()
                           : grant)
               .toList());
@@ -348,7 +348,7 @@ final class IncrementalUpdate {
     for (Grant grant : before.grants()) {
       boolean takes = op.canRevoke(grant) && isSeen(grant);
       boolean overrules =
-          takes && (!grant.isAdmin() || authority.seniority().isOlderThan(grant.seniority()));
+          takes && (!grant.isAdmin() || authority.seniority().isSeniorTo(grant.seniority()));
       boolean revokes = overrules || takes && op.isSteppingDown();
       if (revokes && movesRevocation(grant.until())) {
         return false;
@@ -405,7 +405,7 @@ final class IncrementalUpdate {
     heads.retainAll(ancestors.unseen());
     heads.add(op.id());
     heads.sort(null);
-    boolean titles = op.type() == OpType.SET_TITLE && before.titled().isOlderThan(seniority());
+    boolean titles = op.type() == OpType.SET_TITLE && before.titled().isSeniorTo(seniority());
     return new GroupRow(
         titles ? before.group().withTitle(op.title()) : before.group(),
         before.created(),

@@ -147,7 +147,7 @@ public final class Invitations {
   }
 
   /** Returns the creator of the invite link that granted a user's current role. */
-  public @Nullable Address makerOfLink(Hash chat, MemberRow member) {
+  public @Nullable Address creatorOfLink(Hash chat, MemberRow member) {
     Grant origin = member.membership() == null ? null : member.membership().origin();
     LimitedAdd link = origin == null ? null : rows.linkOf(chat, origin);
     return link == null ? null : link.maker();

@@ -93,7 +93,7 @@ final class LimitedPermissions {
     }
     if (isRemoved(where, link)) {
       return new Verdict.Rejected(
-          isPersonalInvitationBack(where, link)
+          isNewerPersonalInvitation(where, link)
               ? Refusal.NEW_KEY_NEEDED
               : Refusal.NEWCOMER_REMOVED);
     }
@@ -134,7 +134,7 @@ final class LimitedPermissions {
    * Whether a link is a personal invitation that is newer than the departure. This is only advice
    * to the client, since any new key can use the link, so timestamps suffice.
    */
-  private boolean isPersonalInvitationBack(Hash where, LimitedAdd link) {
+  private boolean isNewerPersonalInvitation(Hash where, LimitedAdd link) {
     return where.equals(roster.id())
         && link.uses() == 1
         && link.group() == null

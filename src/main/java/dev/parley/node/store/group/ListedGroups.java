@@ -112,11 +112,11 @@ public final class ListedGroups {
    * Returns the maintenance tasks of a node's listed groups. A node outside the roster has none,
    * since it cannot know the members.
    */
-  public ListedGroup.Upkeep upkeep(Query.UpkeepOf asked) {
+  public ListedGroup.Maintenance maintenance(Query.MaintenanceOf asked) {
     List<Task> tasks = new ArrayList<>();
     Set<Hash> later = new LinkedHashSet<>();
     if (!roster.isNode(asked.node())) {
-      return new ListedGroup.Upkeep(tasks, List.of());
+      return new ListedGroup.Maintenance(tasks, List.of());
     }
     Map<Address, Person> people = new HashMap<>();
     for (Hash chat : asked.chats() == null ? groupsOf(asked.node()) : asked.chats()) {
@@ -132,7 +132,7 @@ public final class ListedGroups {
         later.add(chat);
       }
     }
-    return new ListedGroup.Upkeep(tasks, List.copyOf(later));
+    return new ListedGroup.Maintenance(tasks, List.copyOf(later));
   }
 
   private boolean awaitsReplay(Hash chat) {

@@ -223,7 +223,7 @@ public final class MemberWrites {
     boolean hasOlderGrant =
         target.membership() != null
             && target.membership().grants().stream()
-                .anyMatch(grant -> grant.isOpen() && grant.seniority().isOlderThan(removal));
+                .anyMatch(grant -> grant.isOpen() && grant.seniority().isSeniorTo(removal));
     return hasOlderGrant || requireNonNull(groups.row(op.chat())).heads().contains(op.key());
   }
 
@@ -436,7 +436,7 @@ public final class MemberWrites {
   }
 
   /** Returns the groups that were marked for a replay since the last call. */
-  List<Hash> takeToReplay() {
+  List<Hash> takeMarkedForReplay() {
     List<Hash> taken = toReplay;
     toReplay = new ArrayList<>();
     return taken;
@@ -464,7 +464,7 @@ public final class MemberWrites {
   }
 
   /** Gives up the replay of a group that is too large. */
-  void freeze(Hash chat, GroupTooLarge cause) {
+  void freeze(Hash chat, GroupTooLargeException cause) {
     Postponed since = postponed.put(chat, new Postponed());
     if (since.ops.stream().anyMatch(op -> mayUnfreeze(chat, GroupOp.of(op)))) {
       toReplay.add(chat);
@@ -560,13 +560,15 @@ public final class MemberWrites {
    */
   public int replayAll() throws RocksDBException {
     int replays = 0;
-    for (List<Hash> chats = takeToReplay(); !chats.isEmpty(); chats = takeToReplay()) {
+    for (List<Hash> chats = takeMarkedForReplay();
+        !chats.isEmpty();
+        chats = takeMarkedForReplay()) {
       for (Hash chat : chats) {
         beginReplay(chat);
         try {
           applyReplay(chat, GroupReplay.of(database, chat));
           finishReplay(chat);
-        } catch (GroupTooLarge e) {
+        } catch (GroupTooLargeException e) {
           freeze(chat, e);
         }
         replays++;

@@ -69,7 +69,7 @@ final class ReplayLoader {
     this.speculativeBytes = maxBytes / 4;
   }
 
-  /** Throws {@link GroupTooLarge} if the ops that matter do not fit in memory. */
+  /** Throws {@link GroupTooLargeException} if the ops that matter do not fit in memory. */
   void load() {
     loadAll(rows.ids(GroupKeys.prefix(chat, GroupKeys.CREATE)).limit(1));
     resolve();
@@ -185,7 +185,7 @@ final class ReplayLoader {
     if (usedBytes > maxBytes) {
       Map<Address, Long> byAuthor = new HashMap<>();
       ops.values().forEach(op -> byAuthor.merge(op.author(), bytesOf(op), Long::sum));
-      throw new GroupTooLarge(
+      throw new GroupTooLargeException(
           Collections.max(byAuthor.entrySet(), Map.Entry.comparingByValue()).getKey());
     }
   }

@@ -72,7 +72,10 @@ public final class RosterHistory {
         handlers,
         RosterQuery.AddsOfDepartedAdmins.class,
         (query, roster) -> addsOfDepartedAdmins(roster));
-    on(handlers, RosterQuery.AddOfOrphanedPoster.class, (query, roster) -> addOfOrphanedPoster());
+    on(
+        handlers,
+        RosterQuery.AddOfEndedApprovalLink.class,
+        (query, roster) -> addOfEndedApprovalLink());
     on(handlers, RosterQuery.JoinsOfNewAdmins.class, (query, roster) -> joinsOfNewAdmins(roster));
     on(handlers, RosterQuery.AddOfFirstAdmin.class, (query, roster) -> addOfFirstAdmin(roster));
   }
@@ -116,7 +119,7 @@ public final class RosterHistory {
         .toList();
   }
 
-  private List<Hash> addOfOrphanedPoster() {
+  private List<Hash> addOfEndedApprovalLink() {
     List<LimitedAdd> posters =
         groups
             .allLimited(rosterId(), null)

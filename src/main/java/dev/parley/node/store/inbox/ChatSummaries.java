@@ -132,7 +132,7 @@ final class ChatSummaries {
           break;
         }
         // Each announcement may be followed by a response of every member.
-        boolean isInResponses = last == null && group != null && group.takesResponses();
+        boolean isInResponses = last == null && group != null && group.allowsResponses();
         boolean isTooFar =
             isInResponses
                 ? i >= MAX_COUNTED || bytes > MAX_RESPONSES_BYTES

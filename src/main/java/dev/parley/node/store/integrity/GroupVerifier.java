@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.group.GroupReplay;
-import dev.parley.node.store.group.GroupTooLarge;
+import dev.parley.node.store.group.GroupTooLargeException;
 import dev.parley.node.store.inbox.InboxKeys;
 import dev.parley.node.store.rows.Column;
 import dev.parley.node.store.rows.GroupKeys;
@@ -138,7 +138,7 @@ final class GroupVerifier {
             row.key(),
             "is not what the group's ops lead to");
       }
-    } catch (GroupTooLarge e) {
+    } catch (GroupTooLargeException e) {
       // The group is too large to verify with this heap.
     } catch (RuntimeException e) {
       verifier.report(Column.MEMBERS, chat.view(), "cannot be replayed: " + e.getMessage());

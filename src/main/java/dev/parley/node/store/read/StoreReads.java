@@ -167,7 +167,7 @@ public final class StoreReads {
     handlers.on(Query.InvitationOf.class, invitations::offer);
     handlers.on(Query.ListedGroups.class, listedGroups::page);
     handlers.on(Query.ListedGroupOf.class, listedGroups::one);
-    handlers.on(Query.UpkeepOf.class, listedGroups::upkeep);
+    handlers.on(Query.MaintenanceOf.class, listedGroups::maintenance);
     handlers.on(Query.CurrentRoster.class, query -> roster.current());
     handlers.on(
         Query.RosterStatusesOf.class,
@@ -348,7 +348,7 @@ public final class StoreReads {
                     requireNonNull(row.role()),
                     row.since(),
                     row.by(),
-                    invitations.makerOfLink(chat, row),
+                    invitations.creatorOfLink(chat, row),
                     ranks.getOrDefault(user, 0),
                     reads.next())));
     return new MembersPage(

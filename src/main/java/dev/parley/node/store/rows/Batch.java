@@ -135,7 +135,7 @@ public final class Batch implements AutoCloseable {
   }
 
   /** Adjusts the reference count of a tombstone row. */
-  void countErasers(byte[] row, int change) {
+  void adjustTombstoneCount(byte[] row, int change) {
     erasers.add(row, change);
   }
 

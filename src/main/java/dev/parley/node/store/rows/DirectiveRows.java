@@ -91,7 +91,7 @@ public final class DirectiveRows {
   public static void add(Batch batch, Message message) throws RocksDBException {
     for (byte[] key : keysOf(message)) {
       if (isCount(key)) {
-        batch.countErasers(key, 1);
+        batch.adjustTombstoneCount(key, 1);
       } else {
         batch.put(Column.DIRECTIVES, key, NOTHING);
       }
@@ -101,7 +101,7 @@ public final class DirectiveRows {
   public static void remove(Batch batch, Message message) throws RocksDBException {
     for (byte[] key : keysOf(message)) {
       if (isCount(key)) {
-        batch.countErasers(key, -1);
+        batch.adjustTombstoneCount(key, -1);
       } else {
         batch.delete(Column.DIRECTIVES, key);
       }

@@ -40,7 +40,7 @@ public record GroupRow(
     ByteBuffer out = ByteBuffer.allocate(FIXED + heads.size() * Hash.LENGTH + title.length);
     out.put((byte) group.kind().ordinal()).put(created.view());
     out.putInt(titled.depth()).put(titled.op().view());
-    int flags = (needsReplay ? NEEDS_REPLAY : 0) | (group.takesResponses() ? TAKES_RESPONSES : 0);
+    int flags = (needsReplay ? NEEDS_REPLAY : 0) | (group.allowsResponses() ? TAKES_RESPONSES : 0);
     flags |= group.isListed() ? LISTED : 0;
     out.putInt(members).put((byte) flags).put((byte) heads.size());
     heads.forEach(head -> out.put(head.view()));

@@ -555,12 +555,12 @@ class ListedGroupsTest {
         ops.stream().<SignedRecord>map(op -> op.withHlc(Hlc.of(ago, 0))).toList(),
         Submission.Source.REPLICA);
 
-    Query.UpkeepOf upkeep = new Query.UpkeepOf(network.node.key.address(), List.of(chat));
+    Query.MaintenanceOf upkeep = new Query.MaintenanceOf(network.node.key.address(), List.of(chat));
     await()
         .until(
             () ->
                 ask(reader -> reader.ask(upkeep))
-                    .equals(new ListedGroup.Upkeep(List.of(), List.of())));
+                    .equals(new ListedGroup.Maintenance(List.of(), List.of())));
 
     assertThat(
             ask(reader -> reader.listedGroup(new Query.ListedGroupOf(ada.address(), chat)))
@@ -646,12 +646,13 @@ class ListedGroupsTest {
 
   /** Waits until the node has nothing left to sign in the group. */
   private void awaitUpkeep() {
-    Query.UpkeepOf query = new Query.UpkeepOf(network.node.key.address(), List.of(juniors.id()));
+    Query.MaintenanceOf query =
+        new Query.MaintenanceOf(network.node.key.address(), List.of(juniors.id()));
     await()
         .until(
             () ->
                 ask(reader -> reader.ask(query))
-                    .equals(new ListedGroup.Upkeep(List.of(), List.of())));
+                    .equals(new ListedGroup.Maintenance(List.of(), List.of())));
   }
 
   @Test

@@ -183,7 +183,7 @@ class VoidOpsAttackTest {
       group.accepted(group.add(ada, user(100 + i), MEMBER, padding));
     }
 
-    assertThatExceptionOfType(GroupTooLarge.class)
+    assertThatExceptionOfType(GroupTooLargeException.class)
         .isThrownBy(() -> GroupReplay.of(store.database, group.id))
         .satisfies(tooLarge -> assertThat(tooLarge.mainAuthor).isEqualTo(ada));
   }
