@@ -570,7 +570,7 @@
             <id>class-archive</id>
             <goals><goal>exec</goal></goals>
             <configuration>
-              <commandlineArgs>-XX:TieredStopAtLevel=1 -classpath %classpath dev.parley.cli.ClassArchive</commandlineArgs>
+              <commandlineArgs>-XX:TieredStopAtLevel=1 -classpath %classpath dev.parley.system.fixtures.ClassArchive</commandlineArgs>
               <outputFile>${project.build.directory}/class-archive.log</outputFile>
             </configuration>
           </execution>

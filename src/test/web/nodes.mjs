@@ -170,7 +170,7 @@ export class NodeProcess extends Node {
   #log = join(process.env.TEST_REPORTS, `${this.name}.log`);
 
   launch() {
-    this.#process = spawn(java, [...javaFlags, 'dev.parley.cli.SteeredNode', String(this.aheadMs)], {
+    this.#process = spawn(java, [...javaFlags, 'dev.parley.system.fixtures.SteeredNode', String(this.aheadMs)], {
       cwd: directory,
       env: { ...environment, ...this.settings },
       stdio: ['pipe', 'pipe', openSync(this.#log, 'a')],

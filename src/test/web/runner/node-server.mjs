@@ -17,7 +17,7 @@ export const JAVA = [
 export async function startNodeServer(classFlags) {
   const log = join(REPORTS, 'nodes.log');
   const [java, ...flags] = [...JAVA, ...classFlags];
-  const server = spawn(java, [...flags, '-Xmx1g', 'dev.parley.cli.SteeredNodeServer'], {
+  const server = spawn(java, [...flags, '-Xmx1g', 'dev.parley.system.fixtures.SteeredNodeServer'], {
     cwd: REPORTS,
     stdio: ['pipe', 'pipe', openSync(log, 'w')],
   });

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
+import dev.parley.client.ClientTestNode;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
@@ -102,7 +102,7 @@ public class JavaExamplesTest {
 
   @TempDir private static Path directory;
 
-  private static ApiNode node;
+  private static ClientTestNode node;
   private static URLClassLoader compiled;
 
   /** The variables that a snippet may use without declaring them. */
@@ -260,7 +260,7 @@ public class JavaExamplesTest {
 
     URL[] classPath = {directory.toUri().toURL()};
     compiled = new URLClassLoader(classPath, Given.class.getClassLoader());
-    node = ApiNode.start(directory.resolve("node"));
+    node = ClientTestNode.start(directory.resolve("node"));
   }
 
   @AfterAll

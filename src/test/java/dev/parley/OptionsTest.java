@@ -74,7 +74,7 @@ class OptionsTest {
 
   private static void collect(Record record, Map<Class<?>, Record> found) {
     found.putIfAbsent(record.getClass(), record);
-    for (Object value : Copy.components(record).values()) {
+    for (Object value : OptionsEditor.components(record).values()) {
       if (value instanceof Record inner && !withers(inner.getClass()).isEmpty()) {
         collect(inner, found);
       }
@@ -85,7 +85,7 @@ class OptionsTest {
   @MethodSource("options")
   void a_with_method_changes_only_its_own_option(Record record) throws Exception {
     for (Method wither : withers(record.getClass())) {
-      Map<String, Object> expected = Copy.components(record);
+      Map<String, Object> expected = OptionsEditor.components(record);
       List<Object> arguments = new ArrayList<>();
       for (Parameter parameter : wither.getParameters()) {
         Object value = other(expected.get(parameter.getName()));
@@ -95,7 +95,7 @@ class OptionsTest {
 
       Record changed = (Record) wither.invoke(record, arguments.toArray());
 
-      assertThat(Copy.components(changed)).as(wither.toString()).isEqualTo(expected);
+      assertThat(OptionsEditor.components(changed)).as(wither.toString()).isEqualTo(expected);
     }
   }
 

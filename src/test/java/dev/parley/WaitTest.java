@@ -32,7 +32,7 @@ class WaitTest {
           "WaitTest.java",
           // These use Parley as an application does.
           "JavaExamplesTest.java",
-          "AheadOfTime.java",
+          "SkewedClockNode.java",
           "SteeredNode.java",
           // These handle a timeout: one adds the output of a process, the other skips the test.
           "JsProcess.java");

@@ -3,7 +3,7 @@ package dev.parley.bench;
 import static dev.parley.Wait.await;
 
 import com.sun.management.OperatingSystemMXBean;
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.Wait;
 import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.Host;
@@ -64,7 +64,7 @@ final class JavaBenchPeer implements BenchPeer {
     PrivateKey key = PrivateKey.generate(KeyType.SECP256K1, new SecureRandom());
     return HostOptions.of(key, Multiaddr.parse("/ip4/127.0.0.1/tcp/0"))
         .withLimits(
-            Copy.with(
+            OptionsEditor.with(
                 ConnectionLimits.DEFAULT.withConnections(5_000, 5_000, 5_000).withPerAddress(5_000),
                 "pendingInbound",
                 1_000));

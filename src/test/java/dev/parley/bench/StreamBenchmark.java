@@ -1,6 +1,6 @@
 package dev.parley.bench;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.keys.KeyType;
 import dev.parley.libp2p.keys.PrivateKey;
@@ -64,7 +64,7 @@ public class StreamBenchmark {
     near.join(far);
     Duplex[] ends = channel.equals("noise") ? sealed(near, far) : new Duplex[] {near, far};
     YamuxOptions options =
-        Copy.with(YamuxOptions.DEFAULT, "pingIntervalMillis", 0, "pingTimeoutMillis", 0);
+        OptionsEditor.with(YamuxOptions.DEFAULT, "pingIntervalMillis", 0, "pingTimeoutMillis", 0);
     YamuxSession session = new YamuxSession(ends[0], true, loop, options);
     new YamuxSession(ends[1], false, loop, options).streamHandler(this::accept);
     bulk = new DuplexStream(session.open(), "/bulk", null, true);

@@ -2,7 +2,7 @@ package dev.parley.bench;
 
 import static dev.parley.Wait.await;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.BusCodec;
 import dev.parley.node.bus.Submission;
@@ -66,7 +66,7 @@ public class WriterBenchmark {
     vertx = Vertx.vertx();
     BusCodec.registerAll(vertx.eventBus());
     addresses = Addresses.of(samples.node());
-    StoreOptions options = Copy.with(StoreOptions.at(directory), "durability", durability);
+    StoreOptions options = OptionsEditor.with(StoreOptions.at(directory), "durability", durability);
     store = Store.open(options, InstantSource.system());
     await(store.deploy(vertx, addresses));
   }

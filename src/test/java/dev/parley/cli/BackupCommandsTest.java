@@ -4,7 +4,7 @@ import static dev.parley.Wait.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.cli.Shell.Result;
+import dev.parley.cli.InProcessCli.Result;
 import dev.parley.client.WriteConcern;
 import dev.parley.node.Parley;
 import dev.parley.node.TestNetwork;
@@ -13,6 +13,7 @@ import dev.parley.node.config.NodeOptions;
 import dev.parley.node.store.StoreInspection;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
+import dev.parley.system.fixtures.ContinuousWriter;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -51,13 +52,13 @@ class BackupCommandsTest {
   }
 
   private static String succeeds(String... words) {
-    Result result = new Shell().run(words);
+    Result result = new InProcessCli().run(words);
     assertThat(result.code()).as(result.out() + result.err()).isZero();
     return result.out();
   }
 
   private static String fails(int code, String... words) {
-    Result result = new Shell().run(words);
+    Result result = new InProcessCli().run(words);
     assertThat(result.code()).as(result.out() + result.err()).isEqualTo(code);
     return result.out() + result.err();
   }
@@ -66,7 +67,7 @@ class BackupCommandsTest {
   void a_backup_under_load_has_all_that_was_acknowledged_before(Vertx vertx) throws Exception {
     Parley node = await(Parley.create(vertx, TestNetwork.options(Path.of(data))));
     CountDownLatch enough = new CountDownLatch(200);
-    Writing writing = new Writing(vertx, WriteConcern.COMMITTED, 2_000, enough);
+    ContinuousWriter writing = new ContinuousWriter(vertx, WriteConcern.COMMITTED, 2_000, enough);
     writing.pauses(Duration.ofMillis(150));
     Future<Void> load = writing.until(TestNetwork.url(node));
     await().until(() -> enough.getCount() == 0);
@@ -176,7 +177,7 @@ class BackupCommandsTest {
   void the_settings_are_enough_for_a_backup(Vertx vertx) throws IOException {
     Path key = directory.resolve("own.key");
     await(await(Parley.create(vertx, TestNetwork.options(Path.of(data)).withKeyFile(key))).close());
-    Shell server =
+    InProcessCli server =
         withSettings("[node]\nkey_file = '%s'\n[backup]\ndirectory = '%s'\nkeep = 1", key, backups);
 
     assertThat(server.run("backup").err()).contains("mount its disk");
@@ -195,7 +196,7 @@ class BackupCommandsTest {
   @Test
   void a_broken_file_of_settings_stops_no_backup_and_no_restore(Vertx vertx) throws IOException {
     await(await(Parley.create(vertx, TestNetwork.options(Path.of(data)))).close());
-    Shell server = withSettings("[backup");
+    InProcessCli server = withSettings("[backup");
 
     Result backup = server.run("backup", "--to", backups);
 
@@ -206,10 +207,10 @@ class BackupCommandsTest {
   }
 
   /** A shell with the variables that the Debian package sets. */
-  private Shell withSettings(String toml, Object... values) throws IOException {
+  private InProcessCli withSettings(String toml, Object... values) throws IOException {
     Path file =
         Files.writeString(directory.resolve("node.toml"), String.format(Locale.ROOT, toml, values));
-    return new Shell()
+    return new InProcessCli()
         .environment("PARLEY_CONFIG", file.toString())
         .environment("PARLEY_DATA", data);
   }

@@ -96,7 +96,7 @@ class CertificateDoctorTest {
     await()
         .untilAsserted(
             () -> {
-              String said = new Shell().run("doctor", "--data", data).out();
+              String said = new InProcessCli().run("doctor", "--data", data).out();
               System.out.println(said);
               assertThat(said.replaceAll("\\s+", " ")).contains(texts);
             });

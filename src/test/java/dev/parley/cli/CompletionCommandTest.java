@@ -17,7 +17,7 @@ class CompletionCommandTest {
   @Test
   void bash_completes_a_command_and_its_options() throws Exception {
     Path script = directory.resolve("parley.bash");
-    Files.writeString(script, new Shell().run("completion", "bash").out());
+    Files.writeString(script, new InProcessCli().run("completion", "bash").out());
 
     assertThat(bash(script, "chat", "se")).contains("send");
     assertThat(bash(script, "chat", "send", "--com")).contains("--committed");
@@ -38,7 +38,7 @@ class CompletionCommandTest {
 
   @Test
   void fish_completes_each_word_in_its_context() {
-    String script = new Shell().run("completion", "fish").out();
+    String script = new InProcessCli().run("completion", "fish").out();
 
     assertThat(script.lines())
         .allMatch(line -> line.startsWith("complete -c parley "))
@@ -50,6 +50,6 @@ class CompletionCommandTest {
 
   @Test
   void another_shell_is_a_usage_error() {
-    assertThat(new Shell().run("completion", "cmd").code()).isEqualTo(2);
+    assertThat(new InProcessCli().run("completion", "cmd").code()).isEqualTo(2);
   }
 }

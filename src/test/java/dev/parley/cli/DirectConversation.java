@@ -3,7 +3,7 @@ package dev.parley.cli;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.cli.Shell.Result;
+import dev.parley.cli.InProcessCli.Result;
 import dev.parley.compat.direct.RawPeer;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -53,7 +53,7 @@ public final class DirectConversation {
       BufferedReader in = new BufferedReader(new PipedReader(typed, 1 << 20));
       ended =
           CompletableFuture.supplyAsync(
-              () -> new Shell().run(in, screen, words.toArray(String[]::new)));
+              () -> new InProcessCli().run(in, screen, words.toArray(String[]::new)));
     }
 
     public int port() {

@@ -23,7 +23,7 @@ class DocsCommandTest {
   void every_link_of_the_written_pages_leads_to_a_written_file() throws IOException {
     Path docs = directory.resolve("new/docs");
 
-    assertThat(new Shell().run("docs", docs.toString()).out()).contains("index.html");
+    assertThat(new InProcessCli().run("docs", docs.toString()).out()).contains("index.html");
 
     List<Path> pages = files(docs);
     assertThat(pages).hasSizeGreaterThan(20);
@@ -46,7 +46,7 @@ class DocsCommandTest {
   void a_directory_that_cannot_be_written_is_named() throws IOException {
     Path file = Files.createFile(directory.resolve("file"));
 
-    Shell.Result failed = new Shell().run("docs", file.toString());
+    InProcessCli.Result failed = new InProcessCli().run("docs", file.toString());
 
     assertThat(failed.code()).isEqualTo(1);
     assertThat(failed.err()).contains(file.toString());

@@ -28,19 +28,19 @@ class FailoverCommandTest {
     Vertx vertx = Vertx.vertx();
     try (TestNetwork network = TestNetwork.found(vertx, directory)) {
       String key = directory.resolve("ada.json").toString();
-      String ada = Shell.newKey(Path.of(key), Map.of("PARLEY_PASSPHRASE", "try"));
+      String ada = InProcessCli.newKey(Path.of(key), Map.of("PARLEY_PASSPHRASE", "try"));
       network.byRoot(OpType.ADD, Address.parse(ada), Role.MEMBER, Terms.NONE);
       Parley second = network.addNode("second");
       NetworkClient atSecond = NetworkClient.of(network.client(second, network.root()));
       await()
           .ignoreExceptions()
           .until(() -> await(atSecond.fallbacks()).containsKey(url(network.first())));
-      Shell shell = new Shell().environment("PARLEY_PASSPHRASE", "try");
+      InProcessCli shell = new InProcessCli().environment("PARLEY_PASSPHRASE", "try");
       String[] inbox = {"chat", "--key", key, "--node", url(second).toString(), "inbox"};
       assertThat(shell.run(inbox).err()).doesNotContain("instead");
 
       network.stop("second");
-      Shell.Result result = shell.run(inbox);
+      InProcessCli.Result result = shell.run(inbox);
 
       assertThat(result.code()).isZero();
       assertThat(result.err()).containsOnlyOnce("Using " + url(network.first()) + " instead.");

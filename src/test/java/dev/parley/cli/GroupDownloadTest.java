@@ -3,8 +3,9 @@ package dev.parley.cli;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.client.ApiNode;
+import dev.parley.client.ClientTestNode;
 import dev.parley.crypto.SigningKey;
+import dev.parley.system.fixtures.TcpProxy;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -26,14 +27,14 @@ class GroupDownloadTest {
   @TempDir private static Path directory;
 
   private static Vertx vertx;
-  private static ApiNode node;
-  private static Cable cable;
+  private static ClientTestNode node;
+  private static TcpProxy cable;
 
   @BeforeAll
   static void start() {
     vertx = Vertx.vertx();
-    node = ApiNode.start(directory.resolve("data"));
-    cable = await(Cable.lay(vertx, node.url().getPort()));
+    node = ClientTestNode.start(directory.resolve("data"));
+    cable = await(TcpProxy.lay(vertx, node.url().getPort()));
     KeyFiles.create(directory.resolve("key.json").toString(), "secret");
   }
 
@@ -48,8 +49,8 @@ class GroupDownloadTest {
     all.addAll(List.of("--node", "http://127.0.0.1:" + cable.port()));
     all.addAll(List.of("--key", directory.resolve("key.json").toString()));
     all.addAll(List.of(words));
-    Shell shell = new Shell().environment("PARLEY_PASSPHRASE", "secret");
-    Shell.Result result = shell.run(all.toArray(String[]::new));
+    InProcessCli shell = new InProcessCli().environment("PARLEY_PASSPHRASE", "secret");
+    InProcessCli.Result result = shell.run(all.toArray(String[]::new));
     assertThat(result.code()).as(result.err()).isZero();
     return result.out();
   }

@@ -3,13 +3,13 @@ package dev.parley.cli;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.cli.Shell.Result;
+import dev.parley.cli.InProcessCli.Result;
 import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.chat.GroupDetails;
 import dev.parley.client.chat.GroupUpdates;
 import dev.parley.client.groups.Change;
 import dev.parley.client.http.RequestSigner;
-import dev.parley.client.network.Club;
+import dev.parley.client.network.PrivateNetworkUsers;
 import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.keys.HostKeyFile;
 import dev.parley.node.TestNetwork;
@@ -42,7 +42,7 @@ class HiddenReaderAttackTest {
   private static final String NOTICE = " got access to this group";
 
   @TempDir private Path directory;
-  private Club club;
+  private PrivateNetworkUsers club;
   private SigningKey adaKey;
   private ChatClientImpl ada;
   private Address dora;
@@ -50,9 +50,9 @@ class HiddenReaderAttackTest {
 
   @BeforeEach
   void start() {
-    club = new Club(directory.resolve("nodes"));
+    club = new PrivateNetworkUsers(directory.resolve("nodes"));
     adaKey = club.network.addPerson(Role.ADMIN);
-    ada = club.chat(adaKey, Club.storage());
+    ada = club.chat(adaKey, PrivateNetworkUsers.storage());
     spy = club.person("Spy", Role.MEMBER).address();
     dora = Address.parse(KeyFiles.create(directory.resolve("dora").toString(), PASSPHRASE));
     await(ada.network().add(dora, Role.MEMBER));
@@ -74,7 +74,9 @@ class HiddenReaderAttackTest {
             "--node",
             TestNetwork.url(club.network.first()).toString()));
     Result result =
-        new Shell().environment("PARLEY_PASSPHRASE", PASSPHRASE).run(words.toArray(String[]::new));
+        new InProcessCli()
+            .environment("PARLEY_PASSPHRASE", PASSPHRASE)
+            .run(words.toArray(String[]::new));
     assertThat(result.code()).as(result.err()).isZero();
     return result.err();
   }

@@ -18,7 +18,7 @@ public final class KeyFiles {
     return createKey(file, passphrase).address().toString();
   }
 
-  static SigningKey createKey(String file, String passphrase) {
+  public static SigningKey createKey(String file, String passphrase) {
     SigningKey key = TestWallet.create(Path.of(file), passphrase);
     ChatStorageImpl storage = TestStorage.beside(Path.of(file), key);
     OwnKeys.create(storage.keys(), new SecureRandom());

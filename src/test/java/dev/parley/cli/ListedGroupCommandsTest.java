@@ -3,8 +3,8 @@ package dev.parley.cli;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.cli.Shell.Result;
-import dev.parley.client.network.Club;
+import dev.parley.cli.InProcessCli.Result;
+import dev.parley.client.network.PrivateNetworkUsers;
 import dev.parley.node.TestNetwork;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
@@ -31,11 +31,11 @@ class ListedGroupCommandsTest {
   private static final String PASSPHRASE = "correct horse";
 
   @TempDir private Path directory;
-  private Club club;
+  private PrivateNetworkUsers club;
 
   @BeforeEach
   void start() {
-    club = new Club(directory.resolve("nodes"));
+    club = new PrivateNetworkUsers(directory.resolve("nodes"));
     newKey("ada");
     run("ada", "chat join --name Ada " + asRoot("network invite --admin").out().strip());
     await()
@@ -61,7 +61,7 @@ class ListedGroupCommandsTest {
     Stream<String> words =
         Stream.concat(
             Stream.of(line.split(" ")), Stream.of(option, file.toString(), "--node", url));
-    return new Shell()
+    return new InProcessCli()
         .environment("PARLEY_PASSPHRASE", PASSPHRASE)
         .run(new BufferedReader(input), new StringWriter(), words.toArray(String[]::new));
   }

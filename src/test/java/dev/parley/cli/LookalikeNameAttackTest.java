@@ -2,8 +2,8 @@ package dev.parley.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.cli.Shell.Result;
-import dev.parley.client.ApiNode;
+import dev.parley.cli.InProcessCli.Result;
+import dev.parley.client.ClientTestNode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,14 +19,14 @@ class LookalikeNameAttackTest {
 
   @TempDir private Path directory;
 
-  private ApiNode node;
+  private ClientTestNode node;
   private String alice;
   private String bob;
   private String mallory;
 
   @BeforeEach
   void start() {
-    node = ApiNode.start(directory.resolve("data"));
+    node = ClientTestNode.start(directory.resolve("data"));
     alice = key("alice");
     bob = key("bob");
     mallory = key("mallory");
@@ -47,8 +47,8 @@ class LookalikeNameAttackTest {
     return directory.resolve(user + ".json").toString();
   }
 
-  private static Shell shell() {
-    return new Shell().environment("PARLEY_PASSPHRASE", "secret");
+  private static InProcessCli shell() {
+    return new InProcessCli().environment("PARLEY_PASSPHRASE", "secret");
   }
 
   private Result as(String user, String... words) {

@@ -3,7 +3,7 @@ package dev.parley.cli;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.cli.Shell.Result;
+import dev.parley.cli.InProcessCli.Result;
 import dev.parley.node.Parley;
 import dev.parley.node.TestNetwork;
 import dev.parley.node.config.NodeFiles;
@@ -70,7 +70,7 @@ class LostServerTest {
 
   @Test
   void a_backup_has_the_root_key_only_until_that_is_saved() throws IOException {
-    Result looked = new Shell().typing().input("no\n").run("save-keys", "--data", server);
+    Result looked = new InProcessCli().typing().input("no\n").run("save-keys", "--data", server);
     assertThat(looked.out()).contains("Root key:");
     assertThat(backUp().resolve("root.key")).exists();
     awaitDoctor("first", "! The root key was never saved.");
@@ -124,7 +124,7 @@ class LostServerTest {
   void the_keys_of_another_node_bring_the_root_key_but_do_not_count_as_saved() throws IOException {
     network.addNode("home");
     saveKeys();
-    assertThat(new Shell().run("restore", "--keys", keys, "--data", data("home")).err())
+    assertThat(new InProcessCli().run("restore", "--keys", keys, "--data", data("home")).err())
         .contains("another node");
     awaitDoctor("home", "! The root key was never saved.");
   }
@@ -174,7 +174,7 @@ class LostServerTest {
         .untilAsserted(
             () ->
                 assertThat(
-                        new Shell()
+                        new InProcessCli()
                             .run("doctor", "--data", data(node))
                             .out()
                             .replaceAll("\\s+", " "))
@@ -186,13 +186,13 @@ class LostServerTest {
   }
 
   private static String succeeds(String... words) {
-    Result result = new Shell().run(words);
+    Result result = new InProcessCli().run(words);
     assertThat(result.code()).as(result.out() + result.err()).isZero();
     return result.out();
   }
 
   private static String fails(String... words) {
-    Result result = new Shell().run(words);
+    Result result = new InProcessCli().run(words);
     assertThat(result.code()).as(result.out() + result.err()).isOne();
     return result.err();
   }

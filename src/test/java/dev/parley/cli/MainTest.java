@@ -2,7 +2,7 @@ package dev.parley.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.cli.Shell.Result;
+import dev.parley.cli.InProcessCli.Result;
 import dev.parley.cli.shell.Terminal;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +39,7 @@ class MainTest {
   void every_command_has_help(List<String> words) {
     List<String> asking = new ArrayList<>(words);
     asking.add("--help");
-    Result help = new Shell().run(asking.toArray(String[]::new));
+    Result help = new InProcessCli().run(asking.toArray(String[]::new));
     assertThat(help.code()).isZero();
     assertThat(help.out()).startsWith("Usage: parley").contains("--help");
     assertThat(help.err()).isEmpty();
@@ -48,7 +48,7 @@ class MainTest {
   @ParameterizedTest
   @ValueSource(strings = {"node", "key show", "chat inbox", "verify", "stats", "bench http"})
   void an_unknown_flag_is_a_usage_error(String words) {
-    Result wrong = new Shell().run((words + " --no-such-flag").split(" "));
+    Result wrong = new InProcessCli().run((words + " --no-such-flag").split(" "));
     assertThat(wrong.code()).isEqualTo(2);
     assertThat(wrong.out()).isEmpty();
     assertThat(wrong.err()).hasLineCount(1).contains("--no-such-flag", "--help");
@@ -56,7 +56,7 @@ class MainTest {
 
   @Test
   void the_help_lists_each_command_once_in_groups_on_one_screen() {
-    Result help = new Shell().run("--help");
+    Result help = new InProcessCli().run("--help");
     List<String> listed =
         help.lines().stream()
             .filter(line -> line.startsWith("  "))
@@ -74,14 +74,14 @@ class MainTest {
 
   @Test
   void a_command_has_its_own_help() {
-    assertThat(new Shell().run("backup", "--help").out())
+    assertThat(new InProcessCli().run("backup", "--help").out())
         .startsWith("Usage: parley backup")
         .contains("--keep");
   }
 
   @Test
   void an_unknown_command_is_a_usage_error() {
-    Result wrong = new Shell().run("bakup");
+    Result wrong = new InProcessCli().run("bakup");
     assertThat(wrong.code()).isEqualTo(2);
     assertThat(wrong.out()).isEmpty();
     assertThat(wrong.err()).hasLineCount(1).contains("did you mean backup?");
@@ -89,14 +89,14 @@ class MainTest {
 
   @Test
   void the_version_is_one_line() {
-    Result version = new Shell().run("--version");
+    Result version = new InProcessCli().run("--version");
     assertThat(version.code()).isZero();
     assertThat(version.out()).startsWith("parley ").hasLineCount(1);
   }
 
   @Test
   void wrong_usage_is_one_line_and_exit_code_2() {
-    Result wrong = new Shell().run("chat", "send", "Ada");
+    Result wrong = new InProcessCli().run("chat", "send", "Ada");
     assertThat(wrong.code()).isEqualTo(2);
     assertThat(wrong.err())
         .hasLineCount(1)
@@ -106,15 +106,15 @@ class MainTest {
 
   @Test
   void a_missing_command_is_a_usage_error() {
-    assertThat(new Shell().run("key").code()).isEqualTo(2);
+    assertThat(new InProcessCli().run("key").code()).isEqualTo(2);
   }
 
   @Test
   void stack_traces_are_shown_only_on_request() {
-    Result brief = new Shell().run("key", "show", "--key", "/nonexistent/key.json");
+    Result brief = new InProcessCli().run("key", "show", "--key", "/nonexistent/key.json");
     assertThat(brief.code()).isEqualTo(1);
     assertThat(brief.err()).hasLineCount(1).contains("parley key new");
-    Result verbose = new Shell().run("key", "show", "-v", "--key", "/nonexistent/key.json");
+    Result verbose = new InProcessCli().run("key", "show", "-v", "--key", "/nonexistent/key.json");
     assertThat(verbose.err()).contains("\tat dev.parley.cli");
   }
 }

@@ -3,9 +3,9 @@ package dev.parley.cli;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.cli.Shell.Result;
-import dev.parley.client.network.Club;
+import dev.parley.cli.InProcessCli.Result;
 import dev.parley.client.network.NetworkClient;
+import dev.parley.client.network.PrivateNetworkUsers;
 import dev.parley.node.TestNetwork;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Role;
@@ -26,12 +26,12 @@ class ReplacedKeyCommandsTest {
   private static final String PASSPHRASE = "correct horse";
 
   @TempDir private Path directory;
-  private Club club;
+  private PrivateNetworkUsers club;
   private String dora;
 
   @BeforeEach
   void start() {
-    club = new Club(directory.resolve("nodes"));
+    club = new PrivateNetworkUsers(directory.resolve("nodes"));
     dora = person("dora", Role.MEMBER);
   }
 
@@ -55,7 +55,7 @@ class ReplacedKeyCommandsTest {
             directory.resolve(user).toString(),
             "--node",
             TestNetwork.url(club.network.first()).toString()));
-    return new Shell()
+    return new InProcessCli()
         .environment("PARLEY_PASSPHRASE", PASSPHRASE)
         .run(words.toArray(String[]::new));
   }

@@ -2,7 +2,7 @@ package dev.parley.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.client.ApiNode;
+import dev.parley.client.ClientTestNode;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,13 +23,13 @@ class TextAsArgumentAttackTest {
 
   @TempDir private static Path directory;
 
-  private static ApiNode node;
+  private static ClientTestNode node;
   private static Path secret;
   private static String eve;
 
   @BeforeAll
   static void start() throws IOException {
-    node = ApiNode.start(directory.resolve("data"));
+    node = ClientTestNode.start(directory.resolve("data"));
     secret = Files.writeString(directory.resolve("passphrase"), "secret");
     KeyFiles.create(directory.resolve("bot.json").toString(), "secret");
     eve = KeyFiles.create(directory.resolve("eve.json").toString(), "secret");
@@ -45,8 +45,9 @@ class TextAsArgumentAttackTest {
     List<String> all = new ArrayList<>(List.of("chat", "--json", "--node", node.url().toString()));
     all.addAll(List.of("--key", directory.resolve(user + ".json").toString()));
     all.addAll(List.of(words));
-    Shell shell = new Shell().environment("PARLEY_PASSPHRASE", "secret").input("private input");
-    Shell.Result result = shell.run(all.toArray(String[]::new));
+    InProcessCli shell =
+        new InProcessCli().environment("PARLEY_PASSPHRASE", "secret").input("private input");
+    InProcessCli.Result result = shell.run(all.toArray(String[]::new));
     assertThat(result.code()).as(result.err()).isZero();
     return result.out();
   }
@@ -77,7 +78,7 @@ class TextAsArgumentAttackTest {
   @ParameterizedTest
   @ValueSource(strings = {"-h ok", "-hi", "-very good"})
   void a_text_that_looks_like_an_option_is_not_reported_as_sent(String text) {
-    Shell.Result result = new Shell().run("chat", "send", eve, text);
+    InProcessCli.Result result = new InProcessCli().run("chat", "send", eve, text);
 
     assertThat(result.code()).isEqualTo(2);
     assertThat(result.err()).contains("Unknown option: " + text + "; put -- before a text");

@@ -38,7 +38,7 @@ class BlockingClientTest {
 
   @Test
   void sends_reads_and_reports_refusals_like_the_asynchronous_client() {
-    try (ApiNode node = ApiNode.start(data)) {
+    try (ClientTestNode node = ClientTestNode.start(data)) {
       ParleyClientImpl alice = client(node.url());
       ParleyClientImpl bob = client(node.url());
       Recipient toBob = new Recipient.Peer(bob.address());

@@ -31,8 +31,8 @@ class FailoverTest {
 
   private static final URI ABSENT = URI.create("http://127.0.0.1:1");
 
-  private static ApiNode one;
-  private static ApiNode other;
+  private static ClientTestNode one;
+  private static ClientTestNode other;
 
   private final SigningKey alice = SigningKey.random();
   private final SigningKey bob = SigningKey.random();
@@ -43,8 +43,8 @@ class FailoverTest {
 
   @BeforeAll
   static void startNodes(@TempDir Path data) {
-    one = ApiNode.start(data.resolve("one"));
-    other = ApiNode.start(data.resolve("other"));
+    one = ClientTestNode.start(data.resolve("one"));
+    other = ClientTestNode.start(data.resolve("other"));
   }
 
   @AfterAll
@@ -63,7 +63,7 @@ class FailoverTest {
     return ParleyClientImpl.create(vertx, ClientOptions.of(List.of(nodes), key));
   }
 
-  private List<Hash> messages(ApiNode node) {
+  private List<Hash> messages(ClientTestNode node) {
     Recipient toAlice = new Recipient.Peer(alice.address());
     return await(client(bob, node.url()).messages(toAlice, MessageFilter.latest(10)))
         .messages()

@@ -60,7 +60,7 @@ class HangingNodeTest {
   @Test
   void a_request_finds_the_hang_and_takes_the_stream_to_the_next_node(
       Vertx vertx, @TempDir Path data) throws InterruptedException {
-    try (ApiNode node = ApiNode.start(data)) {
+    try (ClientTestNode node = ClientTestNode.start(data)) {
       ClientOptions options = ClientOptions.of(relay(vertx, node.url()), SigningKey.random());
       ParleyClientImpl client = ParleyClientImpl.create(vertx, options);
       client.requests().nodes().learn(Map.of(node.url(), node.peerId()));

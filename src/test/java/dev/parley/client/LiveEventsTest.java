@@ -30,7 +30,7 @@ class LiveEventsTest {
   @Test
   void a_client_with_a_wrong_clock_receives_all_events_of_its_user(@TempDir Path data, Vertx vertx)
       throws Exception {
-    try (ApiNode node = ApiNode.start(data)) {
+    try (ClientTestNode node = ClientTestNode.start(data)) {
       InstantSource late = InstantSource.offset(InstantSource.system(), Duration.ofMinutes(-5));
       ClientOptions options = ClientOptions.of(node.url(), SigningKey.random());
       ParleyClientImpl alice = ParleyClientImpl.create(vertx, options.withClock(late));

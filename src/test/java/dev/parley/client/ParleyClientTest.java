@@ -44,7 +44,7 @@ class ParleyClientTest {
   @TempDir static Path data;
 
   private static Vertx vertx;
-  private static ApiNode node;
+  private static ClientTestNode node;
 
   private final ParleyClientImpl alice = client();
   private final ParleyClientImpl bob = client();
@@ -52,7 +52,7 @@ class ParleyClientTest {
   @BeforeAll
   static void start() {
     vertx = Vertx.vertx();
-    node = ApiNode.start(data);
+    node = ClientTestNode.start(data);
   }
 
   @AfterAll

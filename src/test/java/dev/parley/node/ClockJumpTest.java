@@ -34,8 +34,8 @@ class ClockJumpTest {
 
   private PeerNetwork network;
   private Peer wrong;
-  private Author alice;
-  private Author bob;
+  private RecordSigner alice;
+  private RecordSigner bob;
 
   @BeforeEach
   void start() {

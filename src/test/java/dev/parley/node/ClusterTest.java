@@ -4,9 +4,9 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.parley.Copy;
 import dev.parley.ExpectedErrors;
 import dev.parley.FreePort;
+import dev.parley.OptionsEditor;
 import dev.parley.Wait;
 import dev.parley.base.HostPort;
 import dev.parley.client.ApiException;
@@ -169,7 +169,7 @@ class ClusterTest {
                 options
                     .withRoles(Set.of(NodeRole.P2P))
                     .withKeyFile(NodeOptions.at(directory.resolve("store")).keyFile())
-                    .withNetwork(Copy.with(options.network(), "bootstrap", addresses))));
+                    .withNetwork(OptionsEditor.with(options.network(), "bootstrap", addresses))));
     try {
       await()
           .atMost(Duration.ofMinutes(2))
@@ -185,7 +185,7 @@ class ClusterTest {
   private static NodeOptions open(String name, Parley sibling) {
     NodeOptions options = TestNetwork.options(directory.resolve(name)).withAccess(Access.OPEN);
     OtherNode listed = new OtherNode("https://chat.example.org", sibling.peerId());
-    return options.withHttp(Copy.with(options.http(), "otherNodes", List.of(listed)));
+    return options.withHttp(OptionsEditor.with(options.http(), "otherNodes", List.of(listed)));
   }
 
   @Test
@@ -394,7 +394,8 @@ class ClusterTest {
   @Test
   void an_http_process_that_others_can_reach_does_not_start_for_a_local_store() {
     NodeOptions options = frontOptions(directory.resolve("store").resolve("node.key"));
-    NodeOptions proxied = options.withHttp(Copy.with(options.http(), "trustForwardedFor", true));
+    NodeOptions proxied =
+        options.withHttp(OptionsEditor.with(options.http(), "trustForwardedFor", true));
 
     assertThat(catchThrowable(() -> await(Parley.create(serving, proxied))))
         .hasMessageContainingAll("is local", "--private or --open");

@@ -25,12 +25,12 @@ class DeletedMessagesSyncTest {
     try (PeerNetwork network = new PeerNetwork(directory, 1).start(2)) {
       Peer home = network.peer(0);
       Peer away = network.peer(1);
-      Author ada = home.author(1);
+      RecordSigner ada = home.author(1);
       long ts = network.nowMs();
       Message deleted = message(ada, ts, Directive.NONE);
       Message disappearing = message(ada, ts, Directive.until(ts + 1));
       Message eraser = message(ada, ts, Directive.erases(List.of(deleted.key())));
-      away.hold(List.of(Author.stamped(deleted), Author.stamped(disappearing)));
+      away.hold(List.of(RecordSigner.stamped(deleted), RecordSigner.stamped(disappearing)));
       home.write(deleted, disappearing, eraser);
       List<Peer> both = List.of(home, away);
       both.forEach(peer -> peer.setClock(Hlc.HOUR_MS + 1));
@@ -52,7 +52,7 @@ class DeletedMessagesSyncTest {
     }
   }
 
-  private static Message message(Author author, long ts, Directive directive) {
+  private static Message message(RecordSigner author, long ts, Directive directive) {
     return author.sign(
         ts, by -> Message.dialog(author.address(), 0, "hi", Bytes.EMPTY, directive, by));
   }

@@ -4,8 +4,8 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.Copy;
 import dev.parley.FreePort;
+import dev.parley.OptionsEditor;
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.network.NetworkState;
@@ -120,7 +120,7 @@ class DialByUrlTest {
       UnaryOperator<NodeOptions> settings =
           options ->
               options.withNetwork(
-                  Copy.with(
+                  OptionsEditor.with(
                           options.network().withListen(List.of()),
                           "announce",
                           hangs,
@@ -138,7 +138,7 @@ class DialByUrlTest {
                 "third",
                 options ->
                     options.withNetwork(
-                        Copy.with(
+                        OptionsEditor.with(
                             options.network(), "webSocket", NetworkOptions.WebSocketMode.OFF)));
 
         awaitByWebSocket(home, 2);

@@ -32,8 +32,8 @@ class EveryDomainTest {
   @TempDir Path directory;
 
   private static SignedRecord sample(Domain domain, Peer node) {
-    Author alice = node.author(1);
-    Author bob = node.author(2);
+    RecordSigner alice = node.author(1);
+    RecordSigner bob = node.author(2);
     long now = node.nowMs();
     return switch (domain) {
       case MESSAGES -> alice.message(bob.address(), "hello", now);

@@ -31,11 +31,11 @@ class MutualRemovalAttackTest {
   @TempDir Path directory;
 
   private PeerNetwork network;
-  private Author alice;
-  private Author bob;
-  private Author carol;
-  private Author dave;
-  private Author eve;
+  private RecordSigner alice;
+  private RecordSigner bob;
+  private RecordSigner carol;
+  private RecordSigner dave;
+  private RecordSigner eve;
   private Hash group;
   private MemberOp last;
 
@@ -50,7 +50,7 @@ class MutualRemovalAttackTest {
     group = alice.group();
     last = alice.create("tea", network.nowMs());
     network.peer(0).write(last);
-    for (Author one : List.of(bob, carol)) {
+    for (RecordSigner one : List.of(bob, carol)) {
       last = alice.add(group, one.address(), Role.ADMIN, network.nowMs(), last);
       network.peer(0).write(last);
     }
@@ -90,9 +90,9 @@ class MutualRemovalAttackTest {
     Peer hostile = network.peer(HOSTILE);
     hostile.hold(
         List.of(
-            Author.stamped(revenge),
-            Author.stamped(byCarol).withHlc(byCarol.signed().originTs() - 30_000 << 16),
-            Author.stamped(
+            RecordSigner.stamped(revenge),
+            RecordSigner.stamped(byCarol).withHlc(byCarol.signed().originTs() - 30_000 << 16),
+            RecordSigner.stamped(
                 carol.add(group, eve.address(), Role.ADMIN, network.nowMs() - 60_000, last))));
     network.cluster().network().heal();
     network.run(120_000);
@@ -105,14 +105,14 @@ class MutualRemovalAttackTest {
     }
   }
 
-  private Message says(Author author, String text) {
+  private Message says(RecordSigner author, String text) {
     return author.sign(
         network.nowMs(),
         signed -> Message.group(group, ChatKind.GROUP, 0, text, Bytes.EMPTY, signed));
   }
 
-  private static Address[] addresses(Author... authors) {
-    return List.of(authors).stream().map(Author::address).toArray(Address[]::new);
+  private static Address[] addresses(RecordSigner... authors) {
+    return List.of(authors).stream().map(RecordSigner::address).toArray(Address[]::new);
   }
 
   private List<Address> members(int node) {

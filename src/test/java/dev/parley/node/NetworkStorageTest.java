@@ -4,8 +4,8 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.Copy;
 import dev.parley.ExpectedErrors;
+import dev.parley.OptionsEditor;
 import dev.parley.client.ApiException;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
@@ -149,7 +149,9 @@ class NetworkStorageTest {
     Parley full =
         network.start(
             "second",
-            options -> options.withStore(Copy.with(options.store(), "minFreeDiskBytes", 1L << 60)));
+            options ->
+                options.withStore(
+                    OptionsEditor.with(options.store(), "minFreeDiskBytes", 1L << 60)));
     await().until(() -> rosterStatus(full, missed) == RosterStatus.FORMER);
 
     await(NetworkClient.of(network.client(full, network.root())).remove(later));

@@ -29,9 +29,9 @@ class RemovedAdminAttackTest {
   private PeerNetwork network;
   private Peer honest;
   private Peer accomplice;
-  private Author alice;
-  private Author bob;
-  private Author mallory;
+  private RecordSigner alice;
+  private RecordSigner bob;
+  private RecordSigner mallory;
   private MemberOp appointment;
   private MemberOp removal;
 
@@ -65,7 +65,7 @@ class RemovedAdminAttackTest {
 
   @Test
   void ignoring_the_removal_has_no_effect() {
-    Author friend = accomplice.author(667);
+    RecordSigner friend = accomplice.author(667);
     MemberOp friendly = add(mallory, friend, appointment);
     spread(friendly, remove(mallory, bob, appointment), add(friend, mallory, friendly));
     assertNothingChanged();
@@ -74,7 +74,7 @@ class RemovedAdminAttackTest {
   @Test
   void backdated_add_grants_no_membership() {
     long before = network.nowMs() - 1_500;
-    Author friend = accomplice.author(667);
+    RecordSigner friend = accomplice.author(667);
     spread(mallory.add(alice.group(), friend.address(), Role.ADMIN, before, appointment));
     assertNothingChanged();
   }
@@ -102,11 +102,11 @@ class RemovedAdminAttackTest {
     assertNothingChanged();
   }
 
-  private MemberOp add(Author admin, Author target, MemberOp... prev) {
+  private MemberOp add(RecordSigner admin, RecordSigner target, MemberOp... prev) {
     return admin.add(alice.group(), target.address(), Role.ADMIN, network.nowMs(), prev);
   }
 
-  private MemberOp remove(Author admin, Author target, MemberOp... prev) {
+  private MemberOp remove(RecordSigner admin, RecordSigner target, MemberOp... prev) {
     return admin.remove(alice.group(), target.address(), network.nowMs(), prev);
   }
 
@@ -118,7 +118,7 @@ class RemovedAdminAttackTest {
 
   /** Past the checks that an honest node makes of a client's request. */
   private void spread(MemberOp... ops) {
-    accomplice.hold(List.of(ops).stream().map(Author::stamped).toList());
+    accomplice.hold(List.of(ops).stream().map(RecordSigner::stamped).toList());
     network.run(60_000);
   }
 

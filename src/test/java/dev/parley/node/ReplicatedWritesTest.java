@@ -3,7 +3,7 @@ package dev.parley.node;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
@@ -91,6 +91,6 @@ class ReplicatedWritesTest {
     return options ->
         options
             .withAccess(Access.OPEN)
-            .withHttp(Copy.with(options.http(), "otherNodes", List.of(other)));
+            .withHttp(OptionsEditor.with(options.http(), "otherNodes", List.of(other)));
   }
 }

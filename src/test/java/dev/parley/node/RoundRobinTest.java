@@ -4,7 +4,7 @@ import static dev.parley.Wait.await;
 import static dev.parley.node.TestNetwork.url;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.cli.Shell;
+import dev.parley.cli.InProcessCli;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.MessageFilter;
@@ -215,15 +215,16 @@ class RoundRobinTest {
   @Test
   void a_command_waits_for_what_the_command_before_it_has_written(@TempDir Path home) {
     String key = home.resolve("ada.json").toString();
-    String ada = Shell.newKey(Path.of(key), Map.of("PARLEY_PASSPHRASE", "try"));
+    String ada = InProcessCli.newKey(Path.of(key), Map.of("PARLEY_PASSPHRASE", "try"));
     network.byRoot(OpType.ADD, Address.parse(ada), Role.MEMBER, Terms.NONE);
     person();
-    Shell shell = new Shell().environment("PARLEY_PASSPHRASE", "try");
+    InProcessCli shell = new InProcessCli().environment("PARLEY_PASSPHRASE", "try");
     String node = proxy.url().toString();
 
-    Shell.Result sent = shell.run("chat", "--key", key, "--node", node, "send", ada, "a note");
+    InProcessCli.Result sent =
+        shell.run("chat", "--key", key, "--node", node, "send", ada, "a note");
     proxy.written.clear();
-    Shell.Result read = shell.run("chat", "--key", key, "--node", node, "read", ada);
+    InProcessCli.Result read = shell.run("chat", "--key", key, "--node", node, "read", ada);
 
     assertThat(sent.code()).as(sent.err()).isZero();
     assertThat(read.out()).contains("a note");

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.client.http.RequestSigner;
 import dev.parley.crypto.Signatures;
 import dev.parley.crypto.SigningKey;
-import dev.parley.node.http.TestUser;
-import dev.parley.node.http.TestUser.Reply;
+import dev.parley.node.http.HttpTestUser;
+import dev.parley.node.http.HttpTestUser.Reply;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.NodeId;
 import dev.parley.protocol.Role;
@@ -145,13 +145,13 @@ class SiblingAttackTest {
   private static Reply send(Parley at, Message message) {
     String body = "{\"text\":\"" + message.text() + "\"}";
     long ts = message.signed().originTs();
-    return TestUser.exchange(
+    return HttpTestUser.exchange(
         request(
             at, message.signed().origin(), "POST", path(), body, ts, message.signed().signature()));
   }
 
   private static Reply call(Parley at, NodeId signedFor, String method, String path, String body) {
-    return TestUser.exchange(request(at, signedFor, method, path, body));
+    return HttpTestUser.exchange(request(at, signedFor, method, path, body));
   }
 
   private static HttpRequest request(

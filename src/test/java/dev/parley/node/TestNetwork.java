@@ -3,7 +3,7 @@ package dev.parley.node;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.http.RequestSigner;
@@ -112,7 +112,7 @@ public final class TestNetwork implements AutoCloseable {
     return NodeOptions.at(data)
         .withHttp(HttpOptions.defaults().listenOn("127.0.0.1", 0).withInstances(1))
         .withNetwork(
-            Copy.with(
+            OptionsEditor.with(
                 NetworkOptions.DEFAULT.withListen(List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/0"))),
                 "syncInterval",
                 Duration.ofMillis(200)));
@@ -153,7 +153,8 @@ public final class TestNetwork implements AutoCloseable {
       return start(
           name,
           options ->
-              change.apply(options.withNetwork(Copy.with(options.network(), "bootstrap", peers))));
+              change.apply(
+                  options.withNetwork(OptionsEditor.with(options.network(), "bootstrap", peers))));
     }
     JoinLink link = link(Terms.NONE.with(Term.USES, 1).with(Term.FOR_NODES));
     return start(name, options -> change.apply(options.withJoinLink(link)));

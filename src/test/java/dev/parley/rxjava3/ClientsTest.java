@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.base.MalformedException;
 import dev.parley.base.async.PagedStream;
 import dev.parley.client.ApiException;
-import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
+import dev.parley.client.ClientTestNode;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.LiveEvent.NewMessage;
@@ -52,7 +52,7 @@ class ClientsTest {
   private final Recipient toBob = new Recipient.Peer(bobsKey.address());
 
   private Vertx vertx;
-  private ApiNode node;
+  private ClientTestNode node;
   private ParleyClient alice;
   private ParleyClient bob;
   private Recipient toAlice;
@@ -60,7 +60,7 @@ class ClientsTest {
   @BeforeEach
   void start() {
     vertx = Vertx.vertx();
-    node = ApiNode.start(directory.resolve("data"));
+    node = ClientTestNode.start(directory.resolve("data"));
     alice = ParleyClient.create(vertx, ClientOptions.of(node.url(), SigningKey.random()));
     bob = ParleyClient.create(vertx, ClientOptions.of(node.url(), bobsKey));
     toAlice = new Recipient.Peer(alice.address());

@@ -2,9 +2,9 @@ package dev.parley.cli.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.cli.Shell;
-import dev.parley.cli.Shell.Result;
-import dev.parley.client.ApiNode;
+import dev.parley.cli.InProcessCli;
+import dev.parley.cli.InProcessCli.Result;
+import dev.parley.client.ClientTestNode;
 import dev.parley.node.http.server.RateLimit;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -23,11 +23,11 @@ class BenchHttpCommandTest {
 
   @TempDir static Path data;
 
-  private static ApiNode node;
+  private static ClientTestNode node;
 
   @BeforeAll
   static void start() {
-    node = ApiNode.start(data);
+    node = ClientTestNode.start(data);
   }
 
   @AfterAll
@@ -35,7 +35,7 @@ class BenchHttpCommandTest {
     node.close();
   }
 
-  private static Result bench(ApiNode target, String... words) {
+  private static Result bench(ClientTestNode target, String... words) {
     List<String> all = new ArrayList<>(List.of("bench", "http", "--seconds", "1"));
     all.addAll(List.of("--warmup", "0", "--connections", "4"));
     all.addAll(List.of("--chats", "10", "--node", target.url().toString()));
@@ -43,7 +43,7 @@ class BenchHttpCommandTest {
     if (!all.contains("--users")) {
       all.addAll(List.of("--users", "20"));
     }
-    return new Shell().run(all.toArray(String[]::new));
+    return new InProcessCli().run(all.toArray(String[]::new));
   }
 
   private static JsonObject measured(String... words) {
@@ -118,7 +118,7 @@ class BenchHttpCommandTest {
 
   @Test
   void refused_requests_are_reported_instead_of_a_rate(@TempDir Path other) {
-    try (ApiNode limited = ApiNode.limited(other, new RateLimit(5, 5))) {
+    try (ClientTestNode limited = ClientTestNode.limited(other, new RateLimit(5, 5))) {
       Result result = bench(limited, "--rate", "200");
       assertThat(result.code()).isEqualTo(1);
       assertThat(result.out()).contains("429 rate_limited: ").doesNotContain("throughput", "p99");
@@ -128,7 +128,7 @@ class BenchHttpCommandTest {
 
   @Test
   void refused_requests_fail_a_json_report_too(@TempDir Path other) {
-    try (ApiNode limited = ApiNode.limited(other, new RateLimit(5, 5))) {
+    try (ClientTestNode limited = ClientTestNode.limited(other, new RateLimit(5, 5))) {
       Result result = bench(limited, "--rate", "200", "--json");
       assertThat(result.code()).isEqualTo(1);
       assertThat(run(result, 0).fieldNames()).containsExactly("rate", "statuses", "failures");

@@ -2,17 +2,17 @@ package dev.parley.cli.bot;
 
 import static dev.parley.Wait.await;
 
-import dev.parley.cli.Jar;
 import dev.parley.cli.load.ProcessUsage;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatClientImpl;
-import dev.parley.client.network.Club;
 import dev.parley.client.network.LinkOptions;
+import dev.parley.client.network.PrivateNetworkUsers;
 import dev.parley.node.config.NodeOptions;
 import dev.parley.node.http.server.RateLimit;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
+import dev.parley.system.fixtures.Jar;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,7 +33,8 @@ final class GatewayBenchmark {
     int count = arguments.length == 0 ? 1_000 : Integer.parseInt(arguments[0]);
     Jar.useLauncher();
     Path directory = Files.createTempDirectory("gateway");
-    try (Club club = new Club(directory.resolve("nodes"), GatewayBenchmark::withoutRateLimits)) {
+    try (PrivateNetworkUsers club =
+        new PrivateNetworkUsers(directory.resolve("nodes"), GatewayBenchmark::withoutRateLimits)) {
       ChatClientImpl ada = club.person("Ada", Role.ADMIN);
       Hash group = await(ada.network().createListed(ChatKind.GROUP, "Alerts", true, false)).chat();
       String link = await(ada.links().forNetwork(LinkOptions.PERSON)).link().url();

@@ -5,7 +5,7 @@ import static dev.parley.cli.bot.RunningBot.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.FreePort;
-import dev.parley.cli.Shell;
+import dev.parley.cli.InProcessCli;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
@@ -14,10 +14,10 @@ import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.Outgoing;
 import dev.parley.client.content.Markup;
 import dev.parley.client.files.FileUpload;
-import dev.parley.client.network.Club;
 import dev.parley.client.network.GroupListing;
 import dev.parley.client.network.LinkOptions;
 import dev.parley.client.network.NewKey;
+import dev.parley.client.network.PrivateNetworkUsers;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -48,14 +48,14 @@ class GatewayIT {
   @TempDir private Path directory;
   private final List<RunningBot> started = new ArrayList<>();
   private final int port = FreePort.next();
-  private Club club;
+  private PrivateNetworkUsers club;
   private ChatClientImpl ada;
   private Recipient.Group alerts;
 
   @BeforeEach
   void start() {
     club =
-        new Club(
+        new PrivateNetworkUsers(
             directory.resolve("nodes"),
             options -> options.withHttp(options.http().listenOn("127.0.0.1", port)));
     ada = club.person("Ada", Role.ADMIN);
@@ -88,10 +88,10 @@ class GatewayIT {
     return bot;
   }
 
-  private Shell.Result command(String name, String... words) {
+  private InProcessCli.Result command(String name, String... words) {
     Stream<String> start =
         Stream.of("bot", "--key", directory.resolve(name).resolve("bot.json").toString());
-    return new Shell().run(Stream.concat(start, Stream.of(words)).toArray(String[]::new));
+    return new InProcessCli().run(Stream.concat(start, Stream.of(words)).toArray(String[]::new));
   }
 
   private List<ChatMessage> read(ChatClientImpl reader) {

@@ -3,7 +3,7 @@ package dev.parley.cli.bot;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.cli.Jar;
+import dev.parley.system.fixtures.Jar;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;

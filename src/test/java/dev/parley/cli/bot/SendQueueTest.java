@@ -13,7 +13,7 @@ import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.content.Poll;
-import dev.parley.client.network.Club;
+import dev.parley.client.network.PrivateNetworkUsers;
 import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.TestNetwork;
@@ -38,16 +38,16 @@ class SendQueueTest {
 
   @TempDir private Path directory;
   private final Vertx vertx = Vertx.vertx();
-  private final ChatStorageImpl storage = Club.storage();
+  private final ChatStorageImpl storage = PrivateNetworkUsers.storage();
   private final Document root = Document.rootIn(storage);
-  private Club club;
+  private PrivateNetworkUsers club;
   private ChatClientImpl ada;
   private Recipient toAda;
   private SigningKey key;
 
   @BeforeEach
   void start() {
-    club = new Club(directory);
+    club = new PrivateNetworkUsers(directory);
     ada = club.person("Ada", Role.MEMBER);
     toAda = new Recipient.Peer(ada.address());
     key = club.network.addPerson(Role.MEMBER);

@@ -4,11 +4,11 @@ import static dev.parley.Wait.await;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.cli.InProcessCli;
+import dev.parley.cli.InProcessCli.Result;
 import dev.parley.cli.KeyFiles;
-import dev.parley.cli.Shell;
-import dev.parley.cli.Shell.Result;
-import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
+import dev.parley.client.ClientTestNode;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatClient;
@@ -41,7 +41,7 @@ class ChangeCommandsTest {
 
   @TempDir static Path data;
 
-  private static ApiNode node;
+  private static ClientTestNode node;
 
   @TempDir private Path home;
 
@@ -50,7 +50,7 @@ class ChangeCommandsTest {
 
   @BeforeAll
   static void start() {
-    node = ApiNode.start(data);
+    node = ClientTestNode.start(data);
   }
 
   @AfterAll
@@ -78,7 +78,7 @@ class ChangeCommandsTest {
     List<String> all = new ArrayList<>(List.of("chat", "--node", url));
     all.addAll(List.of("--key", home.resolve(user).toString()));
     all.addAll(List.of(words));
-    return new Shell()
+    return new InProcessCli()
         .environment("PARLEY_PASSPHRASE", "secret")
         .run(new BufferedReader(Reader.nullReader()), out, all.toArray(String[]::new));
   }

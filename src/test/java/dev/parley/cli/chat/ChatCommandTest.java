@@ -2,10 +2,10 @@ package dev.parley.cli.chat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.cli.InProcessCli;
+import dev.parley.cli.InProcessCli.Result;
 import dev.parley.cli.KeyFiles;
-import dev.parley.cli.Shell;
-import dev.parley.cli.Shell.Result;
-import dev.parley.client.ApiNode;
+import dev.parley.client.ClientTestNode;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +24,7 @@ class ChatCommandTest {
 
   @TempDir static Path data;
 
-  private static ApiNode node;
+  private static ClientTestNode node;
 
   @TempDir private Path home;
 
@@ -33,7 +33,7 @@ class ChatCommandTest {
 
   @BeforeAll
   static void start() {
-    node = ApiNode.start(data);
+    node = ClientTestNode.start(data);
   }
 
   @AfterAll
@@ -58,15 +58,15 @@ class ChatCommandTest {
     return home.resolve(name + ".json").toString();
   }
 
-  private static Shell shell() {
-    return new Shell().environment("PARLEY_PASSPHRASE", "secret");
+  private static InProcessCli shell() {
+    return new InProcessCli().environment("PARLEY_PASSPHRASE", "secret");
   }
 
   private Result as(String user, String... words) {
     return as(shell(), user, words);
   }
 
-  private Result as(Shell shell, String user, String... words) {
+  private Result as(InProcessCli shell, String user, String... words) {
     List<String> all = new ArrayList<>(List.of("chat", "--node", node.url().toString()));
     all.addAll(List.of("--key", file(user)));
     all.addAll(List.of(words));
@@ -278,7 +278,7 @@ class ChatCommandTest {
   @Test
   void join_asks_a_person_for_a_name_until_it_is_valid_and_only_once() {
     String link = linkToNewGroup();
-    Shell person = shell().typing().input("x".repeat(65) + "\nBob\n");
+    InProcessCli person = shell().typing().input("x".repeat(65) + "\nBob\n");
 
     assertThat(as(person, "bob", "join", link).err()).contains("Your name", "64");
 
@@ -289,7 +289,7 @@ class ChatCommandTest {
   @Test
   void an_option_overrides_the_environment_which_overrides_the_key_file() {
     as("bob", "join", linkToNewGroup());
-    Shell elsewhere =
+    InProcessCli elsewhere =
         shell()
             .environment("PARLEY_NODE", "http://127.0.0.1:9/elsewhere")
             .environment("PARLEY_KEY", file("bob"));

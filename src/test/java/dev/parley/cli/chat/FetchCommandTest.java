@@ -2,10 +2,10 @@ package dev.parley.cli.chat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.cli.InProcessCli;
+import dev.parley.cli.InProcessCli.Result;
 import dev.parley.cli.KeyFiles;
-import dev.parley.cli.Shell;
-import dev.parley.cli.Shell.Result;
-import dev.parley.client.ApiNode;
+import dev.parley.client.ClientTestNode;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -19,14 +19,14 @@ class FetchCommandTest {
 
   @TempDir private Path home;
 
-  private ApiNode node;
+  private ClientTestNode node;
   private String url;
   private String alice;
   private String bob;
 
   @BeforeEach
   void start() {
-    node = ApiNode.start(home.resolve("node"));
+    node = ClientTestNode.start(home.resolve("node"));
     url = node.url().toString();
     alice = KeyFiles.create(file("alice"), "secret");
     bob = KeyFiles.create(file("bob"), "secret");
@@ -45,7 +45,7 @@ class FetchCommandTest {
   }
 
   private Result as(String user, String... words) {
-    return new Shell()
+    return new InProcessCli()
         .environment("PARLEY_PASSPHRASE", "secret")
         .run(
             Stream.concat(Stream.of("chat", "--node", url, "--key", file(user)), Stream.of(words))

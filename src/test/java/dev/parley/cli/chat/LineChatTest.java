@@ -3,10 +3,10 @@ package dev.parley.cli.chat;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.cli.InProcessCli;
+import dev.parley.cli.InProcessCli.Result;
 import dev.parley.cli.KeyFiles;
-import dev.parley.cli.Shell;
-import dev.parley.cli.Shell.Result;
-import dev.parley.client.ApiNode;
+import dev.parley.client.ClientTestNode;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PipedReader;
@@ -31,14 +31,14 @@ class LineChatTest {
 
   @TempDir private Path home;
   private final StringWriter screen = new StringWriter();
-  private ApiNode node;
+  private ClientTestNode node;
   private URI url;
   private PrintWriter keyboard;
   private CompletableFuture<Result> exit;
 
   @BeforeEach
   void start() {
-    node = ApiNode.start(home.resolve("node"));
+    node = ClientTestNode.start(home.resolve("node"));
     url = node.url();
     String alice = KeyFiles.create(home.resolve("alice").toString(), "secret");
     String bob = KeyFiles.create(home.resolve("bob").toString(), "secret");
@@ -59,7 +59,7 @@ class LineChatTest {
                 Stream.of("chat", "--node", url.toString(), "--key", home.resolve(user).toString()),
                 Stream.of(words))
             .toArray(String[]::new);
-    return new Shell()
+    return new InProcessCli()
         .environment("PARLEY_PASSPHRASE", "secret")
         .run(new BufferedReader(input), output, all);
   }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.cli.shell.BlockingClient;
-import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
+import dev.parley.client.ClientTestNode;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.ChatMessage;
@@ -35,7 +35,7 @@ class MessageLookupTest {
     Recipient self = new Recipient.Peer(alice.address());
     DeviceStore store = DeviceStore.inMemory();
     OwnKeys.create(store, new SecureRandom());
-    try (ApiNode node = ApiNode.start(data);
+    try (ClientTestNode node = ClientTestNode.start(data);
         BlockingClient link =
             BlockingClient.blocking(
                 ClientOptions.of(node.url(), alice), TestStorage.withKeys(store))) {
@@ -58,7 +58,7 @@ class MessageLookupTest {
     Recipient self = new Recipient.Peer(alice.address());
     ChatStorageImpl storage = ChatStorageImpl.inMemory();
     OwnKeys.create(storage.keys(), new SecureRandom());
-    try (ApiNode node = ApiNode.start(home.resolve("data"));
+    try (ClientTestNode node = ClientTestNode.start(home.resolve("data"));
         BlockingClient link =
             BlockingClient.blocking(ClientOptions.of(node.url(), alice), storage)) {
       Outgoing album =

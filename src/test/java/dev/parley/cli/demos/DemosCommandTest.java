@@ -3,8 +3,8 @@ package dev.parley.cli.demos;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.cli.Shell;
-import dev.parley.cli.Shell.Result;
+import dev.parley.cli.InProcessCli;
+import dev.parley.cli.InProcessCli.Result;
 import dev.parley.compat.demos.DemosServerOptions;
 import dev.parley.compat.demos.server.SocketLimits;
 import dev.parley.compat.demos.server.SocketOptions;
@@ -52,7 +52,7 @@ class DemosCommandTest {
     node = await(Parley.create(vertx, options));
     server = node.listeners().get("demos-signaling").toString();
     for (String name : List.of("alice", "bob", "eve")) {
-      new Shell().run("demos", "keys", "new", "--keys", seed(name));
+      new InProcessCli().run("demos", "keys", "new", "--keys", seed(name));
     }
   }
 
@@ -68,7 +68,7 @@ class DemosCommandTest {
   }
 
   private static Result as(String who, String action, String... more) {
-    return new Shell().run(words(who, action, more));
+    return new InProcessCli().run(words(who, action, more));
   }
 
   /** Somebody who listens for one message meanwhile. */
@@ -77,7 +77,7 @@ class DemosCommandTest {
     List<String> all = new ArrayList<>(List.of(words));
     all.addAll(List.of(more));
     CompletableFuture<Result> ended =
-        CompletableFuture.supplyAsync(() -> new Shell().run(all.toArray(String[]::new)));
+        CompletableFuture.supplyAsync(() -> new InProcessCli().run(all.toArray(String[]::new)));
     await().until(() -> as("eve-" + who, "peers").out().lines().anyMatch(who::equals));
     return ended;
   }
@@ -130,7 +130,7 @@ class DemosCommandTest {
   @Test
   void text_may_come_from_standard_input() throws Exception {
     CompletableFuture<Result> bob = listening("bob-stdin");
-    new Shell().input("one\ntwo\n").run(words("alice-stdin", "send", "bob-stdin", "-"));
+    new InProcessCli().input("one\ntwo\n").run(words("alice-stdin", "send", "bob-stdin", "-"));
     assertThat(await(bob).out().strip()).isEqualTo("alice-stdin> one⏎two");
   }
 
@@ -142,14 +142,14 @@ class DemosCommandTest {
     result(as("bob-keys", "listen", inbox));
     String[] replaced = words("bob-keys", "chat");
     replaced[7] = seed("eve");
-    result(new Shell().run(replaced));
+    result(new InProcessCli().run(replaced));
 
     Result refused = as("alice-keys", "send", "bob-keys", "second");
     assertThat(refused.code()).isEqualTo(1);
     assertThat(refused.err()).contains("another key for bob-keys").hasLineCount(1);
 
     String[] forget = {"demos", "keys", "forget", "bob-keys", "--server", server, "--keys"};
-    assertThat(new Shell().run(with(forget, seed("alice"))).code()).isZero();
+    assertThat(new InProcessCli().run(with(forget, seed("alice"))).code()).isZero();
     assertThat(as("alice-keys", "send", "bob-keys", "third").out()).startsWith("queued");
   }
 
@@ -164,12 +164,12 @@ class DemosCommandTest {
     assertOneLine(as("alice-lost", "send", "nobody", "?"), 1, "cannot write to nobody");
     String[] otherProof = words("alice-lost", "listen");
     otherProof[9] = "rsa";
-    assertOneLine(new Shell().run(otherProof), 2, "--proof must be ml-dsa");
+    assertOneLine(new InProcessCli().run(otherProof), 2, "--proof must be ml-dsa");
     String[] elsewhere = words("alice-lost", "peers");
     elsewhere[3] = "http://127.0.0.1:1";
-    assertOneLine(new Shell().run(elsewhere), 2, "ws://host:port");
+    assertOneLine(new InProcessCli().run(elsewhere), 2, "ws://host:port");
     elsewhere[3] = "ws://127.0.0.1:1";
-    assertOneLine(new Shell().run(elsewhere), 1, "cannot reach ws://127.0.0.1:1");
+    assertOneLine(new InProcessCli().run(elsewhere), 1, "cannot reach ws://127.0.0.1:1");
   }
 
   private static void assertOneLine(Result failed, int code, String words) {
@@ -203,7 +203,7 @@ class DemosCommandTest {
     PipedWriter typed = new PipedWriter();
     BufferedReader in = new BufferedReader(new PipedReader(typed));
     PrintWriter keyboard = new PrintWriter(typed, true);
-    ended.completeAsync(() -> new Shell().run(in, screen, words));
+    ended.completeAsync(() -> new InProcessCli().run(in, screen, words));
     return keyboard;
   }
 }

@@ -2,8 +2,8 @@ package dev.parley.cli.demos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.cli.Shell;
-import dev.parley.cli.Shell.Result;
+import dev.parley.cli.InProcessCli;
+import dev.parley.cli.InProcessCli.Result;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +19,8 @@ class DemosKeysCommandTest {
 
   private Result keys(String... words) {
     String file = directory.resolve("deep/demos.seed").toString();
-    return new Shell().run(append(append(new String[] {"demos", "keys"}, words), "--keys", file));
+    return new InProcessCli()
+        .run(append(append(new String[] {"demos", "keys"}, words), "--keys", file));
   }
 
   private static String[] append(String[] words, String... more) {
@@ -49,7 +50,8 @@ class DemosKeysCommandTest {
     Files.writeString(file, master);
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
 
-    Result shown = new Shell().run("demos", "keys", "show", "--json", "--keys", file.toString());
+    Result shown =
+        new InProcessCli().run("demos", "keys", "show", "--json", "--keys", file.toString());
 
     JsonObject keys = new JsonObject(shown.out());
     assertThat(keys.getString("address"))

@@ -3,9 +3,9 @@ package dev.parley.cli.demos;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
-import dev.parley.cli.Shell;
-import dev.parley.cli.Shell.Result;
+import dev.parley.OptionsEditor;
+import dev.parley.cli.InProcessCli;
+import dev.parley.cli.InProcessCli.Result;
 import dev.parley.compat.demos.DemosServerOptions;
 import dev.parley.compat.demos.server.SocketLimits;
 import dev.parley.compat.demos.server.SocketOptions;
@@ -38,7 +38,7 @@ class DemosL2psCommandTest {
   @BeforeAll
   static void start(Vertx vertx) throws IOException {
     L2psServerOptions l2ps =
-        Copy.with(
+        OptionsEditor.with(
             L2psServerOptions.DEFAULT.withSockets(
                 new SocketOptions("127.0.0.1", 0, false, SocketLimits.DEFAULT)),
             "networks",
@@ -56,7 +56,7 @@ class DemosL2psCommandTest {
 
   private static String address(String who) {
     String seed = directory.resolve(who).toString();
-    return new Shell().run("demos", "keys", "new", "--keys", seed).out().strip();
+    return new InProcessCli().run("demos", "keys", "new", "--keys", seed).out().strip();
   }
 
   private static Result as(String who, String key, String action, String... more) {
@@ -64,7 +64,7 @@ class DemosL2psCommandTest {
     words.addAll(List.of("--network", "net", "--keys", directory.resolve(who).toString()));
     words.addAll(List.of("--network-key", directory.resolve(key).toString()));
     words.addAll(List.of(more));
-    return new Shell().run(words.toArray(String[]::new));
+    return new InProcessCli().run(words.toArray(String[]::new));
   }
 
   private static JsonObject listened(String who, String key) {
@@ -117,7 +117,7 @@ class DemosL2psCommandTest {
     assertThat(late.err()).contains("noon is not a time such as 2026").hasLineCount(1);
 
     Result keyless =
-        new Shell().run("demos", "l2ps", "listen", "--network", "net", "--server", server);
+        new InProcessCli().run("demos", "l2ps", "listen", "--network", "net", "--server", server);
     assertThat(keyless.code()).isEqualTo(2);
     assertThat(keyless.err()).contains("--network-key is needed").hasLineCount(1);
   }

@@ -3,8 +3,8 @@ package dev.parley.cli.demos;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.cli.Shell;
-import dev.parley.cli.Shell.Result;
+import dev.parley.cli.InProcessCli;
+import dev.parley.cli.InProcessCli.Result;
 import dev.parley.compat.demos.bus.Letter;
 import dev.parley.compat.demos.bus.MailClient;
 import dev.parley.compat.demos.mail.Mail;
@@ -142,7 +142,8 @@ class DemosLogCommandTest {
 
   @Test
   void a_directory_without_a_log_is_reported() {
-    Result missing = new Shell().run("demos", "log", "--data", data.resolve("no").toString());
+    Result missing =
+        new InProcessCli().run("demos", "log", "--data", data.resolve("no").toString());
 
     assertThat(missing.code()).isEqualTo(1);
     assertThat(missing.err()).hasLineCount(1).contains("there is no database in");
@@ -151,7 +152,7 @@ class DemosLogCommandTest {
   private Result run(String... options) {
     List<String> words = new ArrayList<>(List.of("demos", "log", "--data", data.toString()));
     words.addAll(List.of(options));
-    return new Shell().run(words.toArray(String[]::new));
+    return new InProcessCli().run(words.toArray(String[]::new));
   }
 
   private static Letter letter(String realm, String from) {

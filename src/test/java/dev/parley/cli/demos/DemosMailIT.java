@@ -3,11 +3,10 @@ package dev.parley.cli.demos;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.TestSize;
-import dev.parley.cli.JarTalker;
-import dev.parley.cli.Shell;
-import dev.parley.cli.Shell.Result;
+import dev.parley.cli.InProcessCli;
+import dev.parley.cli.InProcessCli.Result;
 import dev.parley.compat.demos.DemosServerOptions;
 import dev.parley.compat.demos.client.L2psClient;
 import dev.parley.compat.demos.proof.NetworkKey;
@@ -20,6 +19,7 @@ import dev.parley.compat.demos.server.signaling.SignalingServerOptions;
 import dev.parley.crypto.HexSecretFile;
 import dev.parley.node.Parley;
 import dev.parley.node.config.NodeOptions;
+import dev.parley.system.fixtures.InteractiveProcess;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -69,7 +69,7 @@ class DemosMailIT {
     this.vertx = vertx;
     HexSecretFile.create(directory.resolve("key"), new byte[32]);
     for (int i = 0; i <= PEOPLE; i++) {
-      assertThat(new Shell().run("demos", "keys", "new", "--keys", seed(i)).code()).isZero();
+      assertThat(new InProcessCli().run("demos", "keys", "new", "--keys", seed(i)).code()).isZero();
     }
   }
 
@@ -84,7 +84,7 @@ class DemosMailIT {
   private Parley node() {
     SocketOptions sockets = new SocketOptions("127.0.0.1", 0, false, SocketLimits.DEFAULT);
     L2psServerOptions l2ps =
-        Copy.with(
+        OptionsEditor.with(
             L2psServerOptions.DEFAULT.withSockets(sockets),
             "networks",
             List.of(new L2psServerOptions.Network("net", Set.of())));
@@ -134,7 +134,7 @@ class DemosMailIT {
       await(known.remember("p1", keys(1).kem().publicKey()));
       String lines = IntStream.range(0, MANY).mapToObj(MESSAGE).collect(Collectors.joining("\n"));
       assertThat(
-              new Shell()
+              new InProcessCli()
                   .input(lines)
                   .run(
                       "demos",
@@ -153,7 +153,7 @@ class DemosMailIT {
       String[] listening = {
         "demos", "listen", "--json", "--server", server.url(), "--as", "p1", "--keys", seed(1)
       };
-      try (JarTalker reader = JarTalker.start(directory, Map.of(), listening)) {
+      try (InteractiveProcess reader = InteractiveProcess.start(directory, Map.of(), listening)) {
         reader.sees("message 3");
         reader.signal("TERM");
         assertThat(reader.exitCode()).isEqualTo(143);
@@ -255,7 +255,7 @@ class DemosMailIT {
   }
 
   private static Result run(List<String> words) {
-    Result result = new Shell().run(words.toArray(String[]::new));
+    Result result = new InProcessCli().run(words.toArray(String[]::new));
     assertThat(result.code()).as("%s: %s", words, result.err()).isZero();
     return result;
   }

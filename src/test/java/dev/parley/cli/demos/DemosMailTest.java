@@ -3,8 +3,8 @@ package dev.parley.cli.demos;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.cli.Shell;
-import dev.parley.cli.Shell.Result;
+import dev.parley.cli.InProcessCli;
+import dev.parley.cli.InProcessCli.Result;
 import dev.parley.compat.demos.proof.ProofKeys;
 import dev.parley.crypto.HexSecretFile;
 import io.vertx.core.Vertx;
@@ -44,7 +44,7 @@ class DemosMailTest {
   private static ProofKeys keys(String who) {
     Path seed = directory.resolve(who);
     if (!Files.exists(seed)) {
-      new Shell().run("demos", "keys", "new", "--keys", seed.toString());
+      new InProcessCli().run("demos", "keys", "new", "--keys", seed.toString());
     }
     try {
       return ProofKeys.fromMaster(HexSecretFile.read(seed));
@@ -58,7 +58,7 @@ class DemosMailTest {
     List<String> words = new ArrayList<>(List.of("demos", action, "--server", server.url()));
     words.addAll(List.of("--as", who, "--keys", directory.resolve(who).toString()));
     words.addAll(List.of(more));
-    return new Shell().run(words.toArray(String[]::new));
+    return new InProcessCli().run(words.toArray(String[]::new));
   }
 
   /** Five messages that wait for somebody, whose key the sender has known before. */
@@ -110,7 +110,7 @@ class DemosMailTest {
     words.add(directory.resolve("key").toString());
     words.addAll(List.of("--keys", directory.resolve(who).toString()));
     words.addAll(List.of(more));
-    return new Shell().run(words.toArray(String[]::new));
+    return new InProcessCli().run(words.toArray(String[]::new));
   }
 
   @Test

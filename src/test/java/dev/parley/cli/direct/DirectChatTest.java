@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.base.HostPort;
 import dev.parley.cli.DirectConversation;
 import dev.parley.cli.DirectConversation.Running;
-import dev.parley.cli.Shell;
-import dev.parley.cli.Shell.Result;
+import dev.parley.cli.InProcessCli;
+import dev.parley.cli.InProcessCli.Result;
 import dev.parley.compat.direct.RawPeer;
 import io.vertx.core.net.SocketAddress;
 import java.net.InetAddress;
@@ -166,21 +166,21 @@ class DirectChatTest {
         "connect 1 --nick a\tb"
       })
   void wrong_usage_is_reported(String line) {
-    Result result = new Shell().run(line.split(" ", -1));
+    Result result = new InProcessCli().run(line.split(" ", -1));
     assertThat(result.code()).isEqualTo(2);
     assertThat(result.err()).hasLineCount(1).contains("--help");
   }
 
   @Test
   void a_refused_connection_and_a_taken_port_give_one_line_errors() throws Exception {
-    Result nobody = new Shell().run("connect", "1");
+    Result nobody = new InProcessCli().run("connect", "1");
     assertThat(nobody.code()).isEqualTo(1);
     assertThat(nobody.err())
         .isEqualTo(
             "parley connect: no session with 127.0.0.1:1: cannot connect to 127.0.0.1: connection"
                 + " refused\n");
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      Result busy = new Shell().run("listen", "" + taken.getLocalPort());
+      Result busy = new InProcessCli().run("listen", "" + taken.getLocalPort());
       assertThat(busy.code()).isEqualTo(1);
       assertThat(busy.err()).hasLineCount(1).contains("cannot listen on", "in use");
     }
@@ -196,6 +196,7 @@ class DirectChatTest {
 
   @Test
   void the_version_is_a_command_too() {
-    assertThat(new Shell().run("version").out()).isEqualTo(new Shell().run("--version").out());
+    assertThat(new InProcessCli().run("version").out())
+        .isEqualTo(new InProcessCli().run("--version").out());
   }
 }

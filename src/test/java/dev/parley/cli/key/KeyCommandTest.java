@@ -3,8 +3,8 @@ package dev.parley.cli.key;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.parley.cli.Shell;
-import dev.parley.cli.Shell.Result;
+import dev.parley.cli.InProcessCli;
+import dev.parley.cli.InProcessCli.Result;
 import dev.parley.crypto.Mnemonic;
 import dev.parley.crypto.SigningKey;
 import dev.parley.crypto.Wallet;
@@ -32,8 +32,8 @@ class KeyCommandTest {
     key = directory.resolve("deep/key.json").toString();
   }
 
-  private static Shell shell() {
-    return new Shell().environment("PARLEY_PASSPHRASE", "secret");
+  private static InProcessCli shell() {
+    return new InProcessCli().environment("PARLEY_PASSPHRASE", "secret");
   }
 
   private Result imported() {
@@ -62,11 +62,11 @@ class KeyCommandTest {
     assumeTrue(Files.isWritable(Path.of("/dev/shm")), "there is no directory in memory");
     imported();
     String[] search = {"chat", "--key", key, "--keep-key", "1", "search", "word"};
-    assertThat(new Shell().run(search).err()).contains("passphrase");
+    assertThat(new InProcessCli().run(search).err()).contains("passphrase");
 
     assertThat(shell().run(search).code()).isZero();
 
-    assertThat(new Shell().run(search).code()).isZero();
+    assertThat(new InProcessCli().run(search).code()).isZero();
   }
 
   @Test
@@ -80,7 +80,8 @@ class KeyCommandTest {
   @Test
   void show_needs_no_passphrase() {
     imported();
-    assertThat(new Shell().run("key", "show", "--key", key).out().strip()).isEqualTo(ADDRESS);
+    assertThat(new InProcessCli().run("key", "show", "--key", key).out().strip())
+        .isEqualTo(ADDRESS);
   }
 
   @Test
@@ -126,7 +127,7 @@ class KeyCommandTest {
   void a_wrong_passphrase_is_reported() {
     imported();
     Result refused =
-        new Shell()
+        new InProcessCli()
             .environment("PARLEY_PASSPHRASE", "guess")
             .run("key", "export", "--private-key", "--key", key);
     assertThat(refused.code()).isEqualTo(1);
@@ -135,9 +136,11 @@ class KeyCommandTest {
 
   @Test
   void a_prompt_asks_twice() {
-    Result typo = new Shell().typing("one", "other").run("key", "new", "--light", "--key", key);
+    Result typo =
+        new InProcessCli().typing("one", "other").run("key", "new", "--light", "--key", key);
     assertThat(typo.err()).contains("the two passphrases differ");
-    Result made = new Shell().typing("one", "one").run("key", "new", "--light", "--key", key);
+    Result made =
+        new InProcessCli().typing("one", "one").run("key", "new", "--light", "--key", key);
     assertThat(made.code()).isZero();
   }
 
@@ -151,14 +154,14 @@ class KeyCommandTest {
 
   @Test
   void an_empty_passphrase_is_refused() {
-    Result refused = new Shell().typing("", "").run("key", "new", "--light", "--key", key);
+    Result refused = new InProcessCli().typing("", "").run("key", "new", "--light", "--key", key);
     assertThat(refused.code()).isEqualTo(1);
     assertThat(refused.err()).contains("must not be empty");
   }
 
   @Test
   void without_a_terminal_the_error_says_how_to_pass_the_passphrase() {
-    Result refused = new Shell().run("key", "new", "--light", "--key", key);
+    Result refused = new InProcessCli().run("key", "new", "--light", "--key", key);
     assertThat(refused.code()).isEqualTo(1);
     assertThat(refused.err()).contains("--passphrase-file").contains("PARLEY_PASSPHRASE");
   }

@@ -12,7 +12,7 @@ import dev.parley.node.TestNetwork;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.config.NodeOptions;
 import dev.parley.node.store.InlineStore;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.Store;
 import dev.parley.node.store.db.StoreOptions;
 import dev.parley.protocol.clock.Hlc;
@@ -67,7 +67,8 @@ class CompactTest {
     new Random(seed).nextBytes(noise);
     long ts = System.currentTimeMillis() - daysAgo * Hlc.DAY_MS;
     String text = Base64.getEncoder().encodeToString(noise);
-    return Records.dialog(Records.user(0), Records.user(1), text, ts).withHlc(Hlc.of(ts, 0));
+    return RecordFactory.dialog(RecordFactory.user(0), RecordFactory.user(1), text, ts)
+        .withHlc(Hlc.of(ts, 0));
   }
 
   private void assertCompacts() {

@@ -2,8 +2,8 @@ package dev.parley.cli.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.cli.Shell;
-import dev.parley.cli.Shell.Result;
+import dev.parley.cli.InProcessCli;
+import dev.parley.cli.InProcessCli.Result;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,7 +17,7 @@ public final class DataCommands {
 
   static Result run(String command, Path data, Object... more) {
     Stream<Object> words = Stream.concat(Stream.of(command, "--data", data), Stream.of(more));
-    return new Shell().run(words.map(Object::toString).toArray(String[]::new));
+    return new InProcessCli().run(words.map(Object::toString).toArray(String[]::new));
   }
 
   /** Returns the output of a command that must succeed. */

@@ -4,7 +4,7 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Wait;
-import dev.parley.cli.Shell;
+import dev.parley.cli.InProcessCli;
 import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.MessageFilter;
@@ -122,7 +122,7 @@ class DeletedTextsTest {
 
   private String export(String node) {
     StringWriter out = new StringWriter();
-    new Shell()
+    new InProcessCli()
         .run(
             new BufferedReader(Reader.nullReader()), out, "export", "--data=" + network.data(node));
     return out.toString();

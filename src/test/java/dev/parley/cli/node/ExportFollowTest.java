@@ -7,8 +7,8 @@ import static dev.parley.cli.node.DataCommands.succeeds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.cli.Shell;
-import dev.parley.cli.Shell.Result;
+import dev.parley.cli.InProcessCli;
+import dev.parley.cli.InProcessCli.Result;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.crypto.SigningKey;
@@ -59,7 +59,8 @@ class ExportFollowTest {
           Stream.concat(Stream.of("export", "--data=" + data, "--follow"), Stream.of(more))
               .toArray(String[]::new);
       thread =
-          new Thread(() -> new Shell().run(new BufferedReader(Reader.nullReader()), out, words));
+          new Thread(
+              () -> new InProcessCli().run(new BufferedReader(Reader.nullReader()), out, words));
       thread.start();
       commands.add(this);
     }

@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.base.SecretFile;
-import dev.parley.cli.Shell;
-import dev.parley.cli.Shell.Result;
+import dev.parley.cli.InProcessCli;
+import dev.parley.cli.InProcessCli.Result;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
@@ -94,7 +94,8 @@ class ExportImportTest {
     Path source = filled(samples.ofAllKinds());
     Path file = directory.resolve("printed.jsonl");
 
-    Result result = new Shell().runInto(file.toFile(), "export", "--data=" + source, "--json");
+    Result result =
+        new InProcessCli().runInto(file.toFile(), "export", "--data=" + source, "--json");
 
     assertThat(new JsonObject(result.err()).getInteger("records")).isEqualTo(14);
     succeeds("import", directory.resolve("copy"), "--from", file);
@@ -165,7 +166,7 @@ class ExportImportTest {
 
   private Result importWithRetention(String days, Path data, byte[] file) throws IOException {
     Path from = Files.write(directory.resolve("old.jsonl"), file);
-    return new Shell()
+    return new InProcessCli()
         .environment("PARLEY_STORE_RETENTION_DAYS", days)
         .run("import", "--data", data.toString(), "--from", from.toString());
   }

@@ -8,7 +8,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.cli.Shell.Result;
+import dev.parley.cli.InProcessCli.Result;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.crypto.SigningKey;

@@ -3,8 +3,8 @@ package dev.parley.cli.node;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.cli.Shell;
-import dev.parley.cli.Shell.Result;
+import dev.parley.cli.InProcessCli;
+import dev.parley.cli.InProcessCli.Result;
 import dev.parley.node.TestNetwork;
 import dev.parley.protocol.Role;
 import io.vertx.core.Vertx;
@@ -41,21 +41,22 @@ class PrivateNodesTest {
   }
 
   private static String succeeds(String... words) {
-    Result result = new Shell().run(words);
+    Result result = new InProcessCli().run(words);
     assertThat(result.code()).as(result.out() + result.err()).isZero();
     return result.out();
   }
 
   @Test
   void doctor_and_stats_work_with_the_data_directory() {
-    assertThat(new Shell().run("doctor", "--data", data).out()).startsWith("Running, but");
+    assertThat(new InProcessCli().run("doctor", "--data", data).out()).startsWith("Running, but");
     assertThat(succeeds("stats", "--node", url, "--data", data)).contains("no peers");
   }
 
   @Test
   void stats_and_bench_say_what_to_do_without_a_key() {
-    assertThat(new Shell().run("stats", "--node", url).err()).contains("is private", "--data");
-    assertThat(new Shell().run("bench", "http", "--node", url).err())
+    assertThat(new InProcessCli().run("stats", "--node", url).err())
+        .contains("is private", "--data");
+    assertThat(new InProcessCli().run("bench", "http", "--node", url).err())
         .contains("is private", "--spawn");
   }
 
@@ -63,7 +64,7 @@ class PrivateNodesTest {
   void verify_has_the_node_compare_for_its_operator() {
     String other = TestNetwork.url(network.addNode("second")).toString();
 
-    assertThat(new Shell().run("verify", "--node", url, "--against", other).err())
+    assertThat(new InProcessCli().run("verify", "--node", url, "--against", other).err())
         .contains("only operators may ask");
     await()
         .untilAsserted(

@@ -4,10 +4,10 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.SystemMessages;
-import dev.parley.cli.Shell;
-import dev.parley.cli.Shell.Result;
-import dev.parley.client.ApiNode;
+import dev.parley.cli.InProcessCli;
+import dev.parley.cli.InProcessCli.Result;
 import dev.parley.client.ClientOptions;
+import dev.parley.client.ClientTestNode;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
@@ -61,7 +61,7 @@ class RunningNodesTest {
 
   @Test
   void stats_show_a_node_and_its_addresses() {
-    Result result = new Shell().run("stats", "--node", url(ann));
+    Result result = new InProcessCli().run("stats", "--node", url(ann));
     assertThat(result.code()).as(result.err()).isZero();
     assertThat(result.out())
         .startsWith("node  " + ann.peerId())
@@ -71,7 +71,7 @@ class RunningNodesTest {
 
   @Test
   void stats_as_json_equal_the_answer_of_the_node() {
-    Result result = new Shell().run("stats", "--node", url(ann), "--json");
+    Result result = new InProcessCli().run("stats", "--node", url(ann), "--json");
     JsonObject json = new JsonObject(result.out());
     assertThat(json.getString("peer_id")).isEqualTo(ann.peerId().toString());
     assertThat(json.getJsonObject("network").getBoolean("catching_up")).isFalse();
@@ -80,17 +80,17 @@ class RunningNodesTest {
   @Test
   void doctor_reports_a_healthy_node_to_a_user_who_can_read_its_key() {
     String data = directory.resolve("ann").toString();
-    Result result = new Shell().run("doctor", "--node", url(ann), "--data", data);
+    Result result = new InProcessCli().run("doctor", "--node", url(ann), "--data", data);
     assertThat(result.code()).as(result.err()).isZero();
     assertThat(result.out()).startsWith("Healthy. No peer is connected. ");
-    Result json = new Shell().run("doctor", "--node", url(ann), "--data", data, "--json");
+    Result json = new InProcessCli().run("doctor", "--node", url(ann), "--data", data, "--json");
     assertThat(new JsonObject(json.out()).getString("state")).isEqualTo("well");
   }
 
   @Test
   void doctor_finds_the_port_of_the_node_in_its_data_directory() {
     Result result =
-        new Shell().run("doctor", "--data", directory.resolve("bob").toString(), "--json");
+        new InProcessCli().run("doctor", "--data", directory.resolve("bob").toString(), "--json");
     assertThat(result.code()).as(result.err()).isZero();
     assertThat(result.out()).contains(bob.peerId().toString());
   }
@@ -98,14 +98,14 @@ class RunningNodesTest {
   @Test
   void doctor_asks_for_a_key_that_is_not_in_the_data_directory() throws IOException {
     String data = directory.toString();
-    Result missing = new Shell().run("doctor", "--node", url(ann), "--data", data);
+    Result missing = new InProcessCli().run("doctor", "--node", url(ann), "--data", data);
     assertThat(missing.err())
         .contains("there is no", "node.key_file")
         .doesNotContain("as the user");
     String key = directory.resolve("ann/node.key").toString();
     Files.copy(directory.resolve("ann/operator.secret"), directory.resolve("operator.secret"));
     Result named =
-        new Shell()
+        new InProcessCli()
             .environment("PARLEY_NODE_KEY_FILE", key)
             .run("doctor", "--node", url(ann), "--data", data);
     assertThat(named.code()).as(named.err()).isZero();
@@ -114,7 +114,7 @@ class RunningNodesTest {
   @Test
   void doctor_reveals_nothing_to_other_users() {
     String data = directory.resolve("bob").toString();
-    Result result = new Shell().run("doctor", "--node", url(ann), "--data", data);
+    Result result = new InProcessCli().run("doctor", "--node", url(ann), "--data", data);
     assertThat(result.code()).isEqualTo(1);
     assertThat(result.out()).isEmpty();
     assertThat(result.err()).contains("is not an operator of", "`operators`").hasLineCount(1);
@@ -133,7 +133,7 @@ class RunningNodesTest {
     send(ann);
     now = now.plus(Duration.ofMinutes(1));
     String[] words = {"verify", "--node", url(ann), "--against", url(bob)};
-    Result result = new Shell().runInto(SystemMessages.fullDevice(), words);
+    Result result = new InProcessCli().runInto(SystemMessages.fullDevice(), words);
     assertThat(result.code()).isEqualTo(1);
     assertThat(result.err()).hasLineCount(1).contains(SystemMessages.diskFull());
   }
@@ -172,16 +172,16 @@ class RunningNodesTest {
 
   @Test
   void a_node_is_not_compared_with_itself() {
-    Result result = new Shell().run("verify", "--node", url(ann), "--against", url(ann));
+    Result result = new InProcessCli().run("verify", "--node", url(ann), "--against", url(ann));
     assertThat(result.code()).isEqualTo(1);
     assertThat(result.err()).contains("are the same node");
   }
 
   @Test
   void a_node_without_addresses_for_peers_is_named() {
-    try (ApiNode alone = ApiNode.start(directory.resolve("alone"))) {
+    try (ClientTestNode alone = ClientTestNode.start(directory.resolve("alone"))) {
       String url = alone.url().toString();
-      Result result = new Shell().run("verify", "--node", url(ann), "--against", url);
+      Result result = new InProcessCli().run("verify", "--node", url(ann), "--against", url);
       assertThat(result.code()).isEqualTo(1);
       assertThat(result.err()).contains(url + " cannot be reached as a peer");
     }
@@ -191,15 +191,15 @@ class RunningNodesTest {
   void a_node_that_is_gone_is_a_failure_in_one_line() {
     String url = url(bob);
     await(bob.close());
-    Result result = new Shell().run("verify", "--node", url(ann), "--against", url);
+    Result result = new InProcessCli().run("verify", "--node", url(ann), "--against", url);
     assertThat(result.code()).isEqualTo(1);
     assertThat(result.err().lines()).hasSize(1);
-    assertThat(new Shell().run("stats", "--node", url).code()).isEqualTo(1);
+    assertThat(new InProcessCli().run("stats", "--node", url).code()).isEqualTo(1);
   }
 
   @Test
   void options_that_do_not_go_together_are_a_usage_error() {
-    Shell shell = new Shell();
+    InProcessCli shell = new InProcessCli();
     assertThat(shell.run("verify", "--node", url(ann)).code()).isEqualTo(2);
     assertThat(shell.run("verify", "--against", url(ann)).code()).isEqualTo(2);
     assertThat(shell.run("verify", "--node", "ftp://a", "--against", "ftp://b").code())
@@ -243,7 +243,7 @@ class RunningNodesTest {
     List<String> words =
         new java.util.ArrayList<>(List.of("verify", "--node", url(ann), "--against", url(bob)));
     words.addAll(List.of(more));
-    return new Shell().run(words.toArray(String[]::new));
+    return new InProcessCli().run(words.toArray(String[]::new));
   }
 
   private Receipt send(Parley node) {

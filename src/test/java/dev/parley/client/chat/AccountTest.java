@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.base.SecretFile;
-import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
+import dev.parley.client.ClientTestNode;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
@@ -43,7 +43,7 @@ class AccountTest {
 
   @TempDir private static Path data;
 
-  private static ApiNode node;
+  private static ClientTestNode node;
 
   @TempDir private Path home;
 
@@ -53,7 +53,7 @@ class AccountTest {
 
   @BeforeAll
   static void start() {
-    node = ApiNode.start(data);
+    node = ClientTestNode.start(data);
   }
 
   @AfterAll

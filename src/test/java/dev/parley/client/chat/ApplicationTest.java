@@ -4,8 +4,8 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
+import dev.parley.client.ClientTestNode;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.RefusedException;
@@ -41,12 +41,12 @@ class ApplicationTest {
   @TempDir private Path directory;
 
   private Vertx vertx;
-  private ApiNode node;
+  private ClientTestNode node;
 
   @BeforeEach
   void start() {
     vertx = Vertx.vertx();
-    node = ApiNode.start(directory.resolve("data"));
+    node = ClientTestNode.start(directory.resolve("data"));
   }
 
   @AfterEach

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Recipient;
-import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.chat.ChatUsers.User;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Markup;
 import dev.parley.client.e2ee.DeviceStore;
@@ -40,13 +40,13 @@ class BackfillTest {
 
   @TempDir private Path directory;
 
-  private Chatters all;
+  private ChatUsers all;
   private User ada;
   private User ben;
 
   @BeforeEach
   void start() {
-    all = new Chatters(directory, Duration.ofDays(365));
+    all = new ChatUsers(directory, Duration.ofDays(365));
     ada = all.user();
     ben = all.user();
     ada.says(ben.dialog, "hello");

@@ -10,7 +10,7 @@ import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
-import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.chat.ChatUsers.User;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Markup;
 import dev.parley.client.content.Mention;
@@ -33,14 +33,14 @@ import org.junit.jupiter.api.io.TempDir;
 class ChangesTest {
 
   @TempDir private static Path directory;
-  private static Chatters chatters;
+  private static ChatUsers chatters;
 
   private final User alice = chatters.user();
   private final User bob = chatters.user();
 
   @BeforeAll
   static void startNode() {
-    chatters = new Chatters(directory);
+    chatters = new ChatUsers(directory);
   }
 
   @AfterAll
@@ -141,7 +141,7 @@ class ChangesTest {
 
   @Test
   void events_deliver_the_changes_that_count() throws Exception {
-    Chatters.Events events = new Chatters.Events(alice.chat);
+    ChatUsers.Events events = new ChatUsers.Events(alice.chat);
     Hash id = alice.says(bob.dialog, "mine");
     events.nextMessage();
 

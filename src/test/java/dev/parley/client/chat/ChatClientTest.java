@@ -10,8 +10,8 @@ import dev.parley.client.LiveEvent;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
-import dev.parley.client.chat.Chatters.Events;
-import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.chat.ChatUsers.Events;
+import dev.parley.client.chat.ChatUsers.User;
 import dev.parley.client.content.Draft;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.client.files.FileUpload;
@@ -32,14 +32,14 @@ import org.junit.jupiter.api.io.TempDir;
 class ChatClientTest {
 
   @TempDir private static Path directory;
-  private static Chatters chatters;
+  private static ChatUsers chatters;
   private final User alice = chatters.user();
   private final User bob = chatters.user();
   private final User carol = chatters.user();
 
   @BeforeAll
   static void start() {
-    chatters = new Chatters(directory);
+    chatters = new ChatUsers(directory);
   }
 
   @AfterAll

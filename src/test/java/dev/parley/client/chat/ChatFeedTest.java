@@ -7,7 +7,7 @@ import dev.parley.client.ClientOptions;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
-import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.chat.ChatUsers.User;
 import dev.parley.client.content.Content;
 import dev.parley.client.e2ee.LyingNode;
 import dev.parley.client.events.LiveEventRecords.NewMessageImpl;
@@ -22,7 +22,7 @@ class ChatFeedTest {
 
   @Test
   void a_message_is_delivered_again_when_its_key_has_arrived(@TempDir Path directory) {
-    try (Chatters chatters = new Chatters(directory);
+    try (ChatUsers chatters = new ChatUsers(directory);
         LyingNode late = new LyingNode(chatters.node)) {
       User alice = chatters.user();
       User bob = chatters.user();

@@ -10,9 +10,9 @@ import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.events.LiveEventRecords.GroupChangeImpl;
 import dev.parley.client.files.FileUpload;
-import dev.parley.client.network.Club;
 import dev.parley.client.network.GroupListing;
 import dev.parley.client.network.NetworkClient;
+import dev.parley.client.network.PrivateNetworkUsers;
 import dev.parley.client.network.Purge;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.Parley;
@@ -52,7 +52,7 @@ class DeletedAccountTest {
   private static final byte[] PHOTO = new byte[300_000];
 
   @TempDir private Path directory;
-  private Club club;
+  private PrivateNetworkUsers club;
   private Parley second;
   private ChatClientImpl ada;
   private ChatClientImpl oldDora;
@@ -62,7 +62,7 @@ class DeletedAccountTest {
 
   @BeforeEach
   void start() {
-    club = new Club(directory);
+    club = new PrivateNetworkUsers(directory);
     second = club.network.addNode("second");
     ada = club.person("Ada", Role.ADMIN);
     general = new Recipient.Group(await(ada.network().autoJoin()).get(0).chat());
@@ -71,7 +71,7 @@ class DeletedAccountTest {
     oldText = post(oldDora, "old");
     SigningKey next = SigningKey.random();
     club.succeed(oldDora, next);
-    dora = club.chat(next, Club.storage());
+    dora = club.chat(next, PrivateNetworkUsers.storage());
     await(dora.publishKey());
     post(dora, "new");
     assertThat(texts(ada, general)).containsExactly("new", "old");
@@ -225,10 +225,11 @@ class DeletedAccountTest {
     assertThat(exported(oldDora, dora)).hasSameSizeAs(hers);
     assertThat(texts(ada, general)).containsExactly("new", "old");
     SigningKey newcomer = club.network.addPerson(Role.MEMBER);
-    await(club.chat(newcomer, Club.storage()).network().autoJoin());
+    await(club.chat(newcomer, PrivateNetworkUsers.storage()).network().autoJoin());
     club.network.converged();
     for (Parley node : List.of(club.network.first(), second)) {
-      ChatClientImpl reader = ChatClientImpl.of(club.at(node, newcomer), Club.storage());
+      ChatClientImpl reader =
+          ChatClientImpl.of(club.at(node, newcomer), PrivateNetworkUsers.storage());
       for (ChatMessage message : messages(ada, general)) {
         assertThat(await(reader.read(message.downloads().get(0)))).isEqualTo(PHOTO);
         assertThat(await(reader.picture(message.author()))).isPresent();

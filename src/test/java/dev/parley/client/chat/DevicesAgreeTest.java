@@ -4,14 +4,14 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
+import dev.parley.client.ClientTestNode;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.WriteConcern;
-import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.chat.ChatUsers.User;
 import dev.parley.client.content.Draft;
 import dev.parley.client.devices.DevicesClient;
 import dev.parley.client.devices.MapEntry;
@@ -43,13 +43,13 @@ import org.junit.jupiter.api.io.TempDir;
 class DevicesAgreeTest {
 
   @TempDir private Path directory;
-  private Chatters all;
+  private ChatUsers all;
   private User ada;
   private User ben;
 
   @BeforeEach
   void start() {
-    all = new Chatters(directory);
+    all = new ChatUsers(directory);
     ada = all.user();
     ben = all.user();
   }
@@ -117,7 +117,7 @@ class DevicesAgreeTest {
 
   @Test
   void a_listening_device_applies_a_block_and_sees_no_message_for_it() throws InterruptedException {
-    Chatters.Events bot = new Chatters.Events(ada.start(ada.newStorage()));
+    ChatUsers.Events bot = new ChatUsers.Events(ada.start(ada.newStorage()));
     assertThat(ownMessages()).isZero();
 
     await(ada.chat.block(ben.address));
@@ -152,7 +152,7 @@ class DevicesAgreeTest {
     Message newest = await(plain.recordPage(ada.dialog, MessageFilter.latest(1))).records().get(0);
     Identity identity = await(plain.identity(ada.address)).orElseThrow();
     all.node.close();
-    all.node = ApiNode.at(directory.resolve("later"), all.clock);
+    all.node = ClientTestNode.at(directory.resolve("later"), all.clock);
     all.node.receive(List.of(identity, newest));
 
     ChatStorageImpl storage = ada.newStorage();

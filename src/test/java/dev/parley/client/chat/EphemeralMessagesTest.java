@@ -25,11 +25,11 @@ class EphemeralMessagesTest {
   @Test
   void an_ephemeral_message_is_neither_emitted_nor_stored(@TempDir Path directory)
       throws InterruptedException {
-    try (Chatters chatters = new Chatters(directory)) {
-      Chatters.User ada = chatters.user();
-      Chatters.User ben = chatters.user();
+    try (ChatUsers chatters = new ChatUsers(directory)) {
+      ChatUsers.User ada = chatters.user();
+      ChatUsers.User ben = chatters.user();
       Recipient group = ada.createsGroup(ben);
-      Chatters.Events events = new Chatters.Events(ben.chat);
+      ChatUsers.Events events = new ChatUsers.Events(ben.chat);
 
       for (Recipient chat : List.of(group, ben.dialog)) {
         Directive directive =

@@ -9,7 +9,7 @@ import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
-import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.chat.ChatUsers.User;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Draft;
 import dev.parley.client.content.Markup;
@@ -31,14 +31,14 @@ import org.junit.jupiter.api.io.TempDir;
 class ErasingTest {
 
   @TempDir private static Path directory;
-  private static Chatters chatters;
+  private static ChatUsers chatters;
 
   private final User alice = chatters.user();
   private final User bob = chatters.user();
 
   @BeforeAll
   static void startNode() {
-    chatters = new Chatters(directory);
+    chatters = new ChatUsers(directory);
   }
 
   @AfterAll

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
-import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.chat.ChatUsers.User;
 import dev.parley.client.store.Position;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
@@ -25,7 +25,7 @@ class ExpiredCiphertextTest {
 
   @Test
   void undecryptable_texts_cost_no_work_once_they_have_expired(@TempDir Path directory) {
-    try (Chatters chatters = new Chatters(directory)) {
+    try (ChatUsers chatters = new ChatUsers(directory)) {
       User ada = chatters.user();
       User ben = chatters.user();
       Recipient group = ada.createsGroup();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.client.Recipient;
-import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.chat.ChatUsers.User;
 import dev.parley.client.groups.Change;
 import dev.parley.client.http.RequestSigner;
 import dev.parley.client.network.Link;
@@ -34,14 +34,14 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class FloodedGroupAttackTest {
 
-  private Chatters chatters;
+  private ChatUsers chatters;
   private User ada;
   private Recipient chat;
   private Hash group;
 
   @BeforeEach
   void start(@TempDir Path directory) {
-    chatters = new Chatters(directory);
+    chatters = new ChatUsers(directory);
     ada = chatters.user();
     chat = ada.createsGroup();
     group = chat.chat(ada.address);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
-import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.chat.ChatUsers.User;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Draft;
 import dev.parley.client.content.Markup;
@@ -22,13 +22,13 @@ import org.junit.jupiter.api.io.TempDir;
 class ForeignChangeAttackTest {
 
   @TempDir private static Path directory;
-  private static Chatters chatters;
+  private static ChatUsers chatters;
   private final User alice = chatters.user();
   private final User mallory = chatters.user();
 
   @BeforeAll
   static void start() {
-    chatters = new Chatters(directory);
+    chatters = new ChatUsers(directory);
   }
 
   @AfterAll

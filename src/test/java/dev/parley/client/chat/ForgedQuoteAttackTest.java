@@ -4,8 +4,8 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.Recipient;
-import dev.parley.client.chat.Chatters.Events;
-import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.chat.ChatUsers.Events;
+import dev.parley.client.chat.ChatUsers.User;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -25,14 +25,14 @@ import org.junit.jupiter.api.io.TempDir;
 class ForgedQuoteAttackTest {
 
   @TempDir private static Path directory;
-  private static Chatters chatters;
+  private static ChatUsers chatters;
   private final User alice = chatters.user();
   private final User bob = chatters.user();
   private final User mallory = chatters.user();
 
   @BeforeAll
   static void start() {
-    chatters = new Chatters(directory);
+    chatters = new ChatUsers(directory);
   }
 
   @AfterAll

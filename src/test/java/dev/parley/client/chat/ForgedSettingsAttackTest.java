@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.WriteConcern;
-import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.chat.ChatUsers.User;
 import dev.parley.client.content.Draft;
 import dev.parley.client.devices.MapEntry;
 import dev.parley.client.devices.SharedSettings;
@@ -31,13 +31,13 @@ import org.junit.jupiter.api.io.TempDir;
 class ForgedSettingsAttackTest {
 
   @TempDir private Path directory;
-  private Chatters all;
+  private ChatUsers all;
   private User ada;
   private User ben;
 
   @BeforeEach
   void start() {
-    all = new Chatters(directory);
+    all = new ChatUsers(directory);
     ada = all.user();
     ben = all.user();
   }
@@ -59,7 +59,7 @@ class ForgedSettingsAttackTest {
   @Test
   void entries_from_others_in_other_chats_unencrypted_or_postdated_are_ignored()
       throws InterruptedException {
-    Chatters.Events events = new Chatters.Events(ada.chat);
+    ChatUsers.Events events = new ChatUsers.Events(ada.chat);
     MapEntry entry = block(ben.address, 0);
     ben.sendsEntries(ben.chat, ada.dialog, entry);
     ada.sendsEntries(ada.chat, ben.dialog, entry);

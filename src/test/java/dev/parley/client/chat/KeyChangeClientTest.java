@@ -8,8 +8,8 @@ import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.http.RequestSigner;
-import dev.parley.client.network.Club;
 import dev.parley.client.network.NewKey;
+import dev.parley.client.network.PrivateNetworkUsers;
 import dev.parley.crypto.Consent;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.Parley;
@@ -46,7 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 class KeyChangeClientTest {
 
   @TempDir private Path directory;
-  private Club club;
+  private PrivateNetworkUsers club;
   private ChatClientImpl ada;
   private ChatClientImpl ben;
   private ChatClientImpl dora;
@@ -57,13 +57,13 @@ class KeyChangeClientTest {
 
   @BeforeEach
   void start() {
-    club = new Club(directory.resolve("nodes"));
+    club = new PrivateNetworkUsers(directory.resolve("nodes"));
     ada = club.person("Ada", Role.ADMIN);
     ben = club.person("Ben", Role.MEMBER);
     doraKey = club.network.addPerson(Role.MEMBER);
-    dora = club.chat(doraKey, Club.storage());
+    dora = club.chat(doraKey, PrivateNetworkUsers.storage());
     await(dora.encrypted().setName("Dora"));
-    next = club.chat(nextKey, Club.storage());
+    next = club.chat(nextKey, PrivateNetworkUsers.storage());
   }
 
   @AfterEach

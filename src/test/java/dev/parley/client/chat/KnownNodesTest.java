@@ -5,8 +5,8 @@ import static dev.parley.node.TestNetwork.url;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
+import dev.parley.client.ClientTestNode;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
@@ -15,7 +15,7 @@ import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.Parley;
 import dev.parley.node.TestNetwork;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.protocol.InboxFilter;
 import dev.parley.protocol.NodeId;
 import dev.parley.protocol.Role;
@@ -124,7 +124,7 @@ class KnownNodesTest {
   void a_learned_url_is_refused_if_its_node_is_no_sibling_of_the_learned_one() {
     ParleyClientImpl client = ParleyClientImpl.create(vertx, ClientOptions.of(home, ada));
     await(client.node());
-    client.requests().nodes().learn(Map.of(url(network.first()), Records.node(0)));
+    client.requests().nodes().learn(Map.of(url(network.first()), RecordFactory.node(0)));
 
     network.stop("second");
 
@@ -136,7 +136,7 @@ class KnownNodesTest {
   void a_learned_url_is_refused_if_another_node_without_siblings_answers_there() {
     ParleyClientImpl client = ParleyClientImpl.create(vertx, ClientOptions.of(home, ada));
     NodeId learned = await(client.node()).peerId();
-    try (ApiNode other = ApiNode.start(directory.resolve("other"))) {
+    try (ClientTestNode other = ClientTestNode.start(directory.resolve("other"))) {
       client.requests().nodes().learn(Map.of(other.url(), learned));
 
       network.stop("second");

@@ -28,14 +28,14 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class MentionHintsTest {
 
-  private Chatters chatters;
-  private Chatters.User ada;
-  private Chatters.User ben;
+  private ChatUsers chatters;
+  private ChatUsers.User ada;
+  private ChatUsers.User ben;
   private Recipient group;
 
   @BeforeEach
   void start(@TempDir Path directory) {
-    chatters = new Chatters(directory);
+    chatters = new ChatUsers(directory);
     ada = chatters.user();
     ben = chatters.user();
     group = ada.createsGroup(ben);
@@ -100,12 +100,12 @@ class MentionHintsTest {
     return Outgoing.of("@you").withMarkup(Markup.of(false, List.of(new Mention(0, 4, user))));
   }
 
-  private Hash mention(Chatters.User author, Address user) {
+  private Hash mention(ChatUsers.User author, Address user) {
     return send(author, mentioning(user));
   }
 
   /** Sends a text from a program that then ends, which waits for the hints. */
-  private Hash send(Chatters.User author, Outgoing text) {
+  private Hash send(ChatUsers.User author, Outgoing text) {
     ChatClient client = author.start(author.storage);
     Hash id = await(client.send(group, text)).receipt().key();
     await(client.close());

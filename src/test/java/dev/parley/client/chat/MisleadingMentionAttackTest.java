@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.cli.chat.text.ContentText;
 import dev.parley.client.Recipient;
-import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.chat.ChatUsers.User;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Markup;
 import dev.parley.client.content.Mention;
@@ -25,14 +25,14 @@ import org.junit.jupiter.api.io.TempDir;
 class MisleadingMentionAttackTest {
 
   @TempDir private static Path directory;
-  private static Chatters chatters;
+  private static ChatUsers chatters;
 
   private final User mallory = chatters.user();
   private final User bob = chatters.user();
 
   @BeforeAll
   static void startNode() {
-    chatters = new Chatters(directory);
+    chatters = new ChatUsers(directory);
   }
 
   @AfterAll

@@ -10,7 +10,7 @@ import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.UnreachableException;
-import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.chat.ChatUsers.User;
 import dev.parley.client.store.TestStorage;
 import dev.parley.protocol.InboxFilter;
 import java.net.URI;
@@ -30,13 +30,13 @@ class OfflineReadingTest {
   private static final URI NOWHERE = URI.create("http://127.0.0.1:9");
 
   @TempDir private Path directory;
-  private Chatters all;
+  private ChatUsers all;
   private User ann;
   private User bob;
 
   @BeforeEach
   void start() {
-    all = new Chatters(directory);
+    all = new ChatUsers(directory);
     ann = all.user();
     bob = all.user();
     Stream.of("1", "2", "3").forEach(text -> bob.says(ann.dialog, text));

@@ -6,7 +6,7 @@ import dev.parley.client.ClientOptions;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
-import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.chat.ChatUsers.User;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Draft;
 import dev.parley.client.content.Markup;
@@ -39,7 +39,7 @@ public final class OpenChatBenchmark {
   private OpenChatBenchmark() {}
 
   /** A dialog, and the user who reads it. */
-  private record Dialog(Chatters chatters, User reader, Recipient with) {
+  private record Dialog(ChatUsers chatters, User reader, Recipient with) {
 
     /** A new client, as after a start. It blocks, so all its work is on this thread. */
     ChatClient start(User user, ChatStorage storage) {
@@ -103,7 +103,7 @@ public final class OpenChatBenchmark {
   }
 
   public static void main(String[] args) {
-    try (Chatters chatters = new Chatters(Path.of(args[0]))) {
+    try (ChatUsers chatters = new ChatUsers(Path.of(args[0]))) {
       List<Dialog> dialogs = new ArrayList<>();
       for (boolean withChanges : new boolean[] {false, true}) {
         User author = chatters.user();

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.Wait;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.Recipient;
-import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.chat.ChatUsers.User;
 import io.vertx.core.Future;
 import io.vertx.core.streams.ReadStream;
 import java.nio.file.Path;
@@ -23,12 +23,12 @@ class OutageTest {
 
   @Test
   void a_group_message_that_waits_in_the_stream_survives_a_restart() throws Exception {
-    try (Chatters chatters = new Chatters(directory)) {
+    try (ChatUsers chatters = new ChatUsers(directory)) {
       User alice = chatters.user();
       User bob = chatters.user();
       Recipient crew = alice.createsGroup(bob);
       alice.says(crew, "this one makes the key");
-      String before = new Chatters.Events(bob.chat).ready.cursor();
+      String before = new ChatUsers.Events(bob.chat).ready.cursor();
       alice.says(bob.dialog, "first");
       alice.says(crew, "second");
       // Another program, which has not cached the group. It gets both messages in one chunk.
@@ -59,7 +59,7 @@ class OutageTest {
 
   @Test
   void a_closed_client_says_so() {
-    try (Chatters chatters = new Chatters(directory)) {
+    try (ChatUsers chatters = new ChatUsers(directory)) {
       User alice = chatters.user();
       await(alice.chat.close());
 
@@ -71,7 +71,7 @@ class OutageTest {
   @Test
   void a_client_whose_vertx_is_closed_says_so() {
     User alice;
-    try (Chatters chatters = new Chatters(directory)) {
+    try (ChatUsers chatters = new ChatUsers(directory)) {
       alice = chatters.user();
     }
 

@@ -8,7 +8,7 @@ import dev.parley.client.ClientOptions;
 import dev.parley.client.LossyProxy;
 import dev.parley.client.Recipient;
 import dev.parley.client.StorageException;
-import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.chat.ChatUsers.User;
 import dev.parley.client.content.Content;
 import dev.parley.client.files.FileUpload;
 import dev.parley.client.store.TestStorage;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 class OutboxTest {
 
   @TempDir private static Path directory;
-  private static Chatters chatters;
+  private static ChatUsers chatters;
 
   private final User ada = chatters.user();
   private final User ben = chatters.user();
@@ -42,7 +42,7 @@ class OutboxTest {
 
   @BeforeAll
   static void start() {
-    chatters = new Chatters(directory);
+    chatters = new ChatUsers(directory);
   }
 
   @AfterAll

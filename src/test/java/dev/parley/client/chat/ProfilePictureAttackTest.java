@@ -4,8 +4,8 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
+import dev.parley.client.ClientTestNode;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.GroupUpdate.Action;
@@ -53,14 +53,14 @@ class ProfilePictureAttackTest {
           latin1("<svg xmlns='http://www.w3.org/2000/svg' onload='alert(1)'/>"),
           latin1("\u0089PNG\r\n\u001a\n"));
 
-  private static ApiNode node;
+  private static ClientTestNode node;
 
   private final ChatClientImpl alice = user();
   private final ChatClientImpl bob = user();
 
   @BeforeAll
   static void start(@TempDir Path directory) throws Exception {
-    node = ApiNode.start(directory);
+    node = ClientTestNode.start(directory);
   }
 
   @AfterAll

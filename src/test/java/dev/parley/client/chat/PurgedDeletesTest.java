@@ -7,7 +7,7 @@ import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.content.Content;
-import dev.parley.client.network.Club;
+import dev.parley.client.network.PrivateNetworkUsers;
 import dev.parley.client.store.TestStorage;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class PurgedDeletesTest {
 
-  private Club club;
+  private PrivateNetworkUsers club;
   private ChatClientImpl ada;
   private ChatClientImpl ben;
   private ChatClientImpl cem;
@@ -37,11 +37,11 @@ class PurgedDeletesTest {
 
   @BeforeEach
   void start(@TempDir Path directory) {
-    club = new Club(directory);
+    club = new PrivateNetworkUsers(directory);
     ada = club.person("Ada", Role.ADMIN);
     ben = club.person("Ben", Role.MEMBER);
     cemsKey = club.network.addPerson(Role.MEMBER);
-    cem = club.chat(cemsKey, Club.storage());
+    cem = club.chat(cemsKey, PrivateNetworkUsers.storage());
     await(cem.publishKey());
     Map<Address, Role> members = Map.of(ben.address(), Role.ADMIN, cem.address(), Role.MEMBER);
     group = new Recipient.Group(await(ada.groups().create(ChatKind.GROUP, "Crew", members)).chat());
@@ -91,7 +91,7 @@ class PurgedDeletesTest {
     read(ada);
     club.clock.advance(Duration.ofDays(8));
     read(ada);
-    new Chatters.Events(ada);
+    new ChatUsers.Events(ada);
     deletedByBen(cem, "hidden");
     read(ada);
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
-import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.chat.ChatUsers.User;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Draft;
 import dev.parley.client.content.Markup;
@@ -30,7 +30,7 @@ class ReactionFloodAttackTest {
 
   @Test
   void one_reaction_applies_and_the_other_messages_are_unharmed(@TempDir Path directory) {
-    try (Chatters chatters = new Chatters(directory)) {
+    try (ChatUsers chatters = new ChatUsers(directory)) {
       User alice = chatters.user();
       User mallory = chatters.user();
       Recipient crew = alice.createsGroup(mallory);

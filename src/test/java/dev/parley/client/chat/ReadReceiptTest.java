@@ -3,8 +3,8 @@ package dev.parley.client.chat;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
+import dev.parley.client.ClientTestNode;
 import dev.parley.client.ParleyClient;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Limits;
@@ -33,7 +33,8 @@ class ReadReceiptTest {
 
   @Test
   void messages_expire_when_the_node_says(@TempDir Path data) {
-    try (ApiNode node = ApiNode.keeping(Duration.ofDays(7), data, InstantSource.system())) {
+    try (ClientTestNode node =
+        ClientTestNode.keeping(Duration.ofDays(7), data, InstantSource.system())) {
       ParleyClient client =
           ParleyClient.blocking(ClientOptions.of(node.url(), SigningKey.random()));
       Duration kept = ReadReceipt.retentionOf(await(client.status()));

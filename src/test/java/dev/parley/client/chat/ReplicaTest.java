@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
-import dev.parley.client.chat.Chatters.Events;
-import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.chat.ChatUsers.Events;
+import dev.parley.client.chat.ChatUsers.User;
 import dev.parley.client.events.LiveEventRecords.GroupChangeImpl;
 import dev.parley.client.store.TestStorage;
 import dev.parley.protocol.InboxFilter;
@@ -30,13 +30,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ReplicaTest {
   @TempDir private Path directory;
-  private Chatters all;
+  private ChatUsers all;
   private User ada;
   private User ben;
 
   @BeforeEach
   void start() {
-    all = new Chatters(directory);
+    all = new ChatUsers(directory);
     ada = all.user();
     ben = all.user();
     ada.says(ben.dialog, "hello");

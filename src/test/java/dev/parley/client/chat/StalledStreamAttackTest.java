@@ -7,7 +7,7 @@ import dev.parley.client.ClientOptions;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
-import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.chat.ChatUsers.User;
 import dev.parley.client.e2ee.LyingNode;
 import dev.parley.client.events.LiveEventRecords.NewMessageImpl;
 import dev.parley.client.http.Retries;
@@ -24,7 +24,7 @@ class StalledStreamAttackTest {
 
   @Test
   void an_event_is_given_up_only_while_the_node_answers_other_requests(@TempDir Path directory) {
-    try (Chatters chatters = new Chatters(directory);
+    try (ChatUsers chatters = new ChatUsers(directory);
         LyingNode node = new LyingNode(chatters.node)) {
       User mallory = chatters.user();
       User bob = chatters.user();
@@ -56,7 +56,7 @@ class StalledStreamAttackTest {
   @Test
   void an_event_is_not_tried_again_after_the_client_has_given_up_its_request(
       @TempDir Path directory) {
-    try (Chatters chatters = new Chatters(directory);
+    try (ChatUsers chatters = new ChatUsers(directory);
         LyingNode node = new LyingNode(chatters.node)) {
       User mallory = chatters.user();
       User bob = chatters.user();

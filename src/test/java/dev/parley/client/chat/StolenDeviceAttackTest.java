@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.e2ee.EncryptedClient;
-import dev.parley.client.network.Club;
 import dev.parley.client.network.LinkOptions;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.client.network.NewKey;
+import dev.parley.client.network.PrivateNetworkUsers;
 import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;
@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 class StolenDeviceAttackTest {
 
   @TempDir private Path directory;
-  private Club club;
+  private PrivateNetworkUsers club;
   private ChatClientImpl ada;
   private ChatClientImpl ben;
   private ChatClientImpl dora;
@@ -48,13 +48,13 @@ class StolenDeviceAttackTest {
 
   @BeforeEach
   void start() {
-    club = new Club(directory.resolve("nodes"));
+    club = new PrivateNetworkUsers(directory.resolve("nodes"));
     ada = club.person("Ada", Role.ADMIN);
     ben = club.person("Ben", Role.MEMBER);
     doraKey = club.network.addPerson(Role.MEMBER);
-    dora = club.chat(doraKey, Club.storage());
+    dora = club.chat(doraKey, PrivateNetworkUsers.storage());
     await(dora.encrypted().setName("Dora"));
-    next = club.chat(nextKey, Club.storage());
+    next = club.chat(nextKey, PrivateNetworkUsers.storage());
   }
 
   @AfterEach
@@ -85,7 +85,7 @@ class StolenDeviceAttackTest {
   private ChatClientImpl changeKey(ChatClientImpl user) {
     SigningKey key = SigningKey.random();
     club.succeed(user, key);
-    return club.chat(key, Club.storage());
+    return club.chat(key, PrivateNetworkUsers.storage());
   }
 
   private ChatClientImpl invite(ChatClientImpl inviter) {
@@ -98,7 +98,7 @@ class StolenDeviceAttackTest {
   void a_thief_who_is_first_and_has_helpers_is_undone_by_an_admin() {
     Hash rowing = group(ben, "Rowing", dora);
     await(ada.network().add(dora.address(), Role.ADMIN));
-    ChatClientImpl stolen = club.chat(doraKey, Club.storage());
+    ChatClientImpl stolen = club.chat(doraKey, PrivateNetworkUsers.storage());
     ChatClientImpl helper = changeKey(invite(stolen));
     ChatClientImpl thief = changeKey(stolen);
     ChatClientImpl secondHelper = invite(thief);
@@ -181,13 +181,13 @@ class StolenDeviceAttackTest {
 
   @Test
   void a_node_that_makes_up_another_roster_is_not_believed() {
-    ChatStorageImpl device = Club.storage();
+    ChatStorageImpl device = PrivateNetworkUsers.storage();
     SigningKey carla = club.network.addPerson(Role.MEMBER);
 
     await(
         EncryptedClient.of(club.at(club.network.first(), carla), device.keys(), device.groups())
             .readKeyChanges());
-    try (Club fake = new Club(directory.resolve("fake"))) {
+    try (PrivateNetworkUsers fake = new PrivateNetworkUsers(directory.resolve("fake"))) {
       NetworkClient forger = NetworkClient.of(fake.root());
       await(forger.add(carla.address(), Role.MEMBER));
       await(forger.add(dora.address(), Role.MEMBER));
@@ -205,14 +205,14 @@ class StolenDeviceAttackTest {
 
   @Test
   void a_node_that_denies_the_network_does_not_undo_a_verified_removal() {
-    ChatStorageImpl device = Club.storage();
+    ChatStorageImpl device = PrivateNetworkUsers.storage();
     SigningKey carla = club.network.addPerson(Role.MEMBER);
     await(ada.network().remove(dora.address()));
     await(
         EncryptedClient.of(club.at(club.network.first(), carla), device.keys(), device.groups())
             .readKeyChanges());
 
-    try (Club fake = new Club(directory.resolve("fake"))) {
+    try (PrivateNetworkUsers fake = new PrivateNetworkUsers(directory.resolve("fake"))) {
       await(NetworkClient.of(fake.root()).add(carla.address(), Role.MEMBER));
       EncryptedClient misled =
           EncryptedClient.of(fake.at(fake.network.first(), carla), device.keys(), device.groups());

@@ -8,7 +8,7 @@ import dev.parley.client.ClientOptions;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Recipient;
 import dev.parley.client.RefusedException;
-import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.chat.ChatUsers.User;
 import dev.parley.client.events.LiveEventRecords.GroupChangeImpl;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class WrongClockTest {
 
-  private Chatters chatters;
+  private ChatUsers chatters;
   private User ada;
   private User ben;
   private Recipient group;
@@ -32,7 +32,7 @@ class WrongClockTest {
 
   @BeforeEach
   void start(@TempDir Path directory) {
-    chatters = new Chatters(directory);
+    chatters = new ChatUsers(directory);
     ada = chatters.user();
     ben = chatters.user();
     group = ada.createsGroup(ben);
@@ -95,8 +95,8 @@ class WrongClockTest {
     User cem = chatters.user();
     ClientOptions correctClock = ClientOptions.of(chatters.node.url(), cem.key);
     chatters.clock.advance(Duration.ofHours(1));
-    Chatters.Events events =
-        new Chatters.Events(ChatClientImpl.create(chatters.vertx, correctClock, cem.storage));
+    ChatUsers.Events events =
+        new ChatUsers.Events(ChatClientImpl.create(chatters.vertx, correctClock, cem.storage));
     await(ada.chat.groups().add(chat, cem.address, Role.MEMBER));
     await().until(() -> events.next(ChatEvent.Other.class).event() instanceof GroupChangeImpl);
     chatters.clock.advance(Duration.ofHours(-1));

@@ -3,7 +3,7 @@ package dev.parley.client.e2ee;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.client.ApiNode;
+import dev.parley.client.ClientTestNode;
 import dev.parley.protocol.Address;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -20,7 +20,7 @@ class CrowdingOutAttackTest {
   @Test
   void the_names_of_strangers_do_not_evict_the_key_of_a_contact() {
     TestClock clock = new TestClock();
-    try (ApiNode node = ApiNode.at(directory, clock)) {
+    try (ClientTestNode node = ClientTestNode.at(directory, clock)) {
       TestDevice alice = TestDevice.create(node.url(), clock);
       TestDevice bob = TestDevice.create(node.url(), clock);
       bob.check();

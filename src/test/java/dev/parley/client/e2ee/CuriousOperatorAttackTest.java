@@ -3,7 +3,7 @@ package dev.parley.client.e2ee;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.client.ApiNode;
+import dev.parley.client.ClientTestNode;
 import dev.parley.client.Recipient;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
@@ -29,7 +29,7 @@ class CuriousOperatorAttackTest {
 
   @Test
   void the_database_contains_no_plain_text_of_encrypted_messages() throws IOException {
-    try (ApiNode node = ApiNode.start(data)) {
+    try (ClientTestNode node = ClientTestNode.start(data)) {
       TestDevice alice = TestDevice.create(node.url(), InstantSource.system());
       TestDevice bob = TestDevice.create(node.url(), InstantSource.system());
       alice.check();

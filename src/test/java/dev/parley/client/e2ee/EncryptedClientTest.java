@@ -4,7 +4,7 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.client.ApiNode;
+import dev.parley.client.ClientTestNode;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.Sent;
@@ -36,7 +36,7 @@ class EncryptedClientTest {
 
   private static final TestClock CLOCK = new TestClock();
 
-  private static ApiNode node;
+  private static ClientTestNode node;
 
   private TestDevice alice;
   private TestDevice bob;
@@ -44,7 +44,7 @@ class EncryptedClientTest {
 
   @BeforeAll
   static void start() {
-    node = ApiNode.at(data, CLOCK);
+    node = ClientTestNode.at(data, CLOCK);
   }
 
   @AfterAll

@@ -4,7 +4,7 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.client.ApiNode;
+import dev.parley.client.ClientTestNode;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.MessagePage;
@@ -46,7 +46,7 @@ class ForgedInboxAttackTest {
 
   private final TestClock clock = new TestClock();
 
-  private ApiNode honest;
+  private ClientTestNode honest;
   private LyingNode node;
   private TestDevice alice;
   private TestDevice bob;
@@ -54,7 +54,7 @@ class ForgedInboxAttackTest {
 
   @BeforeEach
   void start() {
-    honest = ApiNode.at(data, clock);
+    honest = ClientTestNode.at(data, clock);
     node = new LyingNode(honest);
     alice = TestDevice.create(node.url(), clock);
     bob = TestDevice.create(honest.url(), clock);

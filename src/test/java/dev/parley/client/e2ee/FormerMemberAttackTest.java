@@ -3,7 +3,7 @@ package dev.parley.client.e2ee;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.client.ApiNode;
+import dev.parley.client.ClientTestNode;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.cipher.ByteReader;
@@ -12,9 +12,9 @@ import dev.parley.client.content.Draft;
 import dev.parley.client.content.Drafts;
 import dev.parley.client.content.Markup;
 import dev.parley.client.groups.Change;
-import dev.parley.client.network.Club;
 import dev.parley.client.network.LinkClient;
 import dev.parley.client.network.NetworkClient;
+import dev.parley.client.network.PrivateNetworkUsers;
 import dev.parley.client.store.TestStorage;
 import dev.parley.crypto.JoinLink;
 import dev.parley.node.TestNetwork;
@@ -46,7 +46,7 @@ class FormerMemberAttackTest {
 
   @TempDir private static Path data;
   private static final TestClock CLOCK = new TestClock();
-  private static ApiNode node;
+  private static ClientTestNode node;
 
   private final TestDevice ada = person();
   private final TestDevice ben = person();
@@ -54,7 +54,7 @@ class FormerMemberAttackTest {
 
   @BeforeAll
   static void start() {
-    node = ApiNode.keeping(Duration.ofDays(365), data, CLOCK);
+    node = ClientTestNode.keeping(Duration.ofDays(365), data, CLOCK);
   }
 
   @AfterAll
@@ -102,7 +102,7 @@ class FormerMemberAttackTest {
 
   @Test
   void what_follows_his_departure_from_the_network_stays_undecryptable(@TempDir Path directory) {
-    try (Club club = new Club(directory)) {
+    try (PrivateNetworkUsers club = new PrivateNetworkUsers(directory)) {
       URI url = TestNetwork.url(club.network.first());
       List<TestDevice> two =
           Stream.generate(
@@ -111,7 +111,7 @@ class FormerMemberAttackTest {
                           url,
                           club.clock,
                           club.network.addPerson(Role.MEMBER),
-                          Club.storage().keys()))
+                          PrivateNetworkUsers.storage().keys()))
               .limit(2)
               .toList();
       two.forEach(TestDevice::check);

@@ -7,14 +7,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.TestSize;
 import dev.parley.Wait;
-import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
+import dev.parley.client.ClientTestNode;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.chat.ChatEvent;
 import dev.parley.client.events.LiveEventRecords.ReadyImpl;
-import dev.parley.client.network.Club;
+import dev.parley.client.network.PrivateNetworkUsers;
 import dev.parley.client.store.TestStorage;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;
@@ -47,11 +47,11 @@ class KeyCostsTest {
 
   @TempDir private Path data;
   private final TestClock clock = new TestClock();
-  private ApiNode node;
+  private ClientTestNode node;
 
   @BeforeEach
   void start() {
-    node = ApiNode.at(data, clock);
+    node = ClientTestNode.at(data, clock);
   }
 
   @AfterEach
@@ -71,7 +71,7 @@ class KeyCostsTest {
           ChatClientImpl.of(
               ParleyClientImpl.blocking(
                   ClientOptions.of(counting.url(), SigningKey.random()).withClock(clock)),
-              Club.storage());
+              PrivateNetworkUsers.storage());
       Hash group =
           await(ada.groups().create(ChatKind.GROUP, "Tea", Map.of(ben.address(), Role.MEMBER)))
               .chat();

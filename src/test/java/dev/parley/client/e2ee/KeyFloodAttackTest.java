@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.TestSize;
-import dev.parley.client.ApiNode;
+import dev.parley.client.ClientTestNode;
 import dev.parley.client.cipher.ByteWriter;
 import dev.parley.client.content.Draft;
 import dev.parley.client.content.Drafts;
@@ -35,7 +35,7 @@ class KeyFloodAttackTest {
 
   @TempDir private static Path data;
   private static final TestClock CLOCK = new TestClock();
-  private static ApiNode node;
+  private static ClientTestNode node;
 
   private final TestDevice ada = person();
   private final TestDevice ben = person();
@@ -43,7 +43,7 @@ class KeyFloodAttackTest {
 
   @BeforeAll
   static void start() {
-    node = ApiNode.keeping(Duration.ofDays(365), data, CLOCK);
+    node = ClientTestNode.keeping(Duration.ofDays(365), data, CLOCK);
   }
 
   @AfterAll

@@ -2,7 +2,7 @@ package dev.parley.client.e2ee;
 
 import static dev.parley.Wait.await;
 
-import dev.parley.client.ApiNode;
+import dev.parley.client.ClientTestNode;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
@@ -23,7 +23,7 @@ import java.util.function.UnaryOperator;
 public final class LyingNode implements AutoCloseable {
 
   private final Vertx vertx = Vertx.vertx();
-  private final ApiNode honest;
+  private final ClientTestNode honest;
   private final HttpClient client = vertx.createHttpClient();
   private final HttpServer server;
 
@@ -42,7 +42,7 @@ public final class LyingNode implements AutoCloseable {
 
   private final List<String> requests = new CopyOnWriteArrayList<>();
 
-  public LyingNode(ApiNode honest) {
+  public LyingNode(ClientTestNode honest) {
     this.honest = honest;
     server =
         await(

@@ -4,8 +4,8 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
+import dev.parley.client.ClientTestNode;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
@@ -13,8 +13,8 @@ import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.cipher.ByteWriter;
 import dev.parley.client.content.Draft;
 import dev.parley.client.content.Drafts;
-import dev.parley.client.network.Club;
 import dev.parley.client.network.NetworkClient;
+import dev.parley.client.network.PrivateNetworkUsers;
 import dev.parley.client.network.Purge;
 import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.client.store.Position;
@@ -52,7 +52,7 @@ class MissingKeysTest {
 
   @TempDir private static Path data;
   private static final TestClock CLOCK = new TestClock();
-  private static ApiNode node;
+  private static ClientTestNode node;
 
   private final TestDevice ada = person();
   private final TestDevice ben = person();
@@ -60,7 +60,7 @@ class MissingKeysTest {
 
   @BeforeAll
   static void start() {
-    node = ApiNode.keeping(Duration.ofDays(365), data, CLOCK);
+    node = ClientTestNode.keeping(Duration.ofDays(365), data, CLOCK);
   }
 
   @AfterAll
@@ -159,7 +159,7 @@ class MissingKeysTest {
   @Test
   void after_a_purge_of_the_maker_members_give_the_key_and_the_next_text_has_a_new_one(
       @TempDir Path directory) {
-    try (Club club = new Club(directory)) {
+    try (PrivateNetworkUsers club = new PrivateNetworkUsers(directory)) {
       URI url = TestNetwork.url(club.network.first());
       List<TestDevice> all =
           Stream.generate(
@@ -168,7 +168,7 @@ class MissingKeysTest {
                           url,
                           club.clock,
                           club.network.addPerson(Role.MEMBER),
-                          Club.storage().keys()))
+                          PrivateNetworkUsers.storage().keys()))
               .limit(3)
               .toList();
       all.forEach(TestDevice::check);
@@ -215,7 +215,7 @@ class MissingKeysTest {
     Hash group = ada.createsGroup(false, ben);
     ada.send(group, "lost");
 
-    try (ApiNode restored = ApiNode.at(directory, CLOCK)) {
+    try (ClientTestNode restored = ClientTestNode.at(directory, CLOCK)) {
       restored.receive(await(ada.groups().ops(group)));
       restored.receive(
           List.copyOf(
@@ -289,11 +289,11 @@ class MissingKeysTest {
   @Test
   void with_three_message_days_and_a_clock_that_is_a_day_off_a_key_lasts_six_hours(
       @TempDir Path directory) {
-    try (ApiNode brief = ApiNode.keeping(Duration.ofDays(3), directory, CLOCK);
+    try (ClientTestNode brief = ClientTestNode.keeping(Duration.ofDays(3), directory, CLOCK);
         LyingNode says = new LyingNode(brief)) {
       says.change("/node", status -> status.put("message_days", 3));
       TestDevice reader = TestDevice.published(says.url(), CLOCK);
-      DeviceStore store = Club.storage().keys();
+      DeviceStore store = PrivateNetworkUsers.storage().keys();
       SigningKey key = SigningKey.random();
       ClientOptions ahead =
           ClientOptions.of(says.url(), key)

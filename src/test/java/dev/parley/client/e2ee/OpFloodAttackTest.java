@@ -3,7 +3,7 @@ package dev.parley.client.e2ee;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.client.ApiNode;
+import dev.parley.client.ClientTestNode;
 import dev.parley.client.events.LiveEventRecords.GroupChangeImpl;
 import dev.parley.client.groups.Change;
 import dev.parley.client.http.RequestSigner;
@@ -35,7 +35,7 @@ class OpFloodAttackTest {
       new GroupCache(new CountingStore(DeviceStore.inMemory(), writtenBytes));
 
   @TempDir private Path data;
-  private ApiNode node;
+  private ClientTestNode node;
   private TestDevice mallory;
   private TestDevice bob;
   private Hash group;
@@ -61,7 +61,7 @@ class OpFloodAttackTest {
 
   @BeforeEach
   void start() {
-    node = ApiNode.start(data);
+    node = ClientTestNode.start(data);
     mallory = TestDevice.create(node.url(), InstantSource.system());
     bob = TestDevice.create(node.url(), InstantSource.system());
     group = mallory.createsGroup(false, bob);

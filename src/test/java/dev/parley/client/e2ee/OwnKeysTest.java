@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.base.MalformedException;
 import dev.parley.client.ApiException;
-import dev.parley.client.ApiNode;
+import dev.parley.client.ClientTestNode;
 import dev.parley.client.content.IdentityBlob;
 import dev.parley.client.e2ee.KeyStatus.Elsewhere;
 import dev.parley.client.e2ee.KeyStatus.Ready;
@@ -35,13 +35,13 @@ class OwnKeysTest {
   private final TestClock clock = new TestClock();
   private final Mnemonic words = Mnemonic.random(12, new SecureRandom());
 
-  private ApiNode node;
+  private ClientTestNode node;
   private TestDevice alice;
   private TestDevice bob;
 
   @BeforeEach
   void start() {
-    node = ApiNode.at(data, clock);
+    node = ClientTestNode.at(data, clock);
     DeviceStore store = DeviceStore.inMemory();
     OwnKeys.create(store, words);
     alice = TestDevice.of(node.url(), clock, words.key(0), store);

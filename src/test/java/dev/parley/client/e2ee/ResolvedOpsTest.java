@@ -2,7 +2,7 @@ package dev.parley.client.e2ee;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
@@ -134,7 +134,7 @@ class ResolvedOpsTest {
             "",
             prev.stream().distinct().sorted().toList(),
             terms,
-            Records.signed(author, 1 + ops.size()).withHlc(1 + random.nextInt(9))));
+            RecordFactory.signed(author, 1 + ops.size()).withHlc(1 + random.nextInt(9))));
   }
 
   private Address newAddress() {

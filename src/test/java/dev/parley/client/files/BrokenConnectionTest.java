@@ -3,7 +3,7 @@ package dev.parley.client.files;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.client.ApiNode;
+import dev.parley.client.ClientTestNode;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.protocol.records.Pieces;
 import io.vertx.core.Vertx;
@@ -34,7 +34,7 @@ class BrokenConnectionTest {
   @TempDir Path directory;
 
   private final Vertx vertx = Vertx.vertx();
-  private volatile ApiNode node;
+  private volatile ClientTestNode node;
 
   @AfterEach
   void stop() {
@@ -44,7 +44,7 @@ class BrokenConnectionTest {
 
   @Test
   void only_the_pieces_in_flight_travel_twice() throws IOException {
-    node = ApiNode.start(directory.resolve("node"));
+    node = ClientTestNode.start(directory.resolve("node"));
     Path source = source();
     try (BreakingProxy proxy = new BreakingProxy(node.url())) {
       FileUser ada = user(proxy);

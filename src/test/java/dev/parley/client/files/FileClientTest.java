@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.base.MalformedException;
 import dev.parley.client.ApiException;
-import dev.parley.client.ApiNode;
+import dev.parley.client.ClientTestNode;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
@@ -69,7 +69,7 @@ class FileClientTest {
   @TempDir static Path data;
   @TempDir Path directory;
 
-  private static ApiNode node;
+  private static ClientTestNode node;
   private static LyingNode proxy;
 
   private FileUser ada;
@@ -77,7 +77,7 @@ class FileClientTest {
 
   @BeforeAll
   static void start() {
-    node = ApiNode.start(data);
+    node = ClientTestNode.start(data);
     proxy = new LyingNode(node);
   }
 

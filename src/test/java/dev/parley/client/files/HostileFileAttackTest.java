@@ -7,7 +7,7 @@ import static dev.parley.client.files.FileUser.reason;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
-import dev.parley.client.ApiNode;
+import dev.parley.client.ClientTestNode;
 import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.cipher.PieceCipher;
@@ -48,7 +48,7 @@ class HostileFileAttackTest {
   @TempDir static Path data;
   @TempDir Path downloads;
 
-  private static ApiNode node;
+  private static ClientTestNode node;
   private static LyingNode liar;
   private static FileUser ada;
   private static FileUser ben;
@@ -57,7 +57,7 @@ class HostileFileAttackTest {
 
   @BeforeAll
   static void start() {
-    node = ApiNode.start(data);
+    node = ClientTestNode.start(data);
     liar = new LyingNode(node);
     ada = FileUser.create(node.url());
     ben = FileUser.create(liar.url());

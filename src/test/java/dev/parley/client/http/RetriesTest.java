@@ -4,8 +4,8 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
+import dev.parley.client.ClientTestNode;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.LossyProxy;
 import dev.parley.client.MessageFilter;
@@ -45,7 +45,7 @@ class RetriesTest {
   private static final AtomicLong SKIPPED_SECONDS = new AtomicLong();
   private static final InstantSource CLOCK = () -> Instant.now().plusSeconds(SKIPPED_SECONDS.get());
 
-  private static ApiNode node;
+  private static ClientTestNode node;
 
   private final Recipient bob = new Recipient.Peer(SigningKey.random().address());
 
@@ -54,7 +54,7 @@ class RetriesTest {
 
   @BeforeAll
   static void startNode(@TempDir Path data) {
-    node = ApiNode.at(data, CLOCK);
+    node = ClientTestNode.at(data, CLOCK);
   }
 
   @AfterAll

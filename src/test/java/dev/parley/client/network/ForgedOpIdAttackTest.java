@@ -4,8 +4,8 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
+import dev.parley.client.ClientTestNode;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.e2ee.LyingNode;
@@ -36,7 +36,7 @@ class ForgedOpIdAttackTest {
 
   private final Address ben = SigningKey.random().address();
   private final SigningKey key = SigningKey.random();
-  private ApiNode node;
+  private ClientTestNode node;
   private LyingNode liar;
   private ParleyClientImpl ada;
   private Hash group;
@@ -44,7 +44,7 @@ class ForgedOpIdAttackTest {
 
   @BeforeEach
   void start(@TempDir Path data) {
-    node = ApiNode.start(data);
+    node = ClientTestNode.start(data);
     liar = new LyingNode(node);
     ada = ParleyClientImpl.blocking(ClientOptions.of(liar.url(), key));
     group = await(ada.groups().create(ChatKind.GROUP, "Rowing", Map.of(ben, Role.MEMBER))).chat();

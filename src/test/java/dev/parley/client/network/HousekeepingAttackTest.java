@@ -9,7 +9,7 @@ import dev.parley.client.groups.Change;
 import dev.parley.crypto.JoinLink;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.Submission;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -35,14 +35,14 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class HousekeepingAttackTest {
 
-  private Club club;
+  private PrivateNetworkUsers club;
   private ChatClientImpl ada;
   private ChatClientImpl ben;
   private Hash group;
 
   @BeforeEach
   void found(@TempDir Path directory) {
-    club = new Club(directory);
+    club = new PrivateNetworkUsers(directory);
     ada = club.person("Ada", Role.ADMIN);
     ben = club.person("Ben", Role.MEMBER);
     group =
@@ -70,11 +70,18 @@ class HousekeepingAttackTest {
   }
 
   private boolean canAdmit(Address key) {
-    Address spy = Records.user(1);
+    Address spy = RecordFactory.user(1);
     List<MemberOp> ops = new ArrayList<>(await(ada.groups().ops(group)));
     ops.add(
-        Records.op(
-            key, group, OpType.ADD, spy, Role.MEMBER, ChatKind.GROUP, Records.NOW, addOf(key)));
+        RecordFactory.op(
+            key,
+            group,
+            OpType.ADD,
+            spy,
+            Role.MEMBER,
+            ChatKind.GROUP,
+            RecordFactory.NOW,
+            addOf(key)));
     return GroupState.of(ops).membership(spy).isMember();
   }
 
@@ -96,8 +103,8 @@ class HousekeepingAttackTest {
     Hash roster = club.network.id();
     Terms ended =
         Terms.NONE.with(Term.EXPIRES, club.clock.millis()).with(Term.USES, 0).with(Term.APPROVAL);
-    Address poster = Records.user(2);
-    Address forNodes = Records.user(3);
+    Address poster = RecordFactory.user(2);
+    Address forNodes = RecordFactory.user(3);
     var sender = ada.encrypted().plain().groups().sender();
     await(sender.send(roster, Change.invite(poster, ended)));
     await(sender.send(roster, Change.invite(forNodes, ended.with(Term.FOR_NODES))));
@@ -123,7 +130,7 @@ class HousekeepingAttackTest {
 
   @Test
   void a_leave_with_a_missing_ancestor_preserves_no_authority() {
-    List<Hash> prev = List.of(addOf(ben.address()), Records.fileId(1));
+    List<Hash> prev = List.of(addOf(ben.address()), RecordFactory.fileId(1));
     long nowMs = club.clock.millis();
     MemberOp leave =
         await(

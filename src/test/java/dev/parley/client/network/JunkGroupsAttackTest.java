@@ -27,14 +27,14 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class JunkGroupsAttackTest {
 
-  private Club club;
+  private PrivateNetworkUsers club;
   private NetworkClient admin;
   private ParleyClientImpl eve;
   private ParleyClientImpl ben;
 
   @BeforeEach
   void start(@TempDir Path directory) {
-    club = new Club(directory);
+    club = new PrivateNetworkUsers(directory);
     admin = NetworkClient.of(club.root());
     eve = person(Role.MEMBER);
     ben = person(Role.MEMBER);

@@ -40,13 +40,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class LinkClientTest {
 
-  private Club club;
+  private PrivateNetworkUsers club;
   private ChatClientImpl ada;
   private Hash group;
 
   @BeforeEach
   void found(@TempDir Path directory) {
-    club = new Club(directory);
+    club = new PrivateNetworkUsers(directory);
     ada = club.person("Ada", Role.ADMIN);
     group = groupOf(ada);
   }

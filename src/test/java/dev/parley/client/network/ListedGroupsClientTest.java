@@ -53,14 +53,14 @@ import org.junit.jupiter.api.io.TempDir;
 class ListedGroupsClientTest {
 
   @TempDir private Path directory;
-  private Club club;
+  private PrivateNetworkUsers club;
   private ChatClientImpl ada;
   private ChatClientImpl ben;
   private Hash general;
 
   @BeforeEach
   void start() {
-    club = new Club(directory.resolve("nodes"));
+    club = new PrivateNetworkUsers(directory.resolve("nodes"));
     ada = club.person("Ada", Role.ADMIN);
     ben = club.person("Ben", Role.MEMBER);
     general = await(ben.network().autoJoin()).get(0).chat();
@@ -282,7 +282,7 @@ class ListedGroupsClientTest {
     await(ada.network().joinListed(juniors));
     await().until(() -> members(ada, juniors).get(ada.address()) == Role.ADMIN);
     SigningKey key = SigningKey.random();
-    ChatStorageImpl storage = Club.storage();
+    ChatStorageImpl storage = PrivateNetworkUsers.storage();
 
     club.succeed(ben, key);
 

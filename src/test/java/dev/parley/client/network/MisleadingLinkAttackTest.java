@@ -4,8 +4,8 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
+import dev.parley.client.ClientTestNode;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.e2ee.LyingNode;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A node learns a link's address, adds it to a group of its own, and leads the newcomer there. */
 class MisleadingLinkAttackTest {
 
-  private ApiNode node;
+  private ClientTestNode node;
   private LyingNode liar;
   private ParleyClientImpl eve;
   private ParleyClientImpl mara;
@@ -38,7 +38,7 @@ class MisleadingLinkAttackTest {
 
   @BeforeEach
   void start(@TempDir Path data) {
-    node = ApiNode.start(data);
+    node = ClientTestNode.start(data);
     liar = new LyingNode(node);
     eve = client(node.url());
     mara = client(liar.url());

@@ -35,14 +35,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class NetworkClientTest {
 
-  private Club club;
+  private PrivateNetworkUsers club;
   private ChatClientImpl ada;
   private ChatClientImpl ben;
   private NetworkClient admin;
 
   @BeforeEach
   void found(@TempDir Path directory) {
-    club = new Club(directory);
+    club = new PrivateNetworkUsers(directory);
     ada = club.person("Ada", Role.ADMIN);
     ben = club.person("Ben", Role.MEMBER);
     admin = ada.network();

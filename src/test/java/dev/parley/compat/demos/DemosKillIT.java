@@ -3,13 +3,13 @@ package dev.parley.compat.demos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.TestSize;
-import dev.parley.cli.JarNode;
-import dev.parley.cli.Shell;
-import dev.parley.cli.Shell.Result;
+import dev.parley.cli.InProcessCli;
+import dev.parley.cli.InProcessCli.Result;
 import dev.parley.compat.demos.proof.ProofAlgorithm;
 import dev.parley.compat.demos.proof.ProofKeys;
 import dev.parley.compat.demos.server.TestSocket;
 import dev.parley.compat.demos.server.l2ps.L2psServerOptions;
+import dev.parley.system.fixtures.JarNode;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -51,7 +51,8 @@ class DemosKillIT {
       try (JarNode node = start(data)) {
         sendAndKill(node, round, answered);
       }
-      Result verified = new Shell().run("demos", "log", "--verify", "--data", data.toString());
+      Result verified =
+          new InProcessCli().run("demos", "log", "--verify", "--data", data.toString());
       assertThat(verified.out()).endsWith("problems=0\n");
       assertThat(verified.code()).isZero();
     }

@@ -5,10 +5,10 @@ import static dev.parley.Wait.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.Copy;
 import dev.parley.FreePort;
-import dev.parley.cli.Shell;
-import dev.parley.cli.Shell.Result;
+import dev.parley.OptionsEditor;
+import dev.parley.cli.InProcessCli;
+import dev.parley.cli.InProcessCli.Result;
 import dev.parley.compat.demos.mail.MailOptions;
 import dev.parley.compat.demos.server.SocketLimits;
 import dev.parley.compat.demos.server.SocketOptions;
@@ -133,7 +133,7 @@ class DemosServersTest {
   @Test
   void both_servers_share_one_mail_store() {
     L2psServerOptions l2ps =
-        Copy.with(
+        OptionsEditor.with(
             L2psServerOptions.DEFAULT.withSockets(ANY_PORT),
             "networks",
             List.of(new Network("one", Set.of())));
@@ -156,7 +156,7 @@ class DemosServersTest {
     Files.writeString(MailOptions.directory(options.data()).resolve("DAMAGE"), "missing 3\n");
     assertThat(warningsAtStart(options)).containsExactly(Warning.Code.RECORDS_MISSING);
 
-    new Shell().run("repair", "--accept-loss", "--data", options.data().toString());
+    new InProcessCli().run("repair", "--accept-loss", "--data", options.data().toString());
     assertThat(warningsAtStart(options)).isEmpty();
   }
 
@@ -172,7 +172,8 @@ class DemosServersTest {
     NodeOptions options = options("a", Set.of(NodeRole.STORE));
     await(Parley.create(vertx, options).compose(Parley::close));
 
-    Result result = new Shell().run("repair", "--rebuild", "--data", options.data().toString());
+    Result result =
+        new InProcessCli().run("repair", "--rebuild", "--data", options.data().toString());
 
     assertThat(result.code()).as(result.err()).isZero();
     assertThat(result.out()).contains(MailOptions.directory(options.data()).toString());

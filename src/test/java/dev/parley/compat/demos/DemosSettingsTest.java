@@ -3,7 +3,7 @@ package dev.parley.compat.demos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.compat.demos.server.SocketLimits;
 import dev.parley.compat.demos.server.SocketOptions;
 import dev.parley.compat.demos.server.l2ps.L2psServerOptions;
@@ -77,7 +77,7 @@ class DemosSettingsTest {
             DemosServerOptions.NONE
                 .withSignaling(SignalingServerOptions.DEFAULT)
                 .withL2ps(
-                    Copy.with(
+                    OptionsEditor.with(
                         L2psServerOptions.DEFAULT,
                         "networks",
                         List.of(new Network("one", Set.of())))));

@@ -4,7 +4,6 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Wait;
-import dev.parley.cli.JarNode;
 import dev.parley.compat.demos.client.DemosOptions;
 import dev.parley.compat.demos.client.KnownKeys;
 import dev.parley.compat.demos.client.SendResult;
@@ -13,6 +12,7 @@ import dev.parley.compat.demos.client.SignalingListener;
 import dev.parley.compat.demos.client.SignalingOptions;
 import dev.parley.compat.demos.proof.ProofAlgorithm;
 import dev.parley.compat.demos.proof.ProofKeys;
+import dev.parley.system.fixtures.JarNode;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;

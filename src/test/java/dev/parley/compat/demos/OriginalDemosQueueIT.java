@@ -3,7 +3,7 @@ package dev.parley.compat.demos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.TestSize;
-import dev.parley.cli.JarNode;
+import dev.parley.system.fixtures.JarNode;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

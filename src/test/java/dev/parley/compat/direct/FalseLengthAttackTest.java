@@ -2,7 +2,7 @@ package dev.parley.compat.direct;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.compat.direct.DirectEvent.Damaged;
 import dev.parley.compat.direct.DirectOptions.Deadlines;
 import dev.parley.compat.direct.Meeting.Side;
@@ -19,7 +19,8 @@ class FalseLengthAttackTest {
   void a_frame_that_is_announced_and_never_completed_ends_the_session() throws Exception {
     Deadlines brief =
         new Deadlines(Duration.ofSeconds(10), Duration.ofMillis(200), Duration.ofSeconds(90));
-    try (Meeting meeting = new Meeting(Copy.with(DirectOptions.DEFAULT, "deadlines", brief));
+    try (Meeting meeting =
+            new Meeting(OptionsEditor.with(DirectOptions.DEFAULT, "deadlines", brief));
         RawPeer attacker = meeting.peer()) {
       Side side = meeting.side();
       attacker.write(new byte[] {(byte) 0xff, (byte) 0xff, 1, 2, 3});

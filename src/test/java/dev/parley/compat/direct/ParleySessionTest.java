@@ -3,7 +3,7 @@ package dev.parley.compat.direct;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.compat.direct.ControlMessage.Hello;
 import dev.parley.compat.direct.ControlMessage.Ping;
 import dev.parley.compat.direct.ControlMessage.Pong;
@@ -121,7 +121,8 @@ class ParleySessionTest {
   void a_silent_parley_peer_is_pinged_and_then_timed_out() throws Exception {
     Duration brief = Duration.ofMillis(300);
     Deadlines deadlines = new Deadlines(Deadlines.DEFAULT.keyExchange(), brief, brief);
-    try (Meeting impatient = new Meeting(Copy.with(DirectOptions.DEFAULT, "deadlines", deadlines));
+    try (Meeting impatient =
+            new Meeting(OptionsEditor.with(DirectOptions.DEFAULT, "deadlines", deadlines));
         RawPeer peer = impatient.peer()) {
       Side side = impatient.side();
       peer.sayMarked("one");
@@ -135,7 +136,7 @@ class ParleySessionTest {
   void two_idle_parley_peers_keep_the_session_alive() throws Exception {
     Duration silence = Duration.ofMillis(600);
     Deadlines deadlines = new Deadlines(Deadlines.DEFAULT.keyExchange(), silence, silence);
-    DirectOptions options = Copy.with(DirectOptions.DEFAULT, "deadlines", deadlines);
+    DirectOptions options = OptionsEditor.with(DirectOptions.DEFAULT, "deadlines", deadlines);
     try (Meeting quiet = new Meeting(options);
         RawPeer peer = quiet.peer()) {
       Side side = quiet.side();

@@ -4,7 +4,7 @@ import static dev.parley.Wait.await;
 import static dev.parley.Wait.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.compat.direct.DirectOptions.Deadlines;
 import dev.parley.compat.direct.DirectOptions.Limits;
 import dev.parley.compat.direct.Meeting.Side;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class SilentClientAttackTest {
 
   private static final DirectOptions IMPATIENT =
-      Copy.with(
+      OptionsEditor.with(
           DirectOptions.DEFAULT,
           "deadlines",
           new Deadlines(Duration.ofMillis(200), Duration.ofSeconds(60), Duration.ofSeconds(90)));

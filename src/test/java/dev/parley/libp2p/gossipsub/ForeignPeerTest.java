@@ -11,7 +11,7 @@ import dev.parley.libp2p.pubsub.Topic;
 import dev.parley.libp2p.pubsub.TopicOptions;
 import dev.parley.libp2p.request.FramedStream;
 import dev.parley.libp2p.request.FramedStream.Prefix;
-import dev.parley.libp2p.sim.Cluster;
+import dev.parley.libp2p.sim.SimSwarm;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +26,7 @@ class ForeignPeerTest {
   /** The default limit of rust-libp2p. */
   private static final int RUST_LIMIT = 65_536;
 
-  private final Cluster cluster = new Cluster(1).start(2);
+  private final SimSwarm cluster = new SimSwarm(1).start(2);
   private final Host foreign = cluster.host(1);
   private final List<String> heard = new ArrayList<>();
   private final List<String> received = new ArrayList<>();

@@ -2,7 +2,7 @@ package dev.parley.libp2p.gossipsub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.libp2p.sim.VirtualTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,11 +23,11 @@ class FullOutboxesAttackTest {
   private final RouterNode node =
       new RouterNode(
           time,
-          Copy.with(
+          OptionsEditor.with(
               RouterNode.OPTIONS.withMessageId(
                   message -> RawRpcs.bytes(RouterNode.text(message).split(" ")[0])),
               "limits",
-              Copy.with(GossipLimits.DEFAULT, "budgetBytes", BUDGET)));
+              OptionsEditor.with(GossipLimits.DEFAULT, "budgetBytes", BUDGET)));
 
   private final JoinedTopic topic = node.join("news");
   private final TestPeer sender = TestPeer.of(node);

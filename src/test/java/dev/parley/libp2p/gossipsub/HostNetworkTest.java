@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.pubsub.Topic;
-import dev.parley.libp2p.sim.Cluster;
 import dev.parley.libp2p.sim.SimOptions;
+import dev.parley.libp2p.sim.SimSwarm;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.assertj.core.groups.Tuple;
@@ -21,7 +21,7 @@ class HostNetworkTest {
   private Hosts hosts;
 
   private Hosts start(int count, GossipOptions options, SimOptions network) {
-    hosts = new Hosts(new Cluster(3, network), options);
+    hosts = new Hosts(new SimSwarm(3, network), options);
     hosts.cluster.start(count).connectRandomly(Math.min(16, count)).run(10_000);
     return hosts;
   }
@@ -177,7 +177,7 @@ class HostNetworkTest {
 
   @Test
   void pubsub_starts_on_connections_that_are_there_already() {
-    Cluster cluster = new Cluster(4).start(2).connectRandomly(2).run(2_000);
+    SimSwarm cluster = new SimSwarm(4).start(2).connectRandomly(2).run(2_000);
     Topic first = GossipSub.start(cluster.host(0), GossipOptions.ANONYMOUS).join("news");
     Topic second = GossipSub.start(cluster.host(1), GossipOptions.ANONYMOUS).join("news");
     cluster.run(5_000);

@@ -2,7 +2,7 @@ package dev.parley.libp2p.gossipsub;
 
 import dev.parley.libp2p.pubsub.PubSub;
 import dev.parley.libp2p.pubsub.Topic;
-import dev.parley.libp2p.sim.Cluster;
+import dev.parley.libp2p.sim.SimSwarm;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -14,12 +14,12 @@ final class Hosts {
 
   static final String TOPIC = "news";
 
-  final Cluster cluster;
+  final SimSwarm cluster;
   private final Map<Integer, PubSub> pubsubs = new LinkedHashMap<>();
   private final Map<Integer, Topic> topics = new LinkedHashMap<>();
   private final Map<Integer, List<String>> received = new LinkedHashMap<>();
 
-  Hosts(Cluster cluster, GossipOptions options) {
+  Hosts(SimSwarm cluster, GossipOptions options) {
     this.cluster = cluster;
     cluster.onStart(
         node -> {
@@ -56,7 +56,7 @@ final class Hosts {
   /** The indexes of the hosts that have not received exactly this, except the publisher. */
   List<Integer> without(int publisher, String... messages) {
     return cluster.up().stream()
-        .map(Cluster.Node::index)
+        .map(SimSwarm.Node::index)
         .filter(index -> index != publisher)
         .filter(index -> !received.get(index).equals(List.of(messages)))
         .toList();

@@ -2,8 +2,8 @@ package dev.parley.libp2p.gossipsub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
 import dev.parley.Heap;
+import dev.parley.OptionsEditor;
 import dev.parley.OwnJvm;
 import dev.parley.libp2p.pubsub.Validation;
 import dev.parley.libp2p.sim.VirtualTime;
@@ -106,10 +106,10 @@ class IdontwantSpamAttackTest {
     RouterNode strict =
         new RouterNode(
             time,
-            Copy.with(
+            OptionsEditor.with(
                 RouterNode.OPTIONS,
                 "limits",
-                Copy.with(GossipLimits.DEFAULT, "idontwantThreshold", 200)));
+                OptionsEditor.with(GossipLimits.DEFAULT, "idontwantThreshold", 200)));
     strict.join("news").validator(message -> Promise.<Validation>promise().future());
     TestPeer one = TestPeer.of(strict, "news");
     TestPeer two = TestPeer.of(strict, "news");

@@ -2,7 +2,7 @@ package dev.parley.libp2p.gossipsub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.libp2p.pubsub.TopicOptions;
 import dev.parley.libp2p.sim.VirtualTime;
 import java.util.ArrayList;
@@ -73,7 +73,7 @@ class LazyPushTest {
 
   @Test
   void an_announcement_in_an_unsubscribed_topic_is_ignored() {
-    node.join("silent", Copy.with(TopicOptions.DEFAULT, "subscribe", false));
+    node.join("silent", OptionsEditor.with(TopicOptions.DEFAULT, "subscribe", false));
     TestPeer peer = TestPeer.of(node, "silent");
     peer.news();
     peer.say(RawRpcs.have("silent", "new"), RawRpcs.have("unheard of", "new"));
@@ -133,7 +133,8 @@ class LazyPushTest {
   void direct_peers_get_everything_and_are_heard_whatever_their_score() {
     TestPeer model = TestPeer.of(node);
     RouterNode friend =
-        new RouterNode(time, Copy.with(RouterNode.OPTIONS, "direct", List.of(model.peer.id)));
+        new RouterNode(
+            time, OptionsEditor.with(RouterNode.OPTIONS, "direct", List.of(model.peer.id)));
     friend.join("news");
     Peer direct = friend.router.connected(model.peer.id, "10.0.0.9", false, model);
     friend.router.opened(direct, Protocol.MESHSUB_1_2);
@@ -156,9 +157,12 @@ class LazyPushTest {
     RouterNode outsider =
         new RouterNode(
             time,
-            Copy.with(
-                RouterNode.OPTIONS, "mesh", Copy.with(MeshOptions.DEFAULT, "floodPublish", false)));
-    JoinedTopic silent = outsider.join("news", Copy.with(TopicOptions.DEFAULT, "subscribe", false));
+            OptionsEditor.with(
+                RouterNode.OPTIONS,
+                "mesh",
+                OptionsEditor.with(MeshOptions.DEFAULT, "floodPublish", false)));
+    JoinedTopic silent =
+        outsider.join("news", OptionsEditor.with(TopicOptions.DEFAULT, "subscribe", false));
     for (int i = 0; i < 10; i++) {
       TestPeer.of(outsider, "news");
     }
@@ -174,9 +178,12 @@ class LazyPushTest {
     RouterNode outsider =
         new RouterNode(
             time,
-            Copy.with(
-                RouterNode.OPTIONS, "mesh", Copy.with(MeshOptions.DEFAULT, "floodPublish", false)));
-    JoinedTopic silent = outsider.join("news", Copy.with(TopicOptions.DEFAULT, "subscribe", false));
+            OptionsEditor.with(
+                RouterNode.OPTIONS,
+                "mesh",
+                OptionsEditor.with(MeshOptions.DEFAULT, "floodPublish", false)));
+    JoinedTopic silent =
+        outsider.join("news", OptionsEditor.with(TopicOptions.DEFAULT, "subscribe", false));
     List<TestPeer> peers = new ArrayList<>();
     for (int i = 0; i < 10; i++) {
       peers.add(TestPeer.of(outsider, "news"));

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.libp2p.StreamLimits;
 import dev.parley.libp2p.pubsub.PubSub;
 import dev.parley.libp2p.pubsub.Topic;
-import dev.parley.libp2p.sim.Cluster;
+import dev.parley.libp2p.sim.SimSwarm;
 import dev.parley.libp2p.sim.VirtualTime;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
@@ -131,7 +131,7 @@ class MeshCheckTest {
 
   @Test
   void gossip_reaches_a_peer_again_that_had_stopped_reading_its_stream() {
-    Cluster cluster = new Cluster(5).start(2);
+    SimSwarm cluster = new SimSwarm(5).start(2);
     Protocol.IDS.forEach(
         id -> cluster.host(1).handle(id, StreamLimits.DEFAULT, deaf -> deaf.handler(lost -> {})));
     Topic news = GossipSub.start(cluster.host(0), GossipOptions.ANONYMOUS).join("news");

@@ -2,7 +2,7 @@ package dev.parley.libp2p.gossipsub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.libp2p.keys.PrivateKey;
 import dev.parley.libp2p.pubsub.TopicOptions;
 import dev.parley.libp2p.sim.VirtualTime;
@@ -35,7 +35,7 @@ class MeshTest {
   @Test
   void a_new_peer_first_gets_all_subscriptions() {
     node.join("other");
-    node.join("silent", Copy.with(TopicOptions.DEFAULT, "subscribe", false));
+    node.join("silent", OptionsEditor.with(TopicOptions.DEFAULT, "subscribe", false));
 
     assertThat(TestPeer.of(node).news()).containsExactly("SUBSCRIBE news", "SUBSCRIBE other");
   }
@@ -148,7 +148,8 @@ class MeshTest {
 
   @Test
   void a_graft_of_a_topic_that_is_only_published_to_is_skipped() {
-    JoinedTopic silent = node.join("silent", Copy.with(TopicOptions.DEFAULT, "subscribe", false));
+    JoinedTopic silent =
+        node.join("silent", OptionsEditor.with(TopicOptions.DEFAULT, "subscribe", false));
     TestPeer peer = TestPeer.of(node, "silent");
     peer.news();
     peer.say(RawRpcs.graft("silent"));
@@ -346,7 +347,8 @@ class MeshTest {
   void direct_peers_are_outside_of_meshes_and_connected_by_this_host() {
     PrivateKey friend = new RouterNode(time, RouterNode.OPTIONS).key;
     RouterNode other =
-        new RouterNode(time, Copy.with(RouterNode.OPTIONS, "direct", List.of(friend.peerId())));
+        new RouterNode(
+            time, OptionsEditor.with(RouterNode.OPTIONS, "direct", List.of(friend.peerId())));
     time.run(100);
     assertThat(other.wanted).containsExactly(friend.peerId());
     time.run(300_000);
@@ -358,8 +360,10 @@ class MeshTest {
     RouterNode giving =
         new RouterNode(
             time,
-            Copy.with(
-                RouterNode.OPTIONS, "mesh", Copy.with(MeshOptions.DEFAULT, "peerExchange", true)));
+            OptionsEditor.with(
+                RouterNode.OPTIONS,
+                "mesh",
+                OptionsEditor.with(MeshOptions.DEFAULT, "peerExchange", true)));
     giving.join("news");
     List<TestPeer> peers = new ArrayList<>();
     for (int i = 0; i < 14; i++) {
@@ -376,8 +380,10 @@ class MeshTest {
     RouterNode taking =
         new RouterNode(
             time,
-            Copy.with(
-                RouterNode.OPTIONS, "mesh", Copy.with(MeshOptions.DEFAULT, "peerExchange", true)));
+            OptionsEditor.with(
+                RouterNode.OPTIONS,
+                "mesh",
+                OptionsEditor.with(MeshOptions.DEFAULT, "peerExchange", true)));
     taking.join("news");
     TestPeer peer = TestPeer.of(taking, "news");
     byte[] prune = pruneWithPeer();

@@ -2,12 +2,12 @@ package dev.parley.libp2p.gossipsub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.pubsub.PubSub;
 import dev.parley.libp2p.pubsub.TopicOptions;
-import dev.parley.libp2p.sim.Cluster;
+import dev.parley.libp2p.sim.SimSwarm;
 import dev.parley.libp2p.wire.ProtoWriter;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
@@ -22,14 +22,14 @@ class PartialRpcAttackTest {
   private static final int LENGTH = 500_000;
   private static final int FITTING = BUDGET / LENGTH;
 
-  private final Cluster cluster = new Cluster(1).start(1);
+  private final SimSwarm cluster = new SimSwarm(1).start(1);
   private final PubSub pubsub =
       GossipSub.start(
           cluster.host(0),
-          Copy.with(
+          OptionsEditor.with(
               GossipOptions.ANONYMOUS,
               "limits",
-              Copy.with(GossipLimits.DEFAULT, "budgetBytes", BUDGET)));
+              OptionsEditor.with(GossipLimits.DEFAULT, "budgetBytes", BUDGET)));
   private final List<Integer> received = new ArrayList<>();
 
   PartialRpcAttackTest() {
@@ -90,7 +90,7 @@ class PartialRpcAttackTest {
   }
 
   private Stream connect() {
-    Cluster.Node peer = cluster.start(1).node(cluster.size() - 1);
+    SimSwarm.Node peer = cluster.start(1).node(cluster.size() - 1);
     Connection connection = cluster.await(cluster.connect(peer, cluster.node(0)));
     return cluster.await(connection.open(Protocol.IDS));
   }

@@ -2,7 +2,7 @@ package dev.parley.libp2p.gossipsub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.libp2p.pubsub.TopicOptions;
 import dev.parley.libp2p.sim.VirtualTime;
 import java.util.ArrayList;
@@ -77,8 +77,10 @@ class RouterNetworkTest {
   @Test
   void without_flooding_a_message_still_reaches_everyone() {
     start(
-        Copy.with(
-            RouterNode.OPTIONS, "mesh", Copy.with(MeshOptions.DEFAULT, "floodPublish", false)),
+        OptionsEditor.with(
+            RouterNode.OPTIONS,
+            "mesh",
+            OptionsEditor.with(MeshOptions.DEFAULT, "floodPublish", false)),
         NODES);
     RouterNode.publish(topics.get(0), "hello");
     time.run(1_000);
@@ -184,15 +186,20 @@ class RouterNetworkTest {
   @Test
   void a_publisher_that_does_not_subscribe_reaches_everyone_over_its_fanout() {
     start(
-        Copy.with(
-            RouterNode.OPTIONS, "mesh", Copy.with(MeshOptions.DEFAULT, "floodPublish", false)),
+        OptionsEditor.with(
+            RouterNode.OPTIONS,
+            "mesh",
+            OptionsEditor.with(MeshOptions.DEFAULT, "floodPublish", false)),
         NODES);
     RouterNode outsider =
         new RouterNode(
             time,
-            Copy.with(
-                RouterNode.OPTIONS, "mesh", Copy.with(MeshOptions.DEFAULT, "floodPublish", false)));
-    JoinedTopic topic = outsider.join("news", Copy.with(TopicOptions.DEFAULT, "subscribe", false));
+            OptionsEditor.with(
+                RouterNode.OPTIONS,
+                "mesh",
+                OptionsEditor.with(MeshOptions.DEFAULT, "floodPublish", false)));
+    JoinedTopic topic =
+        outsider.join("news", OptionsEditor.with(TopicOptions.DEFAULT, "subscribe", false));
     for (int i = 0; i < 15; i++) {
       MemoryLink.connect(outsider, nodes.get(i), LATENCY);
     }

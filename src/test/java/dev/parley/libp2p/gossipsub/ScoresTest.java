@@ -3,7 +3,7 @@ package dev.parley.libp2p.gossipsub;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.libp2p.keys.PeerId;
 import dev.parley.libp2p.pubsub.TopicOptions;
 import dev.parley.libp2p.pubsub.TopicScoring;
@@ -35,7 +35,7 @@ class ScoresTest {
   private RouterNode node(ToDoubleFunction<PeerId> application, TopicScoring scoring) {
     ScoreOptions scores = ScoreOptions.DEFAULT.withoutColocation().withApplication(application);
     RouterNode node = new RouterNode(time, RouterNode.OPTIONS.withScores(scores));
-    node.join("news", Copy.with(TopicOptions.DEFAULT, "scoring", scoring));
+    node.join("news", OptionsEditor.with(TopicOptions.DEFAULT, "scoring", scoring));
     return node;
   }
 

@@ -2,7 +2,7 @@ package dev.parley.libp2p.gossipsub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.libp2p.sim.VirtualTime;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -14,10 +14,11 @@ class SlowReaderAttackTest {
   private final RouterNode node =
       new RouterNode(
           time,
-          Copy.with(
+          OptionsEditor.with(
               GossipOptions.ANONYMOUS,
               "limits",
-              Copy.with(GossipLimits.DEFAULT, "outboxBytes", 1 << 20, "outboxMessages", 2_000)));
+              OptionsEditor.with(
+                  GossipLimits.DEFAULT, "outboxBytes", 1 << 20, "outboxMessages", 2_000)));
   private final JoinedTopic topic = node.join("news");
   private final TestPeer slow = TestPeer.of(node, "news");
   private final TestPeer sender = TestPeer.of(node, "news");

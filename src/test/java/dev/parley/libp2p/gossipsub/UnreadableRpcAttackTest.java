@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.pubsub.PubSub;
 import dev.parley.libp2p.pubsub.TopicOptions;
-import dev.parley.libp2p.sim.Cluster;
+import dev.parley.libp2p.sim.SimSwarm;
 import dev.parley.libp2p.sim.VirtualTime;
 import io.vertx.core.buffer.Buffer;
 import java.util.HexFormat;
@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** RPCs that are too long, or whose numbers overflow. */
 class UnreadableRpcAttackTest {
 
-  private final Cluster cluster = new Cluster(1);
+  private final SimSwarm cluster = new SimSwarm(1);
   private PubSub pubsub;
 
   private Stream stream() {

@@ -2,7 +2,7 @@ package dev.parley.libp2p.gossipsub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.libp2p.pubsub.TopicOptions;
 import dev.parley.libp2p.pubsub.Validation;
 import dev.parley.libp2p.sim.VirtualTime;
@@ -24,10 +24,10 @@ class ValidationFloodAttackTest {
   private final RouterNode node =
       new RouterNode(
           time,
-          Copy.with(
+          OptionsEditor.with(
               RouterNode.OPTIONS.withMessageId(MessageIds::sha256OfData),
               "limits",
-              Copy.with(GossipLimits.DEFAULT, "budgetBytes", BUDGET)));
+              OptionsEditor.with(GossipLimits.DEFAULT, "budgetBytes", BUDGET)));
   private final JoinedTopic topic =
       node.join("news", TopicOptions.DEFAULT.withMaxMessageSize(1_000_000));
   private final TestPeer honest = TestPeer.of(node, "news");

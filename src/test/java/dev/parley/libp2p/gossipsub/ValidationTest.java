@@ -2,7 +2,7 @@ package dev.parley.libp2p.gossipsub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.libp2p.pubsub.Validation;
 import dev.parley.libp2p.sim.VirtualTime;
 import io.vertx.core.Future;
@@ -18,10 +18,10 @@ class ValidationTest {
   private final RouterNode node =
       new RouterNode(
           time,
-          Copy.with(
+          OptionsEditor.with(
               RouterNode.OPTIONS,
               "limits",
-              Copy.with(GossipLimits.DEFAULT, "pendingPerPeer", 8, "pendingTotal", 16)));
+              OptionsEditor.with(GossipLimits.DEFAULT, "pendingPerPeer", 8, "pendingTotal", 16)));
   private final JoinedTopic topic = node.join("news");
   private final List<Promise<Validation>> judgements = new ArrayList<>();
 

@@ -2,7 +2,7 @@ package dev.parley.libp2p.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.ConnectionRules;
@@ -24,7 +24,9 @@ class ConnectionRulesTest {
 
   @Test
   void a_denied_network_is_refused_before_the_handshake() {
-    Host bob = guarded(Copy.with(ConnectionRules.NONE, "deniedNetworks", networks("10.0.0.1/32")));
+    Host bob =
+        guarded(
+            OptionsEditor.with(ConnectionRules.NONE, "deniedNetworks", networks("10.0.0.1/32")));
     Host ann = hosts.host(1);
 
     assertThat(hosts.failure(ann.connect(SimHosts.address(bob)))).isNotEqualTo(Reason.TIMEOUT);
@@ -34,7 +36,9 @@ class ConnectionRulesTest {
 
   @Test
   void a_denied_network_is_not_dialled_either() {
-    Host bob = guarded(Copy.with(ConnectionRules.NONE, "deniedNetworks", networks("10.0.0.0/31")));
+    Host bob =
+        guarded(
+            OptionsEditor.with(ConnectionRules.NONE, "deniedNetworks", networks("10.0.0.0/31")));
     Host ann = hosts.host(1);
     bob.addressBook().add(ann.peerId(), ann.addresses(), 60_000);
 
@@ -72,7 +76,8 @@ class ConnectionRulesTest {
   void an_allow_list_of_peers_refuses_all_others() {
     Host ann = hosts.host(1);
     Host cat = hosts.host(3);
-    Host bob = guarded(Copy.with(ConnectionRules.NONE, "allowedPeers", List.of(cat.peerId())));
+    Host bob =
+        guarded(OptionsEditor.with(ConnectionRules.NONE, "allowedPeers", List.of(cat.peerId())));
 
     hosts.connect(cat, bob);
     ann.connect(SimHosts.address(bob));
@@ -168,7 +173,7 @@ class ConnectionRulesTest {
 
   @Test
   void concurrent_handshakes_are_limited() {
-    Host bob = limited(Copy.with(ConnectionLimits.DEFAULT, "pendingInbound", 2));
+    Host bob = limited(OptionsEditor.with(ConnectionLimits.DEFAULT, "pendingInbound", 2));
     for (int n = 10; n < 15; n++) {
       hosts.host(n).connect(SimHosts.address(bob));
     }

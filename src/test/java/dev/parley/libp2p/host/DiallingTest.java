@@ -2,7 +2,7 @@ package dev.parley.libp2p.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.DialOptions;
 import dev.parley.libp2p.Host;
@@ -106,7 +106,7 @@ class DiallingTest {
   @Test
   void concurrent_and_queued_dials_are_limited() {
     DialOptions few = new DialOptions(2, 3, 8, 10_000, 250, 5_000, 600_000);
-    Host ann = hosts.host(1, options -> Copy.with(options, "dialling", few));
+    Host ann = hosts.host(1, options -> OptionsEditor.with(options, "dialling", few));
     List<Future<Connection>> dials = new ArrayList<>();
     for (int n = 0; n < 6; n++) {
       know(ann, peer(100 + n), at(100 + n));
@@ -126,7 +126,8 @@ class DiallingTest {
         hosts.host(
             1,
             options ->
-                Copy.with(options, "dialling", Copy.with(DialOptions.DEFAULT, "parallel", 1)));
+                OptionsEditor.with(
+                    options, "dialling", OptionsEditor.with(DialOptions.DEFAULT, "parallel", 1)));
     Host bob = hosts.host(2);
     for (int n = 0; n < 5; n++) {
       know(ann, peer(100 + n), at(100 + n));
@@ -145,7 +146,8 @@ class DiallingTest {
         hosts.host(
             1,
             options ->
-                Copy.with(options, "dialling", Copy.with(DialOptions.DEFAULT, "parallel", 1)));
+                OptionsEditor.with(
+                    options, "dialling", OptionsEditor.with(DialOptions.DEFAULT, "parallel", 1)));
     Host bob = hosts.host(2);
     know(ann, peer(100), at(100));
     ann.connect(peer(100));

@@ -2,7 +2,7 @@ package dev.parley.libp2p.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Loop;
@@ -30,7 +30,8 @@ class HalfOpenAttackTest {
       hosts.host(
           1,
           options ->
-              options.withLimits(Copy.with(ConnectionLimits.DEFAULT, "pendingInbound", PLACES)));
+              options.withLimits(
+                  OptionsEditor.with(ConnectionLimits.DEFAULT, "pendingInbound", PLACES)));
 
   @Test
   void one_silent_machine_keeps_nobody_out() {

@@ -2,7 +2,7 @@ package dev.parley.libp2p.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.StreamLimits;
@@ -94,7 +94,7 @@ class ManyConnectionsAttackTest {
   private Host victim(long budget) {
     return hosts.host(
         ++lastHost,
-        options -> options.withLimits(Copy.with(options.limits(), "hostMemory", budget)));
+        options -> options.withLimits(OptionsEditor.with(options.limits(), "hostMemory", budget)));
   }
 
   private Stream track(Stream stream) {

@@ -2,8 +2,8 @@ package dev.parley.libp2p.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
 import dev.parley.Heap;
+import dev.parley.OptionsEditor;
 import dev.parley.OwnJvm;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.ConnectionLimits;
@@ -38,7 +38,7 @@ class StreamFloodAttackTest {
           2,
           options ->
               options.withLimits(
-                  Copy.with(ConnectionLimits.DEFAULT, "streamsPerConnection", 100_000)));
+                  OptionsEditor.with(ConnectionLimits.DEFAULT, "streamsPerConnection", 100_000)));
 
   @Test
   void streams_per_protocol_are_limited() {

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.parley.Copy;
 import dev.parley.FreePort;
 import dev.parley.NeedsLinux;
+import dev.parley.OptionsEditor;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.Host;
@@ -205,7 +205,8 @@ class TcpHostTest {
             Libp2p.host(
                 vertx,
                 options("/ip4/127.0.0.1/tcp/0", KeyType.ED25519)
-                    .withLimits(Copy.with(ConnectionLimits.DEFAULT, "pendingInbound", 4))));
+                    .withLimits(
+                        OptionsEditor.with(ConnectionLimits.DEFAULT, "pendingInbound", 4))));
     echo(bob);
     Host ann = host("/ip4/127.0.0.1/tcp/0", KeyType.ED25519);
     Multiaddr address = bob.addresses().get(0);

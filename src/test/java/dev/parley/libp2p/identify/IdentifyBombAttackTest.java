@@ -9,7 +9,7 @@ import dev.parley.libp2p.PeerListener;
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.keys.KeyType;
 import dev.parley.libp2p.keys.PrivateKey;
-import dev.parley.libp2p.sim.Cluster;
+import dev.parley.libp2p.sim.SimSwarm;
 import dev.parley.libp2p.wire.ProtoWriter;
 import java.util.Arrays;
 import java.util.List;
@@ -23,7 +23,7 @@ class IdentifyBombAttackTest {
   private final TestPair pair = new TestPair();
   private final Host host = pair.host;
   private final Host mallory = pair.other;
-  private final Cluster cluster = pair.cluster;
+  private final SimSwarm cluster = pair.cluster;
   private final PrivateKey foreign = PrivateKey.generate(KeyType.ED25519, new Random(9));
 
   @Test

@@ -8,7 +8,7 @@ import dev.parley.libp2p.PeerInfo;
 import dev.parley.libp2p.PeerListener;
 import dev.parley.libp2p.StreamLimits;
 import dev.parley.libp2p.address.Multiaddr;
-import dev.parley.libp2p.sim.Cluster;
+import dev.parley.libp2p.sim.SimSwarm;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -21,7 +21,7 @@ class IdentifyTest {
   private final TestPair pair = new TestPair();
   private final Host host = pair.host;
   private final Host other = pair.other;
-  private final Cluster cluster = pair.cluster;
+  private final SimSwarm cluster = pair.cluster;
 
   @Test
   void both_sides_of_a_connection_identify_themselves() {
@@ -254,7 +254,7 @@ class IdentifyTest {
             .toArray(Multiaddr[]::new);
     TestPair talkative =
         new TestPair(
-            new Cluster(1).withOptions(options -> options.withAnnounce(Arrays.asList(many))));
+            new SimSwarm(1).withOptions(options -> options.withAnnounce(Arrays.asList(many))));
     for (int i = 0; i < 200; i++) {
       talkative.host.handle("/protocol/" + i, StreamLimits.DEFAULT, stream -> {});
     }
@@ -285,7 +285,7 @@ class IdentifyTest {
   @Test
   void private_addresses_from_a_local_peer_are_accepted() {
     TestPair neighbours =
-        new TestPair(new Cluster(1).withAddresses(index -> "192.168.0." + (1 + index)));
+        new TestPair(new SimSwarm(1).withAddresses(index -> "192.168.0." + (1 + index)));
     neighbours.identified();
 
     assertThat(neighbours.host.addressBook().addresses(neighbours.other.peerId()))

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Stream;
-import dev.parley.libp2p.sim.Cluster;
+import dev.parley.libp2p.sim.SimSwarm;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +19,7 @@ class PingFloodAttackTest {
   private final TestPair pair = new TestPair();
   private final Host host = pair.host;
   private final Host mallory = pair.other;
-  private final Cluster cluster = pair.cluster;
+  private final SimSwarm cluster = pair.cluster;
   private final List<Stream> streams = new ArrayList<>();
   private long echoed;
 

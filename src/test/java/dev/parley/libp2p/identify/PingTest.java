@@ -8,7 +8,7 @@ import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.StreamLimits;
-import dev.parley.libp2p.sim.Cluster;
+import dev.parley.libp2p.sim.SimSwarm;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
@@ -25,7 +25,7 @@ class PingTest {
   private final TestPair pair = new TestPair();
   private final Host host = pair.host;
   private final Host other = pair.other;
-  private final Cluster cluster = pair.cluster;
+  private final SimSwarm cluster = pair.cluster;
   private final List<Stream> served = new ArrayList<>();
 
   @Test

@@ -7,7 +7,7 @@ import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.StreamLimits;
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.request.FramedStream;
-import dev.parley.libp2p.sim.Cluster;
+import dev.parley.libp2p.sim.SimSwarm;
 import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
 import java.util.Arrays;
@@ -16,15 +16,15 @@ import java.util.List;
 /** An honest host, and another one whose answers a test writes itself. */
 final class TestPair {
 
-  final Cluster cluster;
+  final SimSwarm cluster;
   final Host host;
   final Host other;
 
   TestPair() {
-    this(new Cluster(1));
+    this(new SimSwarm(1));
   }
 
-  TestPair(Cluster cluster) {
+  TestPair(SimSwarm cluster) {
     this.cluster = cluster.start(2);
     this.host = cluster.host(0);
     this.other = cluster.host(1);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.keys.PeerId;
-import dev.parley.libp2p.sim.Cluster;
+import dev.parley.libp2p.sim.SimSwarm;
 import dev.parley.libp2p.wire.ProtoWriter;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -17,10 +17,10 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class AnswerBombAttackTest {
 
-  private final Cluster cluster = new Cluster(14);
+  private final SimSwarm cluster = new SimSwarm(14);
   private final KadNetwork network = new KadNetwork(cluster).start(5);
-  private final Cluster.Node victim = cluster.node(1);
-  private final Cluster.Node mallory = network.startStranger();
+  private final SimSwarm.Node victim = cluster.node(1);
+  private final SimSwarm.Node mallory = network.startStranger();
 
   @Test
   void an_answer_above_64_kib_is_refused() {
@@ -71,7 +71,10 @@ class AnswerBombAttackTest {
   void only_the_first_of_many_answers_counts_and_the_stream_is_reset() {
     byte[] frame =
         RequestStream.frame(
-            Liar.telling(List.of(Liar.peer(Peers.random(cluster.random()), Peers.everywhere(1)))));
+            Liar.telling(
+                List.of(
+                    Liar.peer(
+                        NumberedPeers.random(cluster.random()), NumberedPeers.everywhere(1)))));
     Liar.doing(
         mallory,
         (stream, request) ->
@@ -92,9 +95,9 @@ class AnswerBombAttackTest {
     for (int i = 0; i < 60; i++) {
       List<Multiaddr> addresses = new ArrayList<>();
       for (int port = 1; port <= 90; port++) {
-        addresses.add(Peers.tcp("203.0.113." + i, port));
+        addresses.add(NumberedPeers.tcp("203.0.113." + i, port));
       }
-      many.add(new KademliaMessage.Peer(Peers.random(cluster.random()), addresses, false));
+      many.add(new KademliaMessage.Peer(NumberedPeers.random(cluster.random()), addresses, false));
     }
     byte[] answer = Liar.telling(many);
     assertThat(answer.length).isLessThan(KademliaMessage.MAX_READ);
@@ -110,11 +113,11 @@ class AnswerBombAttackTest {
   @Test
   void a_lookup_through_hostile_peers_takes_bounded_memory() {
     Swarm swarm = new Swarm(15, 100);
-    byte[] name = Peers.random(swarm.random).bytes();
+    byte[] name = NumberedPeers.random(swarm.random).bytes();
     List<TableEntry> known = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
-      PeerId bomber = Peers.near(KademliaKey.of(name), 6, swarm.random);
-      swarm.addLiar(bomber, Peers.everywhere(5_000 + i), any -> bomb(swarm));
+      PeerId bomber = NumberedPeers.near(KademliaKey.of(name), 6, swarm.random);
+      swarm.addLiar(bomber, NumberedPeers.everywhere(5_000 + i), any -> bomb(swarm));
       known.add(swarm.contact(bomber));
     }
     Lookup lookup = swarm.lookup(name);
@@ -128,7 +131,9 @@ class AnswerBombAttackTest {
   private static List<PeerAddresses> bomb(Swarm swarm) {
     List<PeerAddresses> peers = new ArrayList<>();
     for (int i = 0; i < 5_000; i++) {
-      peers.add(new PeerAddresses(Peers.random(swarm.random), List.of(Peers.everywhere(i))));
+      peers.add(
+          new PeerAddresses(
+              NumberedPeers.random(swarm.random), List.of(NumberedPeers.everywhere(i))));
     }
     return peers;
   }

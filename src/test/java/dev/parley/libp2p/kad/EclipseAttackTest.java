@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.keys.PeerId;
-import dev.parley.libp2p.sim.Cluster;
+import dev.parley.libp2p.sim.SimSwarm;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,9 +19,9 @@ class EclipseAttackTest {
   private static final int SYBILS = 60;
   private static final IpLimits LIMITS = IpLimits.DEFAULT;
 
-  private final Cluster cluster = new Cluster(17).withAddresses(EclipseAttackTest::address);
+  private final SimSwarm cluster = new SimSwarm(17).withAddresses(EclipseAttackTest::address);
   private final KadNetwork network = new KadNetwork(cluster).start(HONEST);
-  private final List<Cluster.Node> sybils = new ArrayList<>();
+  private final List<SimSwarm.Node> sybils = new ArrayList<>();
 
   private static String address(int index) {
     boolean sybil = index >= HONEST && index < HONEST + SYBILS;
@@ -30,16 +30,16 @@ class EclipseAttackTest {
 
   EclipseAttackTest() {
     for (int i = 0; i < SYBILS; i++) {
-      Cluster.Node sybil = network.startStranger();
+      SimSwarm.Node sybil = network.startStranger();
       Liar.answering(sybil, request -> Liar.telling(others(sybil)));
       sybils.add(sybil);
     }
   }
 
-  private List<KademliaMessage.Peer> others(Cluster.Node self) {
+  private List<KademliaMessage.Peer> others(SimSwarm.Node self) {
     List<KademliaMessage.Peer> others = new ArrayList<>();
     for (int i = 1; i <= 20; i++) {
-      Cluster.Node other = sybils.get((sybils.indexOf(self) + i) % sybils.size());
+      SimSwarm.Node other = sybils.get((sybils.indexOf(self) + i) % sybils.size());
       others.add(Liar.peer(other.peerId(), other.address().withoutPeer()));
     }
     return others;
@@ -47,7 +47,7 @@ class EclipseAttackTest {
 
   @Test
   void a_node_flooded_by_sybils_keeps_table_slots_for_others() {
-    Cluster.Node victim = cluster.node(3);
+    SimSwarm.Node victim = cluster.node(3);
     sybils.forEach(sybil -> cluster.await(sybil.host().connect(victim.address())));
     cluster.run(1_300_000);
 
@@ -59,7 +59,7 @@ class EclipseAttackTest {
   @Test
   void a_new_node_that_meets_sybils_first_recovers_through_one_honest_peer() {
     cluster.start(1);
-    Cluster.Node victim = cluster.node(HONEST + SYBILS);
+    SimSwarm.Node victim = cluster.node(HONEST + SYBILS);
     List<Multiaddr> seeds = new ArrayList<>();
     sybils.subList(0, 20).forEach(sybil -> seeds.add(sybil.address()));
     seeds.add(network.seed());
@@ -74,10 +74,10 @@ class EclipseAttackTest {
 
   @Test
   void sybils_do_not_evict_contacts_that_answer() {
-    Cluster.Node victim = cluster.node(5);
+    SimSwarm.Node victim = cluster.node(5);
     List<PeerId> before = peers(network.kad(victim));
     for (int round = 0; round < 3; round++) {
-      for (Cluster.Node sybil : sybils) {
+      for (SimSwarm.Node sybil : sybils) {
         cluster.await(sybil.host().connect(victim.address()));
         cluster.run(200);
         sybil.host().disconnect(victim.peerId(), "again");
@@ -87,7 +87,7 @@ class EclipseAttackTest {
     assertThat(peers(network.kad(victim))).containsAll(before);
   }
 
-  private void assertHonestAreFound(Cluster.Node victim) {
+  private void assertHonestAreFound(SimSwarm.Node victim) {
     for (int i = 0; i < 5; i++) {
       byte[] name = network.anyName();
       List<PeerId> honest = new ArrayList<>(network.find(victim, name));
@@ -99,11 +99,11 @@ class EclipseAttackTest {
     }
   }
 
-  private List<PeerId> nearestHonest(Cluster.Node from, byte[] name) {
+  private List<PeerId> nearestHonest(SimSwarm.Node from, byte[] name) {
     KademliaKey target = KademliaKey.of(name);
     return cluster.up().stream()
         .filter(node -> node != from && !sybils.contains(node))
-        .map(Cluster.Node::peerId)
+        .map(SimSwarm.Node::peerId)
         .sorted(Comparator.comparing(KademliaKey::of, target::compareDistances))
         .toList();
   }
@@ -115,7 +115,7 @@ class EclipseAttackTest {
   }
 
   private List<PeerId> names() {
-    return sybils.stream().map(Cluster.Node::peerId).toList();
+    return sybils.stream().map(SimSwarm.Node::peerId).toList();
   }
 
   private static List<PeerId> peers(Kademlia kademlia) {

@@ -2,7 +2,7 @@ package dev.parley.libp2p.kad;
 
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.keys.PeerId;
-import dev.parley.libp2p.sim.Cluster;
+import dev.parley.libp2p.sim.SimSwarm;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -15,11 +15,11 @@ final class KadNetwork {
 
   static final int K = KademliaOptions.DEFAULT.k();
 
-  final Cluster cluster;
+  final SimSwarm cluster;
   private final Map<PeerId, Kademlia> nodes = new LinkedHashMap<>();
   private KademliaOptions options = KademliaOptions.DEFAULT;
 
-  KadNetwork(Cluster cluster) {
+  KadNetwork(SimSwarm cluster) {
     this.cluster = cluster;
     cluster.onStart(node -> nodes.put(node.peerId(), Kademlia.start(node.host(), options)));
   }
@@ -43,7 +43,7 @@ final class KadNetwork {
   }
 
   /** Starts a host that has no part in Kademlia, but what a test makes of it. */
-  Cluster.Node startStranger() {
+  SimSwarm.Node startStranger() {
     KademliaOptions elsewhere =
         KademliaOptions.DEFAULT.withProtocol("/elsewhere").withMode(KademliaMode.CLIENT);
     KademliaOptions before = options;
@@ -52,7 +52,7 @@ final class KadNetwork {
     return cluster.node(cluster.size() - 1);
   }
 
-  Future<Void> enter(Cluster.Node node) {
+  Future<Void> enter(SimSwarm.Node node) {
     return kad(node).bootstrap(List.of(seed()));
   }
 
@@ -64,7 +64,7 @@ final class KadNetwork {
     return kad(cluster.node(index));
   }
 
-  Kademlia kad(Cluster.Node node) {
+  Kademlia kad(SimSwarm.Node node) {
     return nodes.get(node.peerId());
   }
 
@@ -77,27 +77,27 @@ final class KadNetwork {
   }
 
   /** The peers that a node's lookup finds. */
-  List<PeerId> find(Cluster.Node from, byte[] name) {
+  List<PeerId> find(SimSwarm.Node from, byte[] name) {
     return cluster.await(kad(from).closest(name)).stream().map(PeerAddresses::peer).toList();
   }
 
   /** The truth: the closest k of those that are up, without the one who asks. */
-  List<PeerId> nearest(Cluster.Node from, byte[] name) {
+  List<PeerId> nearest(SimSwarm.Node from, byte[] name) {
     KademliaKey target = KademliaKey.of(name);
     return cluster.up().stream()
         .filter(node -> node != from)
-        .map(Cluster.Node::peerId)
+        .map(SimSwarm.Node::peerId)
         .sorted(Comparator.comparing(KademliaKey::of, target::compareDistances))
         .limit(K)
         .toList();
   }
 
-  Cluster.Node anyNode() {
-    List<Cluster.Node> up = cluster.up();
+  SimSwarm.Node anyNode() {
+    List<SimSwarm.Node> up = cluster.up();
     return up.get(cluster.random().nextInt(up.size()));
   }
 
   byte[] anyName() {
-    return Peers.random(cluster.random()).bytes();
+    return NumberedPeers.random(cluster.random()).bytes();
   }
 }

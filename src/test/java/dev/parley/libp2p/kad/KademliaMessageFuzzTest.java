@@ -35,7 +35,7 @@ class KademliaMessageFuzzTest {
 
   @Test
   void nested_lengths_that_lie_are_refused() {
-    ProtoWriter peer = new ProtoWriter().bytes(1, Peers.random(random).bytes());
+    ProtoWriter peer = new ProtoWriter().bytes(1, NumberedPeers.random(random).bytes());
     byte[] answer = new ProtoWriter().number(1, 4).message(8, peer).toBytes();
     assertThat(KademliaMessage.decode(answer).closer()).hasSize(1);
     int peerLengthAt = 3;
@@ -68,7 +68,7 @@ class KademliaMessageFuzzTest {
 
   @Test
   void every_changed_byte_and_truncation_is_refused_or_valid() {
-    ProtoWriter peer = new ProtoWriter().bytes(1, Peers.random(random).bytes());
+    ProtoWriter peer = new ProtoWriter().bytes(1, NumberedPeers.random(random).bytes());
     byte[] answer = new ProtoWriter().number(1, 4).message(8, peer).toBytes();
     for (int at = 0; at < answer.length; at++) {
       for (int value = 0; value < 256; value++) {
@@ -101,12 +101,13 @@ class KademliaMessageFuzzTest {
     random.nextBytes(key);
     List<KademliaMessage.Peer> closer = new ArrayList<>();
     for (int i = random.nextInt(5); i > 0; i--) {
-      Multiaddr address = Peers.everywhere(random.nextInt(10_000));
+      Multiaddr address = NumberedPeers.everywhere(random.nextInt(10_000));
       List<Multiaddr> addresses =
           random.nextBoolean()
               ? List.of(address)
               : List.of(address, Multiaddr.parse("/dns4/a.b/tcp/1"));
-      closer.add(new KademliaMessage.Peer(Peers.random(random), addresses, random.nextBoolean()));
+      closer.add(
+          new KademliaMessage.Peer(NumberedPeers.random(random), addresses, random.nextBoolean()));
     }
     return new KademliaMessage(types[random.nextInt(types.length)], key, closer);
   }

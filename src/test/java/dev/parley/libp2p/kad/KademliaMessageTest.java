@@ -70,9 +70,9 @@ class KademliaMessageTest {
     Random random = new Random(2);
     ProtoWriter answer = new ProtoWriter().number(1, 4);
     for (int i = 0; i < 100; i++) {
-      ProtoWriter peer = new ProtoWriter().bytes(1, Peers.random(random).bytes());
+      ProtoWriter peer = new ProtoWriter().bytes(1, NumberedPeers.random(random).bytes());
       for (int port = 1; port <= 30; port++) {
-        peer.bytes(2, Peers.tcp("192.0.2.1", port).encoded());
+        peer.bytes(2, NumberedPeers.tcp("192.0.2.1", port).encoded());
       }
       answer.message(8, peer);
     }

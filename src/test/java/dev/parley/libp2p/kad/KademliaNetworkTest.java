@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.TestSize;
 import dev.parley.libp2p.keys.PeerId;
-import dev.parley.libp2p.sim.Cluster;
 import dev.parley.libp2p.sim.Latency;
 import dev.parley.libp2p.sim.SimOptions;
+import dev.parley.libp2p.sim.SimSwarm;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -35,12 +35,12 @@ class KademliaNetworkTest {
   @ParameterizedTest
   @MethodSource("sizes")
   void every_lookup_finds_the_closest_k_and_asks_few(int size) {
-    KadNetwork network = new KadNetwork(new Cluster(size, INTERNET)).start(size).refresh();
+    KadNetwork network = new KadNetwork(new SimSwarm(size, INTERNET)).start(size).refresh();
     int lookups = 30;
     long queries = 0;
     long bytes = 0;
     for (int i = 0; i < lookups; i++) {
-      Cluster.Node from = network.anyNode();
+      SimSwarm.Node from = network.anyNode();
       byte[] name = network.anyName();
       KademliaStats before = network.kad(from).stats();
 
@@ -59,8 +59,8 @@ class KademliaNetworkTest {
   @Test
   void lookups_survive_the_death_of_one_in_five() {
     int size = TestSize.of(35, 60);
-    KadNetwork network = new KadNetwork(new Cluster(3, INTERNET)).start(size).refresh();
-    List<Cluster.Node> nodes = new ArrayList<>(network.cluster.nodes().subList(1, size));
+    KadNetwork network = new KadNetwork(new SimSwarm(3, INTERNET)).start(size).refresh();
+    List<SimSwarm.Node> nodes = new ArrayList<>(network.cluster.nodes().subList(1, size));
     Collections.shuffle(nodes, network.cluster.random());
     nodes.subList(0, size / 5).forEach(network.cluster::crash);
 
@@ -69,7 +69,7 @@ class KademliaNetworkTest {
 
     network.cluster.run(1_300_000);
     for (int i = 0; i < 20; i++) {
-      Cluster.Node from = network.anyNode();
+      SimSwarm.Node from = network.anyNode();
       byte[] name = network.anyName();
       assertThat(network.find(from, name)).isEqualTo(network.nearest(from, name));
     }
@@ -78,8 +78,8 @@ class KademliaNetworkTest {
   @Test
   void a_node_that_restarts_is_found_again() {
     int size = TestSize.of(28, 40);
-    KadNetwork network = new KadNetwork(new Cluster(4, INTERNET)).start(size).refresh();
-    Cluster.Node node = network.cluster.node(7);
+    KadNetwork network = new KadNetwork(new SimSwarm(4, INTERNET)).start(size).refresh();
+    SimSwarm.Node node = network.cluster.node(7);
     network.cluster.crash(node);
     network.cluster.run(120_000);
 
@@ -87,7 +87,7 @@ class KademliaNetworkTest {
     network.cluster.await(network.enter(node));
     network.cluster.run(5_000);
 
-    Cluster.Node other = network.cluster.node(23);
+    SimSwarm.Node other = network.cluster.node(23);
     assertThat(network.find(other, node.peerId().bytes())).startsWith(node.peerId());
     byte[] name = network.anyName();
     assertThat(network.find(node, name)).isEqualTo(network.nearest(node, name));
@@ -96,11 +96,12 @@ class KademliaNetworkTest {
   @Test
   void a_partitioned_network_reconnects() {
     int size = TestSize.of(26, 40);
-    KadNetwork network = new KadNetwork(new Cluster(5, INTERNET)).start(size).refresh();
-    Cluster cluster = network.cluster;
+    KadNetwork network = new KadNetwork(new SimSwarm(5, INTERNET)).start(size).refresh();
+    SimSwarm cluster = network.cluster;
     cluster
         .network()
-        .partition(cluster.nodes().subList(size / 2, size).stream().map(Cluster.Node::ip).toList());
+        .partition(
+            cluster.nodes().subList(size / 2, size).stream().map(SimSwarm.Node::ip).toList());
     cluster.run(TestSize.of(30, 60) * 60_000L);
     assertThat(network.find(cluster.node(1), network.anyName())).hasSizeLessThan(KadNetwork.K);
 
@@ -108,7 +109,7 @@ class KademliaNetworkTest {
     cluster.run(1_800_000);
 
     for (int i = 0; i < 20; i++) {
-      Cluster.Node from = network.anyNode();
+      SimSwarm.Node from = network.anyNode();
       byte[] name = network.anyName();
       assertThat(network.find(from, name)).isEqualTo(network.nearest(from, name));
     }
@@ -120,7 +121,7 @@ class KademliaNetworkTest {
   }
 
   private static String trace(long seed) {
-    KadNetwork network = new KadNetwork(new Cluster(seed, INTERNET.withLoss(0.01))).start(20);
+    KadNetwork network = new KadNetwork(new SimSwarm(seed, INTERNET.withLoss(0.01))).start(20);
     network.find(network.anyNode(), network.anyName());
     return network.cluster.run(700_000).trace().toString();
   }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.keys.PeerId;
-import dev.parley.libp2p.sim.Cluster;
+import dev.parley.libp2p.sim.SimSwarm;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -16,10 +16,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 class KademliaServerTest {
 
-  private final Cluster cluster = new Cluster(11);
+  private final SimSwarm cluster = new SimSwarm(11);
   private final KadNetwork network = new KadNetwork(cluster).start(6);
-  private final Cluster.Node server = cluster.node(1);
-  private final Cluster.Node asker = network.startStranger();
+  private final SimSwarm.Node server = cluster.node(1);
+  private final SimSwarm.Node asker = network.startStranger();
 
   @Test
   void many_requests_on_one_stream_are_answered_in_order() {
@@ -119,7 +119,7 @@ class KademliaServerTest {
 
   @Test
   void a_connected_peer_is_returned_only_when_it_is_the_target() {
-    Cluster.Node client = network.startStranger();
+    SimSwarm.Node client = network.startStranger();
     cluster.await(client.host().connect(server.address()));
     cluster.run(1_000);
     RequestStream questions = RequestStream.open(cluster, asker, server);
@@ -159,7 +159,7 @@ class KademliaServerTest {
     RoutingTable table = new RoutingTable(KademliaKey.of(server.peerId()), 20, IpLimits.DEFAULT);
     for (int i = 0; i < 1_000; i++) {
       List<Multiaddr> many = Collections.nCopies(16, longest);
-      table.add(new TableEntry(Peers.random(cluster.random()), null, many, 0), 0);
+      table.add(new TableEntry(NumberedPeers.random(cluster.random()), null, many, 0), 0);
     }
     ReportedAddresses hearsay =
         new ReportedAddresses(server.peerId(), options, new KademliaCounters());

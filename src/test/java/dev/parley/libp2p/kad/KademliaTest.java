@@ -7,7 +7,7 @@ import dev.parley.libp2p.HostOptions;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.keys.PeerId;
-import dev.parley.libp2p.sim.Cluster;
+import dev.parley.libp2p.sim.SimSwarm;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,14 +17,14 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class KademliaTest {
 
-  private final Cluster cluster = new Cluster(1);
+  private final SimSwarm cluster = new SimSwarm(1);
   private final KadNetwork network = new KadNetwork(cluster);
 
   @Test
   void nodes_that_bootstrap_from_one_node_know_each_other() {
     network.start(10);
 
-    for (Cluster.Node node : cluster.nodes()) {
+    for (SimSwarm.Node node : cluster.nodes()) {
       assertThat(network.kad(node).tableSize()).isEqualTo(9);
     }
   }
@@ -47,7 +47,7 @@ class KademliaTest {
   void a_peer_that_nobody_knows_is_not_found() {
     network.start(5);
 
-    Future<PeerAddresses> found = network.kad(1).find(Peers.random(cluster.random()));
+    Future<PeerAddresses> found = network.kad(1).find(NumberedPeers.random(cluster.random()));
     cluster.run(60_000);
 
     assertThat(found.cause()).isInstanceOf(Libp2pException.class);
@@ -57,7 +57,7 @@ class KademliaTest {
   void a_client_can_look_up_peers_and_is_in_no_routing_table() {
     network.start(10);
     network.with(KademliaOptions.DEFAULT.withMode(KademliaMode.CLIENT)).start(1);
-    Cluster.Node client = cluster.node(10);
+    SimSwarm.Node client = cluster.node(10);
     byte[] name = network.anyName();
 
     assertThat(network.find(client, name)).isEqualTo(network.nearest(client, name));
@@ -154,7 +154,7 @@ class KademliaTest {
       waiting.add(network.kad(1).closest(network.anyName()));
     }
     waiting.add(network.kad(1).bootstrap(List.of()));
-    waiting.add(network.kad(1).find(Peers.random(cluster.random())));
+    waiting.add(network.kad(1).find(NumberedPeers.random(cluster.random())));
 
     network.kad(1).close();
     cluster.run(100);

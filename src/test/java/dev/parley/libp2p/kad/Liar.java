@@ -5,7 +5,7 @@ import dev.parley.libp2p.StreamLimits;
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.keys.PeerId;
 import dev.parley.libp2p.request.FramedStream;
-import dev.parley.libp2p.sim.Cluster;
+import dev.parley.libp2p.sim.SimSwarm;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -16,15 +16,15 @@ final class Liar {
 
   private static final String PROTOCOL = KademliaOptions.DEFAULT.protocol();
 
-  final Cluster.Node node;
+  final SimSwarm.Node node;
   int asked;
 
-  private Liar(Cluster.Node node) {
+  private Liar(SimSwarm.Node node) {
     this.node = node;
   }
 
   /** Answers each request with the bytes of a message. */
-  static Liar answering(Cluster.Node node, Function<KademliaMessage, byte[]> answer) {
+  static Liar answering(SimSwarm.Node node, Function<KademliaMessage, byte[]> answer) {
     Liar liar = new Liar(node);
     node.host()
         .handle(PROTOCOL, new StreamLimits(1_000, 1_000), stream -> liar.answer(stream, answer));
@@ -43,7 +43,7 @@ final class Liar {
   }
 
   /** Does with each stream and request whatever it likes. */
-  static Liar doing(Cluster.Node node, BiConsumer<Stream, KademliaMessage> act) {
+  static Liar doing(SimSwarm.Node node, BiConsumer<Stream, KademliaMessage> act) {
     Liar liar = new Liar(node);
     node.host()
         .handle(

@@ -2,7 +2,7 @@ package dev.parley.libp2p.kad;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.TestSize;
 import dev.parley.libp2p.keys.PeerId;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ class LookupTest {
   void every_lookup_among_a_thousand_finds_the_closest_k(long seed) {
     Swarm swarm = new Swarm(seed, 1_000);
     for (int i = 0; i < 20; i++) {
-      byte[] name = Peers.random(swarm.random).bytes();
+      byte[] name = NumberedPeers.random(swarm.random).bytes();
       PeerId from = swarm.peers.get(swarm.random.nextInt(1_000));
 
       List<PeerId> found = swarm.run(swarm.lookup(name), known(swarm, from, name));
@@ -42,7 +42,7 @@ class LookupTest {
     Swarm swarm = new Swarm(5, size);
     int queries = 0;
     for (int i = 0; i < 20; i++) {
-      byte[] name = Peers.random(swarm.random).bytes();
+      byte[] name = NumberedPeers.random(swarm.random).bytes();
       Lookup lookup = swarm.lookup(name);
       swarm.run(lookup, known(swarm, swarm.peers.get(i), name));
       queries += lookup.queries();
@@ -60,7 +60,7 @@ class LookupTest {
     swarm.dead.addAll(shuffled.subList(0, 100));
     PeerId from = shuffled.get(499);
     for (int i = 0; i < 20; i++) {
-      byte[] name = Peers.random(swarm.random).bytes();
+      byte[] name = NumberedPeers.random(swarm.random).bytes();
 
       List<PeerId> found = swarm.run(swarm.lookup(name), known(swarm, from, name));
 
@@ -80,7 +80,7 @@ class LookupTest {
   @Test
   void no_more_than_three_are_asked_at_a_time_while_they_answer() {
     Swarm swarm = new Swarm(8, 300);
-    byte[] name = Peers.random(swarm.random).bytes();
+    byte[] name = NumberedPeers.random(swarm.random).bytes();
 
     swarm.lookup(name).run(known(swarm, swarm.peers.get(0), name));
 
@@ -94,7 +94,7 @@ class LookupTest {
 
   private static List<PeerId> trace(long seed) {
     Swarm swarm = new Swarm(seed, 200);
-    byte[] name = Peers.random(swarm.random).bytes();
+    byte[] name = NumberedPeers.random(swarm.random).bytes();
     swarm.run(swarm.lookup(name), known(swarm, swarm.peers.get(0), name));
     return swarm.asked;
   }
@@ -102,13 +102,14 @@ class LookupTest {
   @Test
   void at_its_deadline_a_lookup_ends_with_those_that_answered() {
     Swarm swarm = new Swarm(11, 300);
-    byte[] name = Peers.random(swarm.random).bytes();
+    byte[] name = NumberedPeers.random(swarm.random).bytes();
     List<TableEntry> known = known(swarm, swarm.peers.get(0), name);
     List<PeerId> alive = known.subList(0, 3).stream().map(contact -> contact.peer).toList();
     swarm.dead.addAll(swarm.peers);
     swarm.dead.removeAll(alive);
     KademliaOptions hasty =
-        Copy.with(KademliaOptions.DEFAULT, "lookups", new LookupLimits(3, 10_000, 5_000, 120));
+        OptionsEditor.with(
+            KademliaOptions.DEFAULT, "lookups", new LookupLimits(3, 10_000, 5_000, 120));
 
     List<PeerId> found = swarm.run(swarm.lookup(name, hasty), known);
 
@@ -119,9 +120,10 @@ class LookupTest {
   @Test
   void the_number_of_queries_is_limited() {
     Swarm swarm = new Swarm(12, 300);
-    byte[] name = Peers.random(swarm.random).bytes();
+    byte[] name = NumberedPeers.random(swarm.random).bytes();
     KademliaOptions thrifty =
-        Copy.with(KademliaOptions.DEFAULT, "lookups", new LookupLimits(3, 10_000, 60_000, 7));
+        OptionsEditor.with(
+            KademliaOptions.DEFAULT, "lookups", new LookupLimits(3, 10_000, 60_000, 7));
 
     List<PeerId> found =
         swarm.run(

@@ -2,7 +2,7 @@ package dev.parley.libp2p.kad;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.libp2p.sim.Cluster;
+import dev.parley.libp2p.sim.SimSwarm;
 import dev.parley.libp2p.wire.ProtoWriter;
 import java.util.Arrays;
 import java.util.Random;
@@ -12,10 +12,10 @@ import org.junit.jupiter.api.Test;
 /** Frames that are too long, cut off, or no messages: each costs its sender the stream. */
 class MalformedFrameAttackTest {
 
-  private final Cluster cluster = new Cluster(12);
+  private final SimSwarm cluster = new SimSwarm(12);
   private final KadNetwork network = new KadNetwork(cluster).start(3);
-  private final Cluster.Node victim = cluster.node(1);
-  private final Cluster.Node mallory = network.startStranger();
+  private final SimSwarm.Node victim = cluster.node(1);
+  private final SimSwarm.Node mallory = network.startStranger();
   private final RequestStream attack = RequestStream.open(cluster, mallory, victim);
 
   /** Whatever happened, others are answered. */

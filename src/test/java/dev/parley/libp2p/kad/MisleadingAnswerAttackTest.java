@@ -2,7 +2,7 @@ package dev.parley.libp2p.kad;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.libp2p.sim.Cluster;
+import dev.parley.libp2p.sim.SimSwarm;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -10,12 +10,12 @@ import org.junit.jupiter.api.Test;
 /** A proven peer sends others where they should not go: home, or into their own network. */
 class MisleadingAnswerAttackTest {
 
-  private final Cluster cluster =
-      new Cluster(18).withAddresses(MisleadingAnswerAttackTest::address);
+  private final SimSwarm cluster =
+      new SimSwarm(18).withAddresses(MisleadingAnswerAttackTest::address);
   private final KadNetwork network = new KadNetwork(cluster).start(4);
-  private final Cluster.Node victim = cluster.node(1);
-  private final Cluster.Node mallory = network.startStranger();
-  private final Cluster.Node inside = network.startStranger();
+  private final SimSwarm.Node victim = cluster.node(1);
+  private final SimSwarm.Node mallory = network.startStranger();
+  private final SimSwarm.Node inside = network.startStranger();
   private Liar liar;
 
   /** The machine inside stands in a private network. */
@@ -32,7 +32,7 @@ class MisleadingAnswerAttackTest {
   void a_public_peer_cannot_direct_a_node_into_a_private_network() {
     tell(
         Liar.peer(inside.peerId(), inside.address().withoutPeer()),
-        Liar.peer(Peers.random(cluster.random()), Peers.tcp("127.0.0.1", 22)));
+        Liar.peer(NumberedPeers.random(cluster.random()), NumberedPeers.tcp("127.0.0.1", 22)));
 
     network.find(victim, inside.peerId().bytes());
 
@@ -44,7 +44,7 @@ class MisleadingAnswerAttackTest {
   void a_node_that_shares_local_addresses_dials_them() {
     network.with(KademliaOptions.DEFAULT.withShareLocalAddresses(true));
     cluster.start(1);
-    Cluster.Node trusting = cluster.node(6);
+    SimSwarm.Node trusting = cluster.node(6);
     cluster.await(network.enter(trusting));
     tell(Liar.peer(inside.peerId(), inside.address().withoutPeer()));
     cluster.await(trusting.host().connect(mallory.address()));
@@ -57,7 +57,7 @@ class MisleadingAnswerAttackTest {
 
   @Test
   void a_node_does_not_add_itself_from_an_answer() {
-    tell(Liar.peer(victim.peerId(), Peers.everywhere(1)));
+    tell(Liar.peer(victim.peerId(), NumberedPeers.everywhere(1)));
 
     assertThat(network.find(victim, victim.peerId().bytes())).doesNotContain(victim.peerId());
     assertThat(victim.host().addressBook().addresses(victim.peerId())).isEmpty();
@@ -66,10 +66,10 @@ class MisleadingAnswerAttackTest {
   @Test
   void unusable_addresses_are_not_dialled() {
     tell(
-        Liar.peer(Peers.random(cluster.random()), Peers.tcp("0.0.0.0", 4001)),
-        Liar.peer(Peers.random(cluster.random()), Peers.tcp("224.0.0.1", 4001)),
-        Liar.peer(Peers.random(cluster.random()), Peers.tcp("8.8.8.8", 0)),
-        Liar.peer(Peers.random(cluster.random())));
+        Liar.peer(NumberedPeers.random(cluster.random()), NumberedPeers.tcp("0.0.0.0", 4001)),
+        Liar.peer(NumberedPeers.random(cluster.random()), NumberedPeers.tcp("224.0.0.1", 4001)),
+        Liar.peer(NumberedPeers.random(cluster.random()), NumberedPeers.tcp("8.8.8.8", 0)),
+        Liar.peer(NumberedPeers.random(cluster.random())));
     long before = network.kad(victim).stats().ignoredPeers();
 
     network.find(victim, network.anyName());

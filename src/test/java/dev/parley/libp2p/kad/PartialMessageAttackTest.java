@@ -3,7 +3,7 @@ package dev.parley.libp2p.kad;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.libp2p.Stream;
-import dev.parley.libp2p.sim.Cluster;
+import dev.parley.libp2p.sim.SimSwarm;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,15 +15,15 @@ import org.junit.jupiter.api.Test;
 /** Peers send all but the last byte of long messages, on many streams. */
 class PartialMessageAttackTest {
 
-  private final Cluster cluster = new Cluster(12);
+  private final SimSwarm cluster = new SimSwarm(12);
   private final KadNetwork network = new KadNetwork(cluster).start(3);
-  private final Cluster.Node victim = cluster.node(1);
+  private final SimSwarm.Node victim = cluster.node(1);
 
   @Test
   void partial_requests_stay_within_a_budget_and_others_are_answered() {
     List<RequestStream> streams = new ArrayList<>();
     for (int peer = 0; peer < 3; peer++) {
-      Cluster.Node mallory = network.startStranger();
+      SimSwarm.Node mallory = network.startStranger();
       for (int i = 0; i < 20; i++) {
         streams.add(RequestStream.open(cluster, mallory, victim).write(partial(16 << 10)));
       }

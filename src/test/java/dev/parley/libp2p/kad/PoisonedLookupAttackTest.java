@@ -17,15 +17,15 @@ class PoisonedLookupAttackTest {
   private static final int SHARED_BITS = TestSize.of(12, 14);
 
   private final Swarm swarm = new Swarm(21, 400);
-  private final byte[] name = Peers.random(swarm.random).bytes();
+  private final byte[] name = NumberedPeers.random(swarm.random).bytes();
   private final KademliaKey target = KademliaKey.of(name);
 
   @Test
   void peers_that_do_not_exist_cost_time_but_hide_nobody() {
     List<TableEntry> known = new ArrayList<>(known());
     for (int i = 0; i < 3; i++) {
-      PeerId liar = Peers.near(target, 8, swarm.random);
-      swarm.addLiar(liar, Peers.everywhere(5_000 + i), any -> phantoms(20));
+      PeerId liar = NumberedPeers.near(target, 8, swarm.random);
+      swarm.addLiar(liar, NumberedPeers.everywhere(5_000 + i), any -> phantoms(20));
       known.add(swarm.contact(liar));
     }
     Lookup lookup = swarm.lookup(name);
@@ -39,8 +39,8 @@ class PoisonedLookupAttackTest {
 
   @Test
   void a_liar_that_always_knows_a_closer_peer_cannot_prolong_a_lookup() {
-    PeerId liar = Peers.near(target, 8, swarm.random);
-    swarm.addLiar(liar, Peers.everywhere(5_000), any -> phantoms(2_000));
+    PeerId liar = NumberedPeers.near(target, 8, swarm.random);
+    swarm.addLiar(liar, NumberedPeers.everywhere(5_000), any -> phantoms(2_000));
     List<TableEntry> known = new ArrayList<>(known());
     known.add(swarm.contact(liar));
     Lookup lookup = swarm.lookup(name);
@@ -55,8 +55,8 @@ class PoisonedLookupAttackTest {
   void responsive_sybils_of_one_network_get_five_of_the_twenty_slots() {
     List<PeerAddresses> sybils = new ArrayList<>();
     for (int i = 1; i <= 40; i++) {
-      PeerId sybil = Peers.near(target, SHARED_BITS, swarm.random);
-      Multiaddr address = Peers.tcp("198.51.100." + i, 4001);
+      PeerId sybil = NumberedPeers.near(target, SHARED_BITS, swarm.random);
+      Multiaddr address = NumberedPeers.tcp("198.51.100." + i, 4001);
       swarm.addLiar(sybil, address, any -> sybils.subList(0, 20));
       sybils.add(new PeerAddresses(sybil, List.of(address)));
     }
@@ -74,10 +74,10 @@ class PoisonedLookupAttackTest {
   void sybils_are_counted_by_their_real_address_and_not_the_claimed_one() {
     List<PeerAddresses> sybils = new ArrayList<>();
     for (int i = 1; i <= 40; i++) {
-      PeerId sybil = Peers.near(target, SHARED_BITS, swarm.random);
-      Multiaddr real = Peers.tcp("198.51.100." + i, 4001);
+      PeerId sybil = NumberedPeers.near(target, SHARED_BITS, swarm.random);
+      Multiaddr real = NumberedPeers.tcp("198.51.100." + i, 4001);
       swarm.addLiar(sybil, real, any -> sybils.subList(0, 20));
-      sybils.add(new PeerAddresses(sybil, List.of(Peers.everywhere(6_000 + i), real)));
+      sybils.add(new PeerAddresses(sybil, List.of(NumberedPeers.everywhere(6_000 + i), real)));
     }
     List<TableEntry> known = new ArrayList<>(known());
     sybils.subList(0, 3).forEach(sybil -> known.add(swarm.contact(sybil.peer())));
@@ -92,10 +92,12 @@ class PoisonedLookupAttackTest {
   @Test
   void wrong_addresses_that_arrive_first_do_not_hide_a_peer() {
     PeerId victim = swarm.nearest(name).get(0);
-    PeerId liar = Peers.near(target, 8, swarm.random);
-    Multiaddr nowhere = Peers.tcp("203.0.113.5", 9);
+    PeerId liar = NumberedPeers.near(target, 8, swarm.random);
+    Multiaddr nowhere = NumberedPeers.tcp("203.0.113.5", 9);
     swarm.addLiar(
-        liar, Peers.everywhere(5_000), any -> List.of(new PeerAddresses(victim, List.of(nowhere))));
+        liar,
+        NumberedPeers.everywhere(5_000),
+        any -> List.of(new PeerAddresses(victim, List.of(nowhere))));
     List<TableEntry> known = new ArrayList<>();
     known.add(swarm.contact(liar));
     known.addAll(known().subList(18, 20));
@@ -115,8 +117,8 @@ class PoisonedLookupAttackTest {
   private List<PeerAddresses> phantoms(int count) {
     List<PeerAddresses> phantoms = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      PeerId peer = Peers.near(target, 9, swarm.random);
-      phantoms.add(new PeerAddresses(peer, List.of(Peers.everywhere(7_000 + i % 1_000))));
+      PeerId peer = NumberedPeers.near(target, 9, swarm.random);
+      phantoms.add(new PeerAddresses(peer, List.of(NumberedPeers.everywhere(7_000 + i % 1_000))));
     }
     return phantoms;
   }

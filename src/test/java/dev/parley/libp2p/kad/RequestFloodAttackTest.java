@@ -2,8 +2,8 @@ package dev.parley.libp2p.kad;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
-import dev.parley.libp2p.sim.Cluster;
+import dev.parley.OptionsEditor;
+import dev.parley.libp2p.sim.SimSwarm;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -15,13 +15,13 @@ class RequestFloodAttackTest {
 
   private static final RequestRate RATE = KademliaOptions.DEFAULT.requests();
 
-  private final Cluster cluster = new Cluster(13);
+  private final SimSwarm cluster = new SimSwarm(13);
   private final KadNetwork network = new KadNetwork(cluster);
 
   @Test
   void ten_thousand_requests_on_one_stream_get_a_burst_of_answers() {
     network.start(3);
-    Cluster.Node victim = cluster.node(1);
+    SimSwarm.Node victim = cluster.node(1);
     RequestStream attack = RequestStream.open(cluster, network.startStranger(), victim);
     long before = answers(victim);
     KademliaMessage request = KademliaMessage.findNode(network.anyName());
@@ -38,8 +38,8 @@ class RequestFloodAttackTest {
   @Test
   void many_streams_share_one_rate_limit() {
     network.start(3);
-    Cluster.Node victim = cluster.node(1);
-    Cluster.Node mallory = network.startStranger();
+    SimSwarm.Node victim = cluster.node(1);
+    SimSwarm.Node mallory = network.startStranger();
     long before = answers(victim);
     for (int i = 0; i < 1_000; i++) {
       RequestStream attack = RequestStream.open(cluster, mallory, victim);
@@ -56,8 +56,8 @@ class RequestFloodAttackTest {
   @Test
   void streams_per_peer_are_limited() {
     network.start(3);
-    Cluster.Node victim = cluster.node(1);
-    Cluster.Node mallory = network.startStranger();
+    SimSwarm.Node victim = cluster.node(1);
+    SimSwarm.Node mallory = network.startStranger();
     List<RequestStream> attacks = new ArrayList<>();
     for (int i = 0; i < 60; i++) {
       attacks.add(RequestStream.open(cluster, mallory, victim));
@@ -73,8 +73,8 @@ class RequestFloodAttackTest {
   @Test
   void many_peer_ids_together_stay_within_the_total_limit() {
     RequestRate low = new RequestRate(20, 100, 150);
-    network.with(Copy.with(KademliaOptions.DEFAULT, "requests", low)).start(3);
-    Cluster.Node victim = cluster.node(1);
+    network.with(OptionsEditor.with(KademliaOptions.DEFAULT, "requests", low)).start(3);
+    SimSwarm.Node victim = cluster.node(1);
     List<RequestStream> attacks = new ArrayList<>();
     for (int i = 0; i < 10; i++) {
       attacks.add(RequestStream.open(cluster, network.startStranger(), victim));
@@ -95,8 +95,8 @@ class RequestFloodAttackTest {
   @Test
   void no_answers_are_built_for_a_peer_that_does_not_read() {
     RequestRate generous = new RequestRate(1_000_000, 1_000_000, 1_000_000);
-    network.with(Copy.with(KademliaOptions.DEFAULT, "requests", generous)).start(25);
-    Cluster.Node victim = cluster.node(1);
+    network.with(OptionsEditor.with(KademliaOptions.DEFAULT, "requests", generous)).start(25);
+    SimSwarm.Node victim = cluster.node(1);
     RequestStream attack = RequestStream.open(cluster, network.startStranger(), victim);
     attack.stream.pause();
     long before = network.kad(victim).stats().sentBytes();
@@ -112,7 +112,7 @@ class RequestFloodAttackTest {
     assertThat(attack.closed).isTrue();
   }
 
-  private long answers(Cluster.Node node) {
+  private long answers(SimSwarm.Node node) {
     return network.kad(node).stats().answers();
   }
 }

@@ -2,7 +2,7 @@ package dev.parley.libp2p.kad;
 
 import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.request.FramedStream;
-import dev.parley.libp2p.sim.Cluster;
+import dev.parley.libp2p.sim.SimSwarm;
 import dev.parley.libp2p.wire.ProtoWriter;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ final class RequestStream {
         .handler(answer -> answers.add(KademliaMessage.decode(answer.getBytes())));
   }
 
-  static RequestStream open(Cluster cluster, Cluster.Node from, Cluster.Node to) {
+  static RequestStream open(SimSwarm cluster, SimSwarm.Node from, SimSwarm.Node to) {
     String protocol = KademliaOptions.DEFAULT.protocol();
     cluster.await(from.host().connect(to.address()));
     return new RequestStream(cluster.await(from.host().open(to.peerId(), protocol)));

@@ -2,7 +2,7 @@ package dev.parley.libp2p.kad;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.libp2p.address.IpNetwork;
 import dev.parley.libp2p.kad.RoutingTable.Place;
 import dev.parley.libp2p.keys.PeerId;
@@ -22,19 +22,21 @@ class RoutingTableTest {
   private static final int K = 4;
 
   private final Random random = new Random(7);
-  private final KademliaKey self = KademliaKey.of(Peers.random(random));
+  private final KademliaKey self = KademliaKey.of(NumberedPeers.random(random));
   private final RoutingTable table = table(self);
 
   private static RoutingTable table(KademliaKey self) {
     return new RoutingTable(
-        self, K, Copy.with(IpLimits.DEFAULT, "perBucket", 2, "perTable", 5, "perLookup", 5));
+        self,
+        K,
+        OptionsEditor.with(IpLimits.DEFAULT, "perBucket", 2, "perTable", 5, "perLookup", 5));
   }
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
   void the_table_behaves_like_a_simple_reference_list(long seed) {
     Random random = new Random(seed);
-    KademliaKey self = KademliaKey.of(Peers.random(random));
+    KademliaKey self = KademliaKey.of(NumberedPeers.random(random));
     RoutingTable table = table(self);
     Map<PeerId, TableEntry> model = new LinkedHashMap<>();
     for (long now = 1; now < 3_000; now++) {
@@ -42,7 +44,7 @@ class RoutingTableTest {
       TableEntry any = all.isEmpty() ? null : all.get(random.nextInt(all.size()));
       int choice = any == null ? 0 : random.nextInt(10);
       if (choice < 6) {
-        TableEntry newcomer = contact(Peers.random(random), where(random.nextInt(40)), now);
+        TableEntry newcomer = contact(NumberedPeers.random(random), where(random.nextInt(40)), now);
         TableEntry evicted = evicted(self, model, newcomer);
         if (table.add(newcomer, now)) {
           if (evicted != null) {
@@ -91,7 +93,7 @@ class RoutingTableTest {
           int limit = of instanceof Integer ? K : of instanceof String ? 2 : 5;
           assertThat(count).isLessThanOrEqualTo(limit);
         });
-    KademliaKey target = KademliaKey.of(Peers.random(random));
+    KademliaKey target = KademliaKey.of(NumberedPeers.random(random));
     List<TableEntry> nearest = new ArrayList<>(model.values());
     nearest.removeIf(TableEntry::isSuspect);
     nearest.sort((left, right) -> target.compareDistances(left.key, right.key));
@@ -152,7 +154,7 @@ class RoutingTableTest {
 
   @Test
   void this_node_is_never_in_its_own_table() {
-    PeerId me = Peers.random(random);
+    PeerId me = NumberedPeers.random(random);
     RoutingTable own = table(KademliaKey.of(me));
 
     assertThat(own.add(contact(me, null, 1), 1)).isFalse();
@@ -191,9 +193,9 @@ class RoutingTableTest {
   }
 
   private TableEntry inBucket(int index, IpNetwork where) {
-    PeerId peer = Peers.random(random);
+    PeerId peer = NumberedPeers.random(random);
     while (self.sharedPrefix(KademliaKey.of(peer)) != index) {
-      peer = Peers.random(random);
+      peer = NumberedPeers.random(random);
     }
     return contact(peer, where, 1);
   }

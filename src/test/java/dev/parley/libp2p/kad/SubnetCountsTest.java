@@ -2,7 +2,7 @@ package dev.parley.libp2p.kad;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.libp2p.address.IpNetwork;
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.peers.Reach;
@@ -32,7 +32,7 @@ class SubnetCountsTest {
   @Test
   void a_shorter_prefix_makes_larger_subnets() {
     SubnetCounts large =
-        new SubnetCounts(Copy.with(IpLimits.DEFAULT, "ip4Prefix", 16, "ip6Prefix", 32));
+        new SubnetCounts(OptionsEditor.with(IpLimits.DEFAULT, "ip4Prefix", 16, "ip6Prefix", 32));
 
     assertThat(large.of(Multiaddr.parse("/ip4/198.51.100.1/tcp/1")))
         .isEqualTo(large.of(Multiaddr.parse("/ip4/198.51.7.1/tcp/1")));

@@ -41,7 +41,7 @@ final class Swarm {
     loop = time.loop();
     random = new Random(seed);
     for (int i = 0; i < size; i++) {
-      add(Peers.random(random), Peers.everywhere(i));
+      add(NumberedPeers.random(random), NumberedPeers.everywhere(i));
     }
     List<TableEntry> everyone = new ArrayList<>(contacts(peers));
     for (PeerId peer : peers) {

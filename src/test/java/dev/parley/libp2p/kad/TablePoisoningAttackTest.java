@@ -3,7 +3,7 @@ package dev.parley.libp2p.kad;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.libp2p.keys.PeerId;
-import dev.parley.libp2p.sim.Cluster;
+import dev.parley.libp2p.sim.SimSwarm;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -13,9 +13,10 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class TablePoisoningAttackTest {
 
-  private final Cluster cluster = new Cluster(16).withAddresses(TablePoisoningAttackTest::address);
+  private final SimSwarm cluster =
+      new SimSwarm(16).withAddresses(TablePoisoningAttackTest::address);
   private final KadNetwork network = new KadNetwork(cluster).start(30);
-  private final Cluster.Node victim = cluster.node(1);
+  private final SimSwarm.Node victim = cluster.node(1);
 
   /** The 32nd machine, the second stranger, stands in a private network. */
   private static String address(int index) {
@@ -24,7 +25,7 @@ class TablePoisoningAttackTest {
 
   @Test
   void invented_peers_enter_no_table_and_hide_nobody() {
-    Cluster.Node mallory = network.startStranger();
+    SimSwarm.Node mallory = network.startStranger();
     Liar.answering(mallory, request -> Liar.telling(phantoms(request.key())));
     meet(mallory);
 
@@ -38,14 +39,14 @@ class TablePoisoningAttackTest {
       truth.remove(mallory.peerId());
       assertThat(found.subList(0, 18)).isEqualTo(truth.subList(0, 18));
     }
-    for (Cluster.Node node : cluster.nodes().subList(0, 30)) {
+    for (SimSwarm.Node node : cluster.nodes().subList(0, 30)) {
       assertThat(network.kad(node).tableSize()).isLessThanOrEqualTo(30);
     }
   }
 
   @Test
   void second_hand_addresses_expire_within_minutes() {
-    Cluster.Node mallory = network.startStranger();
+    SimSwarm.Node mallory = network.startStranger();
     Liar.answering(mallory, request -> Liar.telling(phantoms(request.key())));
     meet(mallory);
     for (int i = 0; i < 20; i++) {
@@ -59,13 +60,13 @@ class TablePoisoningAttackTest {
 
   @Test
   void peers_that_claim_the_addresses_of_others_do_not_replace_them() {
-    Cluster.Node mallory = network.startStranger();
+    SimSwarm.Node mallory = network.startStranger();
     Liar.answering(
         mallory,
         request -> {
           List<KademliaMessage.Peer> stolen = new ArrayList<>();
           for (int i = 0; i < 20; i++) {
-            PeerId fake = Peers.near(KademliaKey.of(request.key()), 6, cluster.random());
+            PeerId fake = NumberedPeers.near(KademliaKey.of(request.key()), 6, cluster.random());
             stolen.add(Liar.peer(fake, cluster.node(i + 5).address().withoutPeer()));
           }
           return Liar.telling(stolen);
@@ -79,24 +80,25 @@ class TablePoisoningAttackTest {
 
     assertThat(network.kad(victim).peers()).containsAll(before);
     for (PeerAddresses peer : network.kad(victim).peers()) {
-      assertThat(cluster.nodes()).extracting(Cluster.Node::peerId).contains(peer.peer());
+      assertThat(cluster.nodes()).extracting(SimSwarm.Node::peerId).contains(peer.peer());
     }
   }
 
   @Test
   void a_peer_whose_address_liars_misuse_is_still_reached() {
-    Cluster.Node mallory = network.startStranger();
-    Cluster.Node honest = cluster.node(9);
+    SimSwarm.Node mallory = network.startStranger();
+    SimSwarm.Node honest = cluster.node(9);
     Liar.answering(
         mallory,
         request -> {
-          PeerId fake = Peers.near(KademliaKey.of(request.key()), 8, cluster.random());
+          PeerId fake = NumberedPeers.near(KademliaKey.of(request.key()), 8, cluster.random());
           return Liar.telling(List.of(Liar.peer(fake, honest.address().withoutPeer())));
         });
     meet(mallory);
     for (int i = 0; i < 5; i++) {
       network.find(
-          victim, Peers.near(KademliaKey.of(mallory.peerId()), 7, cluster.random()).bytes());
+          victim,
+          NumberedPeers.near(KademliaKey.of(mallory.peerId()), 7, cluster.random()).bytes());
     }
     assertThat(victim.host().stats().dialsFailed()).isPositive();
     victim.host().disconnect(honest.peerId(), "test");
@@ -107,7 +109,7 @@ class TablePoisoningAttackTest {
     assertThat(victim.host().connection(honest.peerId())).isNotNull();
   }
 
-  private void meet(Cluster.Node mallory) {
+  private void meet(SimSwarm.Node mallory) {
     cluster.await(victim.host().connect(mallory.address()));
     cluster.run(3_000);
     assertThat(network.kad(victim).peers())
@@ -119,8 +121,8 @@ class TablePoisoningAttackTest {
   private List<KademliaMessage.Peer> phantoms(byte[] name) {
     List<KademliaMessage.Peer> phantoms = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
-      PeerId phantom = Peers.near(KademliaKey.of(name), 7, cluster.random());
-      phantoms.add(Liar.peer(phantom, Peers.tcp("203.0.113." + i, 4001 + i)));
+      PeerId phantom = NumberedPeers.near(KademliaKey.of(name), 7, cluster.random());
+      phantoms.add(Liar.peer(phantom, NumberedPeers.tcp("203.0.113." + i, 4001 + i)));
     }
     return phantoms;
   }

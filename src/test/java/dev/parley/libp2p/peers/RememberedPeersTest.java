@@ -6,7 +6,7 @@ import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.peers.PeersFile.Entry;
-import dev.parley.libp2p.sim.Cluster;
+import dev.parley.libp2p.sim.SimSwarm;
 import io.vertx.core.Future;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ class RememberedPeersTest {
 
   @TempDir Path directory;
 
-  private final Cluster cluster = new Cluster(1).start(1 + NEIGHBOURS);
+  private final SimSwarm cluster = new SimSwarm(1).start(1 + NEIGHBOURS);
   private PeersFile file;
 
   @BeforeEach

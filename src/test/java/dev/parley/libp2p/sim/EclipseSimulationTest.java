@@ -2,7 +2,7 @@ package dev.parley.libp2p.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.TestSize;
 import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.StreamLimits;
@@ -34,15 +34,16 @@ class EclipseSimulationTest {
   private static final int SYBILS = HONEST;
   private static final int VICTIM = 0;
 
-  private final List<Cluster.Node> sybils = new ArrayList<>();
+  private final List<SimSwarm.Node> sybils = new ArrayList<>();
 
   @Test
   void a_host_surrounded_by_silent_sybils_still_gets_every_message_in_time() {
-    Cluster cluster =
-        new Cluster(41, SimOptions.DEFAULT.withLatency(Latency.fixed(50)))
+    SimSwarm cluster =
+        new SimSwarm(41, SimOptions.DEFAULT.withLatency(Latency.fixed(50)))
             .withAddresses(index -> address(index, 10));
     GossipWorld world =
-        new GossipWorld(cluster, Copy.with(GossipOptions.ANONYMOUS, "mesh", GossipWorld.DEGREE_8))
+        new GossipWorld(
+                cluster, OptionsEditor.with(GossipOptions.ANONYMOUS, "mesh", GossipWorld.DEGREE_8))
             .withSilent(index -> index >= HONEST);
     cluster.start(HONEST).connectRandomly(12).run(10_000);
     startSybils(cluster);
@@ -63,8 +64,8 @@ class EclipseSimulationTest {
 
   @Test
   void a_new_host_finds_the_honest_peers_among_as_many_sybils_of_one_network() {
-    Cluster cluster =
-        new Cluster(42, SimOptions.DEFAULT.withLatency(Latency.around(50, 0.5)))
+    SimSwarm cluster =
+        new SimSwarm(42, SimOptions.DEFAULT.withLatency(Latency.around(50, 0.5)))
             .withAddresses(index -> address(index, 1));
     KademliaWorld world = new KademliaWorld(cluster, KademliaOptions.DEFAULT);
     cluster.onStart(world::start).start(HONEST);
@@ -72,7 +73,7 @@ class EclipseSimulationTest {
 
     cluster.onStart(this::lie);
     startSybils(cluster);
-    for (Cluster.Node sybil : sybils) {
+    for (SimSwarm.Node sybil : sybils) {
       IntStream.range(0, 40)
           .map(i -> cluster.random().nextInt(HONEST))
           .forEach(honest -> cluster.connect(sybil, cluster.node(honest)));
@@ -100,24 +101,26 @@ class EclipseSimulationTest {
     assertThat(found).isGreaterThanOrEqualTo(0.98);
   }
 
-  private void startSybils(Cluster cluster) {
+  private void startSybils(SimSwarm cluster) {
     cluster.start(SYBILS);
     sybils.addAll(cluster.nodes().subList(HONEST, HONEST + SYBILS));
   }
 
   private Set<PeerId> names() {
-    return sybils.stream().map(Cluster.Node::peerId).collect(Collectors.toCollection(TreeSet::new));
+    return sybils.stream()
+        .map(SimSwarm.Node::peerId)
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   /** Honest hosts live anywhere, sybils so many at each address of one small network. */
   private static String address(int index, int perAddress) {
     return index < HONEST
-        ? Cluster.scattered(index)
+        ? SimSwarm.scattered(index)
         : "198.51.100." + (1 + (index - HONEST) / perAddress);
   }
 
   /** Answers every question with random sybils, each said to be near. */
-  private void lie(Cluster.Node node) {
+  private void lie(SimSwarm.Node node) {
     node.host()
         .handle(
             KademliaOptions.DEFAULT.protocol(),
@@ -130,7 +133,7 @@ class EclipseSimulationTest {
     frames.handler(
         question -> {
           ProtoWriter answer = new ProtoWriter().number(1, 4);
-          List<Cluster.Node> some = new ArrayList<>(sybils);
+          List<SimSwarm.Node> some = new ArrayList<>(sybils);
           Collections.shuffle(some, random);
           some.stream()
               .limit(20)

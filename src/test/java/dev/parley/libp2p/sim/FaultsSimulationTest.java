@@ -2,8 +2,8 @@ package dev.parley.libp2p.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
 import dev.parley.Fuzz;
+import dev.parley.OptionsEditor;
 import dev.parley.TestSize;
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.gossipsub.GossipOptions;
@@ -22,9 +22,9 @@ class FaultsSimulationTest {
   private static final long FAULTS_MILLIS = 300_000;
   private static final long CALM_MILLIS = 300_000;
   private static final KademliaOptions KADEMLIA =
-      Copy.with(KademliaOptions.DEFAULT, "refreshMillis", 60_000);
+      OptionsEditor.with(KademliaOptions.DEFAULT, "refreshMillis", 60_000);
   private static final GossipOptions GOSSIP =
-      Copy.with(GossipOptions.ANONYMOUS, "mesh", GossipWorld.DEGREE_8);
+      OptionsEditor.with(GossipOptions.ANONYMOUS, "mesh", GossipWorld.DEGREE_8);
 
   @Test
   void after_faults_of_all_kinds_every_message_reaches_every_host() {
@@ -40,23 +40,23 @@ class FaultsSimulationTest {
   private static final class Run {
 
     private final long seed;
-    private final Cluster cluster;
+    private final SimSwarm cluster;
     private final KademliaWorld kademlia;
     private final GossipWorld gossip;
     private final Random chance;
 
     private Run(long seed) {
       this.seed = seed;
-      cluster = new Cluster(seed, SimOptions.DEFAULT.withLatency(Latency.around(50, 0.6)));
+      cluster = new SimSwarm(seed, SimOptions.DEFAULT.withLatency(Latency.around(50, 0.6)));
       kademlia = new KademliaWorld(cluster, KADEMLIA);
       gossip = new GossipWorld(cluster, GOSSIP, this::enter);
       chance = cluster.random();
       cluster.start(HOSTS);
     }
 
-    private void enter(Cluster.Node node) {
+    private void enter(SimSwarm.Node node) {
       List<Multiaddr> seeds =
-          cluster.nodes().stream().limit(SEEDS).map(Cluster.Node::address).toList();
+          cluster.nodes().stream().limit(SEEDS).map(SimSwarm.Node::address).toList();
       kademlia.start(node).bootstrap(seeds);
     }
 
@@ -80,7 +80,7 @@ class FaultsSimulationTest {
     }
 
     private void fault() {
-      Cluster.Node node = cluster.node(chance.nextInt(HOSTS));
+      SimSwarm.Node node = cluster.node(chance.nextInt(HOSTS));
       switch (chance.nextInt(6)) {
         case 0, 1 -> turnOffOrOn(node);
         case 2 -> divide();
@@ -90,7 +90,7 @@ class FaultsSimulationTest {
       }
     }
 
-    private void turnOffOrOn(Cluster.Node node) {
+    private void turnOffOrOn(SimSwarm.Node node) {
       if (!node.isUp()) {
         cluster.restart(node);
       } else if (cluster.up().size() > HOSTS / 2) {
@@ -102,7 +102,7 @@ class FaultsSimulationTest {
       int size = 1 + chance.nextInt(HOSTS - 1);
       cluster
           .network()
-          .partition(cluster.nodes().stream().limit(size).map(Cluster.Node::ip).toList());
+          .partition(cluster.nodes().stream().limit(size).map(SimSwarm.Node::ip).toList());
     }
 
     private SimOptions weather() {

@@ -2,7 +2,7 @@ package dev.parley.libp2p.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.TestSize;
 import dev.parley.libp2p.gossipsub.GossipOptions;
 import dev.parley.libp2p.keys.PeerId;
@@ -32,7 +32,7 @@ class GossipSimulationTest {
   private static final SimOptions INTERNET =
       SimOptions.DEFAULT.withLatency(Latency.around(50, 0.6)).withLoss(0.01);
   private static final GossipOptions OPTIONS =
-      Copy.with(GossipOptions.ANONYMOUS, "mesh", GossipWorld.DEGREE_8);
+      OptionsEditor.with(GossipOptions.ANONYMOUS, "mesh", GossipWorld.DEGREE_8);
 
   /** Until every host has a mesh. */
   private static final long WARM_UP_MILLIS = 10_000;
@@ -42,7 +42,7 @@ class GossipSimulationTest {
 
   private static final IntPredicate EVERY_FIFTH = index -> index % 5 == 4;
 
-  private Cluster cluster;
+  private SimSwarm cluster;
   private long began;
 
   @BeforeEach
@@ -149,14 +149,14 @@ class GossipSimulationTest {
   private void churn(int seconds) {
     GossipWorld world = world(7, INTERNET, 150, 16);
     long[] settledSince = new long[cluster.size()];
-    ArrayDeque<Cluster.Node> down = new ArrayDeque<>();
+    ArrayDeque<SimSwarm.Node> down = new ArrayDeque<>();
     for (int second = 0; second < seconds; second++) {
-      Cluster.Node victim = cluster.node(world.anyone());
+      SimSwarm.Node victim = cluster.node(world.anyone());
       cluster.crash(victim);
       world.deliveries().excuse(victim.index(), cluster.time().now() - COOL_DOWN_MILLIS);
       down.add(victim);
       if (down.size() > 15) {
-        Cluster.Node back = down.poll();
+        SimSwarm.Node back = down.poll();
         settledSince[back.index()] = cluster.time().now() + WARM_UP_MILLIS;
         cluster.restart(back);
         IntStream.range(0, 8).forEach(i -> cluster.connect(back, cluster.node(world.anyone())));
@@ -181,7 +181,7 @@ class GossipSimulationTest {
   void a_partitioned_network_works_in_each_part_and_merges_when_it_heals() {
     GossipWorld world = world(8, LINKS_OF_50_MILLIS, 100, 16);
     IntPredicate left = index -> index < 50;
-    List<String> leftIps = cluster.nodes().stream().limit(50).map(Cluster.Node::ip).toList();
+    List<String> leftIps = cluster.nodes().stream().limit(50).map(SimSwarm.Node::ip).toList();
     cluster.network().partition(leftIps);
     cluster.run(90_000);
     for (int i = 0; i < 20; i++) {
@@ -246,7 +246,7 @@ class GossipSimulationTest {
 
   private GossipWorld world(
       long seed, SimOptions network, int hosts, int degree, UnaryOperator<GossipWorld> special) {
-    cluster = new Cluster(seed, network);
+    cluster = new SimSwarm(seed, network);
     GossipWorld world = special.apply(new GossipWorld(cluster, OPTIONS));
     cluster.start(hosts).connectRandomly(degree).run(WARM_UP_MILLIS);
     return world;

@@ -31,7 +31,7 @@ final class GossipWorld {
   private static final byte VALID = 1;
   private static final byte INVALID = 2;
 
-  private final Cluster cluster;
+  private final SimSwarm cluster;
   private final GossipOptions options;
   private Deliveries deliveries = new Deliveries();
   private int forgotten;
@@ -43,14 +43,14 @@ final class GossipWorld {
   private IntPredicate lying = index -> false;
   private int invalidSeen;
 
-  GossipWorld(Cluster cluster, GossipOptions options) {
+  GossipWorld(SimSwarm cluster, GossipOptions options) {
     this(cluster, options, node -> {});
   }
 
   /**
    * @param before what is started on each host before pubsub
    */
-  GossipWorld(Cluster cluster, GossipOptions options, Consumer<Cluster.Node> before) {
+  GossipWorld(SimSwarm cluster, GossipOptions options, Consumer<SimSwarm.Node> before) {
     this.cluster =
         cluster.onStart(
             node -> {
@@ -78,7 +78,7 @@ final class GossipWorld {
     return this;
   }
 
-  private void started(Cluster.Node node) {
+  private void started(SimSwarm.Node node) {
     PubSub pubSub = GossipSub.start(seam.apply(node.host()), options);
     Topic topic = pubSub.join(TOPIC);
     topic.validator(judgement(node.index()));

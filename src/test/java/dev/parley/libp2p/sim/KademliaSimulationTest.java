@@ -53,7 +53,7 @@ class KademliaSimulationTest {
   }
 
   private static void discovery(int hosts, ConnectionLimits limits) {
-    Cluster cluster = new Cluster(21, INTERNET).withOptions(host -> host.withLimits(limits));
+    SimSwarm cluster = new SimSwarm(21, INTERNET).withOptions(host -> host.withLimits(limits));
     KademliaWorld world = new KademliaWorld(cluster, KademliaOptions.DEFAULT);
     cluster.onStart(world::start).start(hosts);
     world.enterThroughTheFirst(50);
@@ -68,7 +68,7 @@ class KademliaSimulationTest {
   @Test
   void hosts_reconnect_from_their_peers_files_when_the_bootstrap_host_is_gone(
       @TempDir Path directory) {
-    Cluster cluster = new Cluster(22, INTERNET);
+    SimSwarm cluster = new SimSwarm(22, INTERNET);
     KademliaWorld world = new KademliaWorld(cluster, KademliaOptions.DEFAULT);
     cluster
         .onStart(

@@ -20,16 +20,16 @@ final class KademliaWorld {
 
   private static final int K = 20;
 
-  private final Cluster cluster;
+  private final SimSwarm cluster;
   private final KademliaOptions options;
   private final TreeMap<Integer, Kademlia> nodes = new TreeMap<>();
 
-  KademliaWorld(Cluster cluster, KademliaOptions options) {
+  KademliaWorld(SimSwarm cluster, KademliaOptions options) {
     this.cluster = cluster;
     this.options = options;
   }
 
-  Kademlia start(Cluster.Node node) {
+  Kademlia start(SimSwarm.Node node) {
     Kademlia kademlia = Kademlia.start(node.host(), options);
     nodes.put(node.index(), kademlia);
     return kademlia;
@@ -68,7 +68,7 @@ final class KademliaWorld {
     for (int i = 0; i < lookups; i++) {
       byte[] name = new byte[34];
       cluster.random().nextBytes(name);
-      Cluster.Node asking = anyone(firstAsking);
+      SimSwarm.Node asking = anyone(firstAsking);
       List<PeerId> truth = nearest(name, nearest, asking);
       List<PeerId> answer =
           cluster.await(nodes.get(asking.index()).closest(name)).stream()
@@ -89,8 +89,8 @@ final class KademliaWorld {
   double found(int lookups, int firstAsking) {
     int found = 0;
     for (int i = 0; i < lookups; i++) {
-      Cluster.Node asking = anyone(firstAsking);
-      Cluster.Node wanted = anyone(0);
+      SimSwarm.Node asking = anyone(firstAsking);
+      SimSwarm.Node wanted = anyone(0);
       if (asking != wanted) {
         Future<PeerAddresses> find = nodes.get(asking.index()).find(wanted.peerId());
         cluster.until("a lookup ends", 120_000, find::isComplete);
@@ -103,21 +103,21 @@ final class KademliaWorld {
     return (double) found / lookups;
   }
 
-  private Cluster.Node anyone(int first) {
-    List<Cluster.Node> some = members().stream().filter(node -> node.index() >= first).toList();
+  private SimSwarm.Node anyone(int first) {
+    List<SimSwarm.Node> some = members().stream().filter(node -> node.index() >= first).toList();
     return some.get(cluster.random().nextInt(some.size()));
   }
 
   /** The hosts that are up and take part honestly. */
-  private List<Cluster.Node> members() {
+  private List<SimSwarm.Node> members() {
     return cluster.up().stream().filter(node -> nodes.containsKey(node.index())).toList();
   }
 
-  private List<PeerId> nearest(byte[] name, int count, Cluster.Node asking) {
+  private List<PeerId> nearest(byte[] name, int count, SimSwarm.Node asking) {
     byte[] target = hash(name);
     return members().stream()
         .filter(node -> node != asking)
-        .map(Cluster.Node::peerId)
+        .map(SimSwarm.Node::peerId)
         .sorted(Comparator.comparing(peer -> distance(target, peer), Arrays::compareUnsigned))
         .limit(count)
         .toList();
@@ -148,7 +148,7 @@ final class KademliaWorld {
     long failed = 0;
     long lookups = 0;
     long connections = 0;
-    for (Cluster.Node node : members()) {
+    for (SimSwarm.Node node : members()) {
       KademliaStats stats = node(node.index()).stats();
       queries += stats.queries();
       failed += stats.failedQueries();

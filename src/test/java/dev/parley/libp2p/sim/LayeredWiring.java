@@ -1,6 +1,6 @@
 package dev.parley.libp2p.sim;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.keys.KeyType;
@@ -136,7 +136,8 @@ record LayeredWiring(Wiring wiring, Layer layer) implements Wiring {
           link,
           initiator,
           loop,
-          Copy.with(YamuxOptions.DEFAULT, "pingIntervalMillis", 0, "pingTimeoutMillis", 0));
+          OptionsEditor.with(
+              YamuxOptions.DEFAULT, "pingIntervalMillis", 0, "pingTimeoutMillis", 0));
     }
   }
 }

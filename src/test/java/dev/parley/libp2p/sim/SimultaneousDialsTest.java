@@ -22,7 +22,7 @@ class SimultaneousDialsTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
   void all_pairs_settle_on_one_connection_each(long seed) {
-    Cluster cluster = start(seed, SimOptions.DEFAULT.withLatency(Latency.between(20, 120)));
+    SimSwarm cluster = start(seed, SimOptions.DEFAULT.withLatency(Latency.between(20, 120)));
     List<Future<Connection>> dials = dialAll(cluster);
     cluster.until("all dials end", 60_000, () -> dials.stream().allMatch(Future::isComplete));
     assertThat(dials).allMatch(Future::succeeded);
@@ -42,11 +42,11 @@ class SimultaneousDialsTest {
   @ParameterizedTest
   @ValueSource(longs = {4, 5})
   void streams_that_are_opened_meanwhile_survive(long seed) {
-    Cluster cluster = start(seed, SimOptions.DEFAULT.withLatency(Latency.between(20, 120)));
+    SimSwarm cluster = start(seed, SimOptions.DEFAULT.withLatency(Latency.between(20, 120)));
     int[] answers = {0};
     List<Throwable> failures = new ArrayList<>();
-    for (Cluster.Node from : cluster.nodes()) {
-      for (Cluster.Node to : cluster.nodes()) {
+    for (SimSwarm.Node from : cluster.nodes()) {
+      for (SimSwarm.Node to : cluster.nodes()) {
         if (from == to) {
           continue;
         }
@@ -69,8 +69,8 @@ class SimultaneousDialsTest {
     stream.endHandler(end -> stream.end());
   }
 
-  private static Cluster start(long seed, SimOptions network) {
-    return new Cluster(seed, network)
+  private static SimSwarm start(long seed, SimOptions network) {
+    return new SimSwarm(seed, network)
         .onStart(
             node ->
                 node.host()
@@ -86,10 +86,10 @@ class SimultaneousDialsTest {
         .start(HOSTS);
   }
 
-  private static List<Future<Connection>> dialAll(Cluster cluster) {
+  private static List<Future<Connection>> dialAll(SimSwarm cluster) {
     List<Future<Connection>> dials = new ArrayList<>();
-    for (Cluster.Node from : cluster.nodes()) {
-      for (Cluster.Node to : cluster.nodes()) {
+    for (SimSwarm.Node from : cluster.nodes()) {
+      for (SimSwarm.Node to : cluster.nodes()) {
         if (from != to) {
           dials.add(cluster.connect(from, to));
         }
@@ -102,7 +102,7 @@ class SimultaneousDialsTest {
     return HOSTS * (HOSTS - 1) / 2;
   }
 
-  private static int connections(Cluster cluster) {
+  private static int connections(SimSwarm cluster) {
     return cluster.nodes().stream().mapToInt(node -> node.host().connections().size()).sum() / 2;
   }
 }

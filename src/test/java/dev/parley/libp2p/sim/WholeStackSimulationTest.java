@@ -2,7 +2,7 @@ package dev.parley.libp2p.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.TestSize;
 import dev.parley.libp2p.gossipsub.GossipOptions;
 import dev.parley.libp2p.kad.KademliaOptions;
@@ -28,9 +28,9 @@ class WholeStackSimulationTest {
   }
 
   private static String run(long seed) {
-    Cluster cluster = new Cluster(seed, POOR).withNoise();
+    SimSwarm cluster = new SimSwarm(seed, POOR).withNoise();
     KademliaWorld kademlia = new KademliaWorld(cluster, KademliaOptions.DEFAULT);
-    GossipOptions signed = Copy.with(GossipOptions.DEFAULT, "mesh", GossipWorld.DEGREE_8);
+    GossipOptions signed = OptionsEditor.with(GossipOptions.DEFAULT, "mesh", GossipWorld.DEGREE_8);
     GossipWorld gossip = new GossipWorld(cluster, signed, kademlia::start);
     cluster.start(HOSTS);
     kademlia.enterThroughTheFirst(200);
@@ -49,7 +49,7 @@ class WholeStackSimulationTest {
   }
 
   /** A fifth of the hosts is switched off and on again. */
-  private static void churn(Cluster cluster, KademliaWorld kademlia) {
+  private static void churn(SimSwarm cluster, KademliaWorld kademlia) {
     cluster.nodes().stream().filter(node -> node.index() % 5 == 3).forEach(cluster::crash);
     cluster.run(30_000);
     cluster.nodes().stream()

@@ -1,6 +1,6 @@
 package dev.parley.libp2p.yamux;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.libp2p.LinkPair;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.sim.SimOptions;
@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 final class Sessions {
 
   static final YamuxOptions QUIET =
-      Copy.with(YamuxOptions.DEFAULT, "pingIntervalMillis", 0, "pingTimeoutMillis", 0);
+      OptionsEditor.with(YamuxOptions.DEFAULT, "pingIntervalMillis", 0, "pingTimeoutMillis", 0);
 
   final LinkPair pair;
   final Loop loop;

@@ -9,7 +9,7 @@ import dev.parley.node.files.FakeLiveness;
 import dev.parley.node.files.FileDirectory;
 import dev.parley.node.files.FileStore;
 import dev.parley.node.files.SampleFile;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.protocol.records.Pieces;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,9 +24,9 @@ import org.junit.jupiter.api.io.TempDir;
 class AttachmentsBackupTest {
 
   private final FakeLiveness records = new FakeLiveness();
-  private final SampleFile small = records.add(SampleFile.of(Records.user(1), 1_000, 1));
+  private final SampleFile small = records.add(SampleFile.of(RecordFactory.user(1), 1_000, 1));
   private final SampleFile large =
-      records.add(SampleFile.of(Records.user(1), SampleFile.THREE_PIECES, 2));
+      records.add(SampleFile.of(RecordFactory.user(1), SampleFile.THREE_PIECES, 2));
 
   @TempDir private Path directory;
   private SampleNode node;

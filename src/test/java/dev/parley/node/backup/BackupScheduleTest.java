@@ -2,7 +2,7 @@ package dev.parley.node.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.node.bus.Warning;
 import dev.parley.node.config.BackupOptions;
 import dev.parley.node.config.NodeOptions;
@@ -47,7 +47,7 @@ class BackupScheduleTest {
   }
 
   private static NodeOptions withMinFree(NodeOptions options, long bytes) {
-    return options.withStore(Copy.with(options.store(), "minFreeDiskBytes", bytes));
+    return options.withStore(OptionsEditor.with(options.store(), "minFreeDiskBytes", bytes));
   }
 
   private List<Integer> numbers() {

@@ -3,7 +3,7 @@ package dev.parley.node.backup;
 import dev.parley.libp2p.keys.HostKeyFile;
 import dev.parley.libp2p.keys.KeyType;
 import dev.parley.node.config.NodeOptions;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.StoreInspection;
 import dev.parley.node.store.TestStore;
 import dev.parley.node.store.db.StoreOptions;
@@ -81,11 +81,11 @@ final class SampleNode implements AutoCloseable {
     random.nextBytes(text);
     written++;
     Message message =
-        Records.dialog(
-            Records.user(1 + written % 20),
-            Records.user(100),
+        RecordFactory.dialog(
+            RecordFactory.user(1 + written % 20),
+            RecordFactory.user(100),
             Base64.getEncoder().encodeToString(text),
-            Records.NOW - 1_000 + written % 1_000);
+            RecordFactory.NOW - 1_000 + written % 1_000);
     store.local(message);
   }
 

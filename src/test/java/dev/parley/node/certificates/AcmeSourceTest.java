@@ -3,7 +3,7 @@ package dev.parley.node.certificates;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.node.bus.Warning;
 import dev.parley.node.http.server.FormerUrls;
 import dev.parley.node.http.tls.Certificates;
@@ -67,7 +67,8 @@ class AcmeSourceTest {
     Path root = Files.writeString(directory.resolve("root.pem"), own.certificate());
     URI url = URI.create("https://127.0.0.1:" + port + "/dir");
     options =
-        Copy.with(HttpsOptions.OFF.withDomain(NAME), "acmeUrl", url, "acmeRoot", root, "email", "");
+        OptionsEditor.with(
+            HttpsOptions.OFF.withDomain(NAME), "acmeUrl", url, "acmeRoot", root, "email", "");
   }
 
   @AfterEach
@@ -145,7 +146,8 @@ class AcmeSourceTest {
 
   @Test
   void an_authority_that_is_not_trusted_gets_no_request() throws Exception {
-    options = Copy.with(options, "acmeUrl", options.acmeUrl(), "acmeRoot", null, "email", "");
+    options =
+        OptionsEditor.with(options, "acmeUrl", options.acmeUrl(), "acmeRoot", null, "email", "");
 
     assertThat(failure()).contains("does not trust its certificate", "https.acme_root");
     assertThat(requests).isEmpty();
@@ -202,7 +204,7 @@ class AcmeSourceTest {
   void the_certificate_of_another_authority_is_served_until_it_is_replaced() throws Exception {
     startWithCertificate();
     options =
-        Copy.with(
+        OptionsEditor.with(
             options,
             "acmeUrl",
             options.acmeUrl().resolve("/other"),

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.client.e2ee.TestClock;
 import dev.parley.node.bus.Warning;
 import dev.parley.node.http.tls.Certificates;
@@ -40,7 +40,7 @@ class FileCertificateSourceTest {
   @BeforeEach
   void create() {
     HttpsOptions options =
-        Copy.with(
+        OptionsEditor.with(
             HttpsOptions.OFF.withDomain(NAME),
             "certificate",
             directory.resolve("chain.pem"),

@@ -2,7 +2,7 @@ package dev.parley.node.export;
 
 import dev.parley.client.http.RequestSigner;
 import dev.parley.crypto.SigningKey;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
@@ -34,7 +34,7 @@ public final class SampleRecords {
   private static final Bytes NONCE = Bytes.of(new byte[Limits.NONCE_BYTES]);
 
   private final SigningKey key = SigningKey.random();
-  private final Address friend = Records.user(1);
+  private final Address friend = RecordFactory.user(1);
   private long ts = System.currentTimeMillis() - 3_600_000;
 
   public Address author() {
@@ -48,11 +48,12 @@ public final class SampleRecords {
     Terms terms = Terms.NONE.with(Term.USES, 3);
     Message hello = message("hello, \"wörld\" 👋\n\u0000\u007f\u2028\\");
     Bytes control = Bytes.of(new byte[] {0, -1, 7});
-    RequestSigner wallet = new RequestSigner(key, SigningString.PERSONAL_SIGN, Records.node(0));
+    RequestSigner wallet =
+        new RequestSigner(key, SigningString.PERSONAL_SIGN, RecordFactory.node(0));
     return List.of(
         create,
         add(create, friend, Role.MEMBER, Terms.NONE),
-        add(create, Records.user(2), Role.INVITATION, terms),
+        add(create, RecordFactory.user(2), Role.INVITATION, terms),
         wallet.record(ts, signed -> Identity.of(control, signed)).withHlc(Hlc.of(ts, 0)),
         sign(signed -> ReadMark.of(hello.chat(), hello.hlc(), signed)),
         sign(signed -> FileRecord.dialog(friend, hello.key(), Pieces.MAX_SIZE, signed)),
@@ -127,7 +128,7 @@ public final class SampleRecords {
   }
 
   private <R extends SignedRecord> R sign(long time, Function<Signed, R> content) {
-    return new RequestSigner(key, SigningString.PLAIN, Records.node(0)).record(time, content);
+    return new RequestSigner(key, SigningString.PLAIN, RecordFactory.node(0)).record(time, content);
   }
 
   /**

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.store.InlineStore;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.Store;
 import dev.parley.node.store.db.Durability;
 import dev.parley.node.store.db.StoreOptions;
@@ -30,19 +30,19 @@ class EndlessUploadAttackTest {
     Store store =
         Store.open(
             StoreOptions.at(data.resolve("db")),
-            () -> Instant.ofEpochMilli(Records.NOW).plus(passed),
+            () -> Instant.ofEpochMilli(RecordFactory.NOW).plus(passed),
             () -> passed.toNanos());
     try (InlineStore records = store.inline()) {
       FileStore files =
           new FileStore(directory, new StoreLiveness(store), Durability.NEVER, bytes -> true);
       for (int i = 0; i < 5; i++) {
-        SampleFile file = SampleFile.of(Records.user(1), SampleFile.THREE_PIECES, i);
+        SampleFile file = SampleFile.of(RecordFactory.user(1), SampleFile.THREE_PIECES, i);
         FileRecord record =
             FileRecord.dialog(
-                Records.user(2),
+                RecordFactory.user(2),
                 file.id(),
                 file.size(),
-                Records.signed(file.author(), Records.NOW));
+                RecordFactory.signed(file.author(), RecordFactory.NOW));
         records.apply(List.of(record), Source.LOCAL);
         file.putInto(files, 2);
       }
@@ -57,7 +57,7 @@ class EndlessUploadAttackTest {
 
       assertThat(SampleFile.allIn(directory)).isEmpty();
       assertThat(files.stats().bytes()).isZero();
-      assertThat(records.answer(new Query.StoredBy(Records.user(1)))).isEqualTo(0L);
+      assertThat(records.answer(new Query.StoredBy(RecordFactory.user(1)))).isEqualTo(0L);
     }
   }
 }

@@ -11,7 +11,7 @@ import dev.parley.SystemMessages;
 import dev.parley.node.bus.LiveFile;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.files.FileWanted;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.db.Durability;
 import dev.parley.node.store.db.StoreException;
 import dev.parley.protocol.records.Pieces;
@@ -33,7 +33,8 @@ import org.junit.jupiter.api.io.TempDir;
 @ExpectedErrors("cannot check all files")
 class FileStoreTest {
 
-  private static final SampleFile FILE = SampleFile.of(Records.user(1), SampleFile.THREE_PIECES, 1);
+  private static final SampleFile FILE =
+      SampleFile.of(RecordFactory.user(1), SampleFile.THREE_PIECES, 1);
 
   private final FakeLiveness records = new FakeLiveness();
   private final LiveFile live = records.add(FILE).live();
@@ -193,7 +194,7 @@ class FileStoreTest {
 
   @Test
   void a_sweep_deletes_dead_and_unfinished_files_and_counts_the_others() throws IOException {
-    SampleFile dead = records.add(SampleFile.of(Records.user(2), 100, 2));
+    SampleFile dead = records.add(SampleFile.of(RecordFactory.user(2), 100, 2));
     dead.putInto(store, 0);
     FILE.putInto(store, 0);
     records.live.remove(dead.ref());
@@ -284,7 +285,7 @@ class FileStoreTest {
 
   @Test
   void verify_names_damage_and_repair_drops_it() throws IOException {
-    SampleFile other = records.add(SampleFile.of(Records.user(2), 100, 2));
+    SampleFile other = records.add(SampleFile.of(RecordFactory.user(2), 100, 2));
     other.putInto(store, 0);
     FILE.putInto(store, 0, 2);
     store.sync();

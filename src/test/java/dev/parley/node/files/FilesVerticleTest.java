@@ -10,7 +10,7 @@ import dev.parley.node.bus.FilesChanged;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.files.FileWanted;
 import dev.parley.node.bus.files.FilesClient;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.db.Durability;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
@@ -33,10 +33,10 @@ class FilesVerticleTest {
 
   private static final Duration NEVER = Duration.ofHours(1);
 
-  private final Addresses addresses = Addresses.of(Records.node(0));
+  private final Addresses addresses = Addresses.of(RecordFactory.node(0));
   private final FakeLiveness records = new FakeLiveness();
   private final SampleFile file =
-      records.add(SampleFile.of(Records.user(1), Pieces.PIECE_BYTES, 1));
+      records.add(SampleFile.of(RecordFactory.user(1), Pieces.PIECE_BYTES, 1));
   private final Vertx vertx = Vertx.vertx();
   private FileDirectory directory;
   private FileStore store;

@@ -2,7 +2,7 @@ package dev.parley.node.files;
 
 import dev.parley.node.bus.LiveFile;
 import dev.parley.node.bus.files.FileRequest;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
@@ -57,7 +57,7 @@ public record SampleFile(Address author, long size, List<Bytes> pieces, Bytes li
   }
 
   public LiveFile live() {
-    return new LiveFile(ref(), size, Records.node(1), 1);
+    return new LiveFile(ref(), size, RecordFactory.node(1), 1);
   }
 
   public Bytes piece(int index) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.parley.base.DiskSpace;
 import dev.parley.node.bus.Refusal;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.db.Durability;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -53,6 +53,6 @@ class TinyFilesAttackTest {
   }
 
   private SampleFile file(int seed) {
-    return records.add(SampleFile.of(Records.user(1), 16, seed));
+    return records.add(SampleFile.of(RecordFactory.user(1), 16, seed));
   }
 }

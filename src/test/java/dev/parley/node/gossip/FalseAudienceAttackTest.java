@@ -7,7 +7,7 @@ import dev.parley.libp2p.StreamLimits;
 import dev.parley.libp2p.pubsub.Topic;
 import dev.parley.libp2p.request.RequestOptions;
 import dev.parley.libp2p.request.Requests;
-import dev.parley.node.Author;
+import dev.parley.node.RecordSigner;
 import dev.parley.node.peers.PeerNetwork;
 import dev.parley.node.peers.PeerNetwork.Peer;
 import dev.parley.node.sync.SyncOptions;
@@ -33,7 +33,7 @@ class FalseAudienceAttackTest {
   private PeerNetwork network;
   private List<Peer> behind;
   private Topic commands;
-  private Author own;
+  private RecordSigner own;
   private final Buffer audience = Buffer.buffer();
   private int asked;
 
@@ -49,7 +49,7 @@ class FalseAudienceAttackTest {
       audience.appendLong(PeerAudiences.shortId(peer.host().peerId()));
     }
     Host stranger = network.stranger();
-    own = new Author(1, NodeId.of(stranger.peerId().bytes()));
+    own = new RecordSigner(1, NodeId.of(stranger.peerId().bytes()));
     commands = PeerNetwork.tattle(stranger, RecordGossip.COMMANDS).get(0);
     Requests.serve(
         stranger,
@@ -96,11 +96,11 @@ class FalseAudienceAttackTest {
     }
   }
 
-  private void send(Author author, long waitMillis) {
+  private void send(RecordSigner author, long waitMillis) {
     commands.publish(
         Buffer.buffer(
             GossipCodec.encode(
-                Author.stamped(author.message(own.address(), "hello", network.nowMs())))));
+                RecordSigner.stamped(author.message(own.address(), "hello", network.nowMs())))));
     network.run(waitMillis);
   }
 

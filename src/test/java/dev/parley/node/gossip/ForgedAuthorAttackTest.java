@@ -2,7 +2,7 @@ package dev.parley.node.gossip;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.Author;
+import dev.parley.node.RecordSigner;
 import dev.parley.protocol.records.Identity;
 import dev.parley.protocol.records.Message;
 import dev.parley.protocol.records.Signed;
@@ -31,7 +31,7 @@ class ForgedAuthorAttackTest {
 
   @Test
   void an_unsigned_text_is_neither_stored_nor_forwarded() {
-    attack.tell(Author.forged(attack.message("signed")));
+    attack.tell(RecordSigner.forged(attack.message("signed")));
     assertThat(attack.heldByVictim()).isZero();
     assertThat(attack.passedOn()).isZero();
     assertThat(attack.state().rejected()).isEqualTo(1);
@@ -40,7 +40,7 @@ class ForgedAuthorAttackTest {
   @Test
   void a_signature_of_another_user_is_neither_stored_nor_forwarded() {
     Message signed = attack.message("signed");
-    Author mallory = attack.behind.author(666);
+    RecordSigner mallory = attack.behind.author(666);
     Signed of = signed.signed();
     Signed as =
         new Signed(
@@ -61,7 +61,7 @@ class ForgedAuthorAttackTest {
   @Test
   void one_forged_record_rejects_the_whole_message() {
     Message good = attack.message("good");
-    attack.tell(good, Author.forged(good));
+    attack.tell(good, RecordSigner.forged(good));
     assertThat(attack.heldByVictim()).isZero();
     assertThat(attack.passedOn()).isZero();
     assertThat(attack.state().rejected()).isEqualTo(1);
@@ -70,7 +70,7 @@ class ForgedAuthorAttackTest {
   @Test
   void a_peer_that_keeps_forging_is_ignored() {
     for (int i = 0; i < 20; i++) {
-      attack.tell(Author.forged(attack.message("signed " + i)));
+      attack.tell(RecordSigner.forged(attack.message("signed " + i)));
     }
     attack.tell(attack.message("good at last"));
     assertThat(attack.heldByVictim()).isZero();

@@ -2,7 +2,7 @@ package dev.parley.node.gossip;
 
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.pubsub.Topic;
-import dev.parley.node.Author;
+import dev.parley.node.RecordSigner;
 import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.peers.PeerNetwork;
 import dev.parley.node.peers.PeerNetwork.Peer;
@@ -27,8 +27,8 @@ final class GossipAttack implements AutoCloseable {
   final Host stranger;
   final Peer victim;
   final Peer behind;
-  final Author alice;
-  final Author bob;
+  final RecordSigner alice;
+  final RecordSigner bob;
   final Topic commands;
   final Topic responses;
 
@@ -58,7 +58,7 @@ final class GossipAttack implements AutoCloseable {
   }
 
   Message message(String text) {
-    return Author.stamped(alice.message(bob.address(), text, network.nowMs()));
+    return RecordSigner.stamped(alice.message(bob.address(), text, network.nowMs()));
   }
 
   void tell(SignedRecord record) {

@@ -2,7 +2,7 @@ package dev.parley.node.gossip;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
@@ -22,15 +22,15 @@ import org.junit.jupiter.api.io.TempDir;
 /** A node of a private network sends what a purge takes. */
 class PurgedRecordAttackTest {
 
-  private static final Address ROOT = Records.user(1);
-  private static final Hash ROSTER = Records.group(ROOT, 0, ChatKind.NETWORK);
+  private static final Address ROOT = RecordFactory.user(1);
+  private static final Hash ROSTER = RecordFactory.group(ROOT, 0, ChatKind.NETWORK);
 
   @Test
   void a_purged_record_is_neither_stored_nor_forwarded_nor_penalized(@TempDir Path directory) {
     try (GossipAttack attack = new GossipAttack(directory, ROSTER)) {
       Message purged = attack.message("spam");
       long now = attack.network.nowMs();
-      MemberOp create = Records.create(ROOT, 0, ChatKind.NETWORK, "Club", now);
+      MemberOp create = RecordFactory.create(ROOT, 0, ChatKind.NETWORK, "Club", now);
       MemberOp purge =
           MemberOp.of(
               ROSTER,
@@ -42,7 +42,7 @@ class PurgedRecordAttackTest {
               "",
               List.of(create.key()),
               Terms.NONE.with(Term.RECORDS, purged.key()),
-              Records.signed(ROOT, now));
+              RecordFactory.signed(ROOT, now));
       attack.victim.hold(List.of(create.withHlc(Hlc.of(now, 0)), purge.withHlc(Hlc.of(now, 1))));
 
       attack.tell(purged);

@@ -3,7 +3,7 @@ package dev.parley.node.gossip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.libp2p.pubsub.Topic;
-import dev.parley.node.Author;
+import dev.parley.node.RecordSigner;
 import dev.parley.node.bus.Outcomes;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
@@ -102,7 +102,7 @@ class QueryFloodAttackTest {
 
   @Test
   void a_forged_answer_does_not_suppress_other_answers() {
-    answerWith(List.of(RecordCodec.encode(Author.forged(first))));
+    answerWith(List.of(RecordCodec.encode(RecordSigner.forged(first))));
     assertThat(found()).isEqualTo(2);
   }
 

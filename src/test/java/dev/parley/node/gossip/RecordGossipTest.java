@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.pubsub.Topic;
-import dev.parley.node.Author;
+import dev.parley.node.RecordSigner;
 import dev.parley.node.bus.MembersPage;
 import dev.parley.node.bus.Outcomes;
 import dev.parley.node.bus.Query;
@@ -42,8 +42,8 @@ class RecordGossipTest {
 
   private PeerNetwork network;
   private Peer first;
-  private Author alice;
-  private Author bob;
+  private RecordSigner alice;
+  private RecordSigner bob;
 
   @BeforeEach
   void start() {
@@ -98,12 +98,13 @@ class RecordGossipTest {
 
   @Test
   void membership_ops_may_come_in_any_order() {
-    MemberOp create = Author.stamped(alice.create("a group", now()));
+    MemberOp create = RecordSigner.stamped(alice.create("a group", now()));
     MemberOp add =
-        Author.stamped(alice.add(alice.group(), bob.address(), Role.ADMIN, now() + 1, create));
-    Author carol = first.author(3);
+        RecordSigner.stamped(
+            alice.add(alice.group(), bob.address(), Role.ADMIN, now() + 1, create));
+    RecordSigner carol = first.author(3);
     MemberOp byBob =
-        Author.stamped(bob.add(alice.group(), carol.address(), Role.MEMBER, now() + 2, add));
+        RecordSigner.stamped(bob.add(alice.group(), carol.address(), Role.MEMBER, now() + 2, add));
     Topic elsewhere = somebodyElse();
     tell(elsewhere, byBob);
     tell(elsewhere, add);
@@ -114,7 +115,7 @@ class RecordGossipTest {
 
   @Test
   void a_node_asks_the_mesh_for_records_by_key() {
-    Message message = Author.stamped(message("hello"));
+    Message message = RecordSigner.stamped(message("hello"));
     network.peer(2).hold(List.of(message));
     Future<Outcomes> asked = first.peers().gossip().ask(Domain.MESSAGES, List.of(message.key()));
     Outcomes outcomes = network.cluster().await(asked);
@@ -164,7 +165,7 @@ class RecordGossipTest {
   }
 
   /** How many members {@code reader} sees in alice's group. */
-  private int members(Peer peer, Author reader) {
+  private int members(Peer peer, RecordSigner reader) {
     Query.Members query = new Query.Members(reader.address(), alice.group(), 10, null);
     try {
       return peer.<MembersPage>answer(query).members().size();

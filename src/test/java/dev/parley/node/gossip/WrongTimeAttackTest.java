@@ -2,7 +2,7 @@ package dev.parley.node.gossip;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.Author;
+import dev.parley.node.RecordSigner;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.Message;
@@ -74,12 +74,12 @@ class WrongTimeAttackTest {
 
   @Test
   void records_that_never_expire_are_accepted_at_any_age() {
-    attack.tell(Author.stamped(attack.alice.identity("key", 1_000_000_000_000L)));
+    attack.tell(RecordSigner.stamped(attack.alice.identity("key", 1_000_000_000_000L)));
     assertThat(attack.victim.export(Domain.IDENTITY)).hasSize(1);
   }
 
   private Message dated(long millisFromNow) {
     long ts = attack.network.nowMs() + millisFromNow;
-    return Author.stamped(attack.alice.message(attack.bob.address(), "dated " + ts, ts));
+    return RecordSigner.stamped(attack.alice.message(attack.bob.address(), "dated " + ts, ts));
   }
 }

@@ -31,10 +31,11 @@ class AbandonedRequestAttackTest {
 
   private final HttpLimits impatient =
       HttpLimits.defaults().withTimes(Duration.ofMinutes(1), Duration.ofMillis(500));
-  private final TestNode node =
-      TestNode.with(new FaultyStore(), TestNode.options().withoutPort().withLimits(impatient));
+  private final HttpTestNode node =
+      HttpTestNode.with(
+          new FaultyStore(), HttpTestNode.options().withoutPort().withLimits(impatient));
   private final Vertx vertx = node.vertx();
-  private final TestUser bob = new TestUser(node);
+  private final HttpTestUser bob = new HttpTestUser(node);
   private HttpClient client;
   private int port;
 

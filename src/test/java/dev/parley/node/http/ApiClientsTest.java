@@ -21,13 +21,13 @@ class ApiClientsTest {
   private static final Path WEB = Path.of("src", "main", "resources").toAbsolutePath();
 
   @TempDir static Path data;
-  private static TestNode node;
+  private static HttpTestNode node;
   private static Path programs;
 
   @BeforeAll
   static void start() {
     programs = NodePrograms.install("api", "clients of the API").resolve("api");
-    node = TestNode.withStore(data);
+    node = HttpTestNode.withStore(data);
   }
 
   @AfterAll

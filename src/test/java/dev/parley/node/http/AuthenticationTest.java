@@ -2,7 +2,7 @@ package dev.parley.node.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.http.TestUser.Reply;
+import dev.parley.node.http.HttpTestUser.Reply;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Signature;
@@ -22,17 +22,18 @@ class AuthenticationTest {
   private static final FaultyStore STORE = new FaultyStore();
   private static final String BODY = "{\"text\":\"hi\"}";
 
-  @AutoClose private static final TestNode node = TestNode.with(STORE, TestNode.options());
+  @AutoClose
+  private static final HttpTestNode node = HttpTestNode.with(STORE, HttpTestNode.options());
 
-  private TestUser alice;
+  private HttpTestUser alice;
   private Address bob;
   private String path;
   private Map<String, String> headers;
 
   @BeforeEach
   void sign() {
-    alice = new TestUser(node);
-    bob = new TestUser(node).address();
+    alice = new HttpTestUser(node);
+    bob = new HttpTestUser(node).address();
     path = "/dialogs/" + bob + "/messages";
     headers = alice.headers(message(alice.ts));
     STORE.taken.clear();
@@ -106,7 +107,7 @@ class AuthenticationTest {
 
   @Test
   void a_signature_by_another_user_is_refused() {
-    headers.put("X-User", new TestUser(node).address().toString());
+    headers.put("X-User", new HttpTestUser(node).address().toString());
 
     refused("bad_signature", 401);
   }
@@ -120,7 +121,7 @@ class AuthenticationTest {
 
   @Test
   void a_signature_for_one_recipient_is_invalid_for_another() {
-    path = "/dialogs/" + new TestUser(node).address() + "/messages";
+    path = "/dialogs/" + new HttpTestUser(node).address() + "/messages";
 
     refused("bad_signature", 401);
   }

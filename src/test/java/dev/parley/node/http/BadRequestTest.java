@@ -2,7 +2,7 @@ package dev.parley.node.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.http.TestUser.Reply;
+import dev.parley.node.http.HttpTestUser.Reply;
 import io.vertx.core.json.JsonObject;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -18,16 +18,17 @@ class BadRequestTest {
 
   private static final FaultyStore STORE = new FaultyStore();
 
-  @AutoClose private static final TestNode node = TestNode.with(STORE, TestNode.options());
+  @AutoClose
+  private static final HttpTestNode node = HttpTestNode.with(STORE, HttpTestNode.options());
 
-  private TestUser alice;
+  private HttpTestUser alice;
   private String path;
   private Map<String, String> headers;
 
   @BeforeEach
   void meet() {
-    alice = new TestUser(node);
-    path = "/dialogs/" + new TestUser(node).address() + "/messages";
+    alice = new HttpTestUser(node);
+    path = "/dialogs/" + new HttpTestUser(node).address() + "/messages";
     headers = alice.requestHeaders("POST", path, "", alice.ts);
     STORE.taken.clear();
   }
@@ -176,9 +177,10 @@ class BadRequestTest {
     String body = "{\"text\":\"hi\"}";
     alice.ts++;
 
-    assertThat(alice.send(new TestUser(node).address(), "hi", "?wait=long").field())
+    assertThat(alice.send(new HttpTestUser(node).address(), "hi", "?wait=long").field())
         .isEqualTo("wait");
-    assertThat(alice.send(new TestUser(node).address(), body, "?sync=1").field()).isEqualTo("sync");
+    assertThat(alice.send(new HttpTestUser(node).address(), body, "?sync=1").field())
+        .isEqualTo("sync");
   }
 
   @ParameterizedTest

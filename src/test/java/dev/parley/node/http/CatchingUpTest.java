@@ -12,7 +12,7 @@ import dev.parley.node.bus.Submission;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.bus.network.MeshQuery;
 import dev.parley.node.bus.network.NetworkState;
-import dev.parley.node.http.TestUser.Reply;
+import dev.parley.node.http.HttpTestUser.Reply;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Ids;
@@ -39,13 +39,13 @@ class CatchingUpTest {
 
   @TempDir private Path directory;
 
-  private TestNode node;
-  private TestUser alice;
+  private HttpTestNode node;
+  private HttpTestUser alice;
 
   @BeforeEach
   void start() {
-    node = TestNode.withStore(directory);
-    alice = new TestUser(node);
+    node = HttpTestNode.withStore(directory);
+    alice = new HttpTestUser(node);
   }
 
   @AfterEach

@@ -30,7 +30,7 @@ class EventDeliveryTest {
   private final RandomRecords random = new RandomRecords(1);
 
   /** Reads until {@link #MESSAGES} have come, and leaves now and then without a word. */
-  private static List<String> readWithBreaks(TestUser user, String from, long seed) {
+  private static List<String> readWithBreaks(HttpTestUser user, String from, long seed) {
     Random random = new Random(seed);
     List<String> told = new ArrayList<>();
     String last = from;
@@ -51,15 +51,15 @@ class EventDeliveryTest {
 
   @Test
   void reconnecting_clients_get_each_message_once_and_in_order() {
-    try (TestNode node = TestNode.withStore(directory)) {
-      TestUser alice = new TestUser(node);
-      TestUser bob = new TestUser(node);
+    try (HttpTestNode node = HttpTestNode.withStore(directory)) {
+      HttpTestUser alice = new HttpTestUser(node);
+      HttpTestUser bob = new HttpTestUser(node);
       String start;
       try (TestStream stream = TestStream.open(bob, null)) {
         start = stream.next().id();
       }
       List<CompletableFuture<List<String>>> readers = new ArrayList<>();
-      for (TestUser user : List.of(alice, bob, bob)) {
+      for (HttpTestUser user : List.of(alice, bob, bob)) {
         long seed = readers.size();
         readers.add(CompletableFuture.supplyAsync(() -> readWithBreaks(user, start, seed)));
       }
@@ -79,7 +79,7 @@ class EventDeliveryTest {
   }
 
   /** The store leaves it to others to verify signatures. */
-  private Message message(TestNode node, Address author, Address peer, int number) {
+  private Message message(HttpTestNode node, Address author, Address peer, int number) {
     Signed signed =
         new Signed(author, System.currentTimeMillis(), node.id, 1, random.signature(), 0);
     return Message.dialog(peer, 0, "message " + number, Bytes.EMPTY, signed);

@@ -8,7 +8,7 @@ import ch.qos.logback.core.read.ListAppender;
 import dev.parley.ExpectedErrors;
 import dev.parley.OwnJvm;
 import dev.parley.node.bus.Refusal;
-import dev.parley.node.http.TestUser.Reply;
+import dev.parley.node.http.HttpTestUser.Reply;
 import dev.parley.node.http.server.HttpExchange;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,7 +23,7 @@ class FaultTest {
   private final Logger log = (Logger) LoggerFactory.getLogger(HttpExchange.class);
   private final ListAppender<ILoggingEvent> told = new ListAppender<>();
   private final FaultyStore store = new FaultyStore();
-  private final TestNode node = TestNode.with(store, TestNode.options());
+  private final HttpTestNode node = HttpTestNode.with(store, HttpTestNode.options());
 
   @BeforeEach
   void listen() {
@@ -40,7 +40,7 @@ class FaultTest {
   @Test
   void the_answer_and_the_log_name_the_same_request() {
     // This store answers with something else than a page.
-    Reply reply = new TestUser(node).get("/conversations");
+    Reply reply = new HttpTestUser(node).get("/conversations");
 
     String id = reply.header("x-request-id");
     assertThat(reply.code()).isEqualTo("internal");
@@ -54,7 +54,7 @@ class FaultTest {
   void a_failure_in_an_asynchronous_step_is_logged_and_not_blamed_on_the_disk() {
     // This store answers with something else than a record.
     store.answersNonsense();
-    Reply reply = new TestUser(node).get("/records/" + "ab".repeat(32));
+    Reply reply = new HttpTestUser(node).get("/records/" + "ab".repeat(32));
 
     assertThat(reply.code()).isEqualTo("internal");
     assertThat(told.list)
@@ -65,7 +65,7 @@ class FaultTest {
   @Test
   void a_full_disk_has_a_reason_that_programs_can_read() {
     store.fault.set(Refusal.DISK_FULL);
-    TestUser user = new TestUser(node);
+    HttpTestUser user = new HttpTestUser(node);
     Reply reply = user.send(user.address(), "hi");
 
     assertThat(reply.code()).isEqualTo("unavailable");
@@ -75,7 +75,7 @@ class FaultTest {
   @Test
   void an_unavailable_store_is_quoted_with_its_own_reason() {
     store.fault.set(Refusal.UNAVAILABLE);
-    Reply reply = new TestUser(node).get("/conversations");
+    Reply reply = new HttpTestUser(node).get("/conversations");
 
     assertThat(reply.code()).isEqualTo("unavailable");
     assertThat(reply.json().getString("detail")).isEqualTo("asked to fail");

@@ -24,7 +24,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** A store with faults that a test chooses. It keeps nothing. */
+/** A fake store whose faults a test chooses. It stores nothing. */
 public final class FaultyStore {
 
   /** The time of its newest message. */

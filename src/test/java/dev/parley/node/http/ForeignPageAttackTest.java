@@ -6,8 +6,8 @@ import static dev.parley.node.http.FakeNetwork.peer;
 import static dev.parley.node.http.FakeNetwork.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
-import dev.parley.node.http.TestUser.Reply;
+import dev.parley.OptionsEditor;
+import dev.parley.node.http.HttpTestUser.Reply;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
@@ -18,14 +18,15 @@ import org.junit.jupiter.api.Test;
 class ForeignPageAttackTest {
 
   @AutoClose
-  private final TestNode node =
-      TestNode.with(
-          new FaultyStore(), Copy.with(TestNode.optionsWithMetrics(), "corsOrigins", List.of("*")));
+  private final HttpTestNode node =
+      HttpTestNode.with(
+          new FaultyStore(),
+          OptionsEditor.with(HttpTestNode.optionsWithMetrics(), "corsOrigins", List.of("*")));
 
   @Test
   void pages_of_other_origins_do_not_read_metrics() {
     Reply metrics =
-        TestUser.exchange(
+        HttpTestUser.exchange(
             node.operations("/metrics").header("Origin", "https://evil.example").build());
 
     assertThat(metrics.header("access-control-allow-origin")).isNull();
@@ -46,6 +47,6 @@ class ForeignPageAttackTest {
   }
 
   private Reply get(String path, String origin) {
-    return new TestUser(node).call("GET", path, null, Map.of("Origin", origin));
+    return new HttpTestUser(node).call("GET", path, null, Map.of("Origin", origin));
   }
 }

@@ -3,11 +3,11 @@ package dev.parley.node.http;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.bus.Submission;
 import dev.parley.node.bus.Submission.Source;
-import dev.parley.node.http.TestUser.Reply;
+import dev.parley.node.http.HttpTestUser.Reply;
 import dev.parley.node.http.operator.OperatorOptions;
 import dev.parley.node.store.db.StoreOptions;
 import dev.parley.protocol.Address;
@@ -48,19 +48,19 @@ class FrozenGroupAttackTest {
   @TempDir Path directory;
 
   private final SigningKey operator = SigningKey.random();
-  private TestNode node;
-  private TestUser alice;
-  private TestUser bob;
-  private TestUser mallory;
+  private HttpTestNode node;
+  private HttpTestUser alice;
+  private HttpTestUser bob;
+  private HttpTestUser mallory;
   private Hash chat;
   private Hash head;
 
   @BeforeEach
   void createGroup() {
     node = start(MAX_OPS);
-    alice = new TestUser(node);
-    bob = new TestUser(node);
-    mallory = new TestUser(node);
+    alice = new HttpTestUser(node);
+    bob = new HttpTestUser(node);
+    mallory = new HttpTestUser(node);
     Bytes nonce = Bytes.of(new byte[16]);
     chat = Ids.groupChat(alice.address(), GROUP, nonce);
     alice.ops(
@@ -90,7 +90,7 @@ class FrozenGroupAttackTest {
     await()
         .untilAsserted(
             () ->
-                assertThat(new TestUser(node, operator).get("/operator").body())
+                assertThat(new HttpTestUser(node, operator).get("/operator").body())
                     .contains(chat.toHex(), alice.address().toString()));
   }
 
@@ -180,11 +180,12 @@ class FrozenGroupAttackTest {
     assertThat(alice.ops(chat, alice.json(removal)).code()).isEqualTo("stale_prev");
   }
 
-  private TestNode start(int maxOps) {
-    StoreOptions store = Copy.with(StoreOptions.at(directory), "maxReplayBytes", maxOps * 1_800L);
-    return TestNode.withStore(
+  private HttpTestNode start(int maxOps) {
+    StoreOptions store =
+        OptionsEditor.with(StoreOptions.at(directory), "maxReplayBytes", maxOps * 1_800L);
+    return HttpTestNode.withStore(
         store,
-        TestNode.optionsWithMetrics(),
+        HttpTestNode.optionsWithMetrics(),
         new OperatorOptions(List.of(operator.address()), null, null, null));
   }
 
@@ -192,7 +193,7 @@ class FrozenGroupAttackTest {
     node.close();
     node = start(maxOps);
     long lastTs = alice.ts;
-    alice = new TestUser(node, alice.key);
+    alice = new HttpTestUser(node, alice.key);
     // With a timestamp that she has used before, a new op could be the repeat of an old one.
     alice.ts = Math.max(alice.ts, lastTs);
   }
@@ -246,7 +247,7 @@ class FrozenGroupAttackTest {
     return ops;
   }
 
-  private MemberOp op(TestUser author, OpType type, Address target, Hash prev) {
+  private MemberOp op(HttpTestUser author, OpType type, Address target, Hash prev) {
     Signed signed = author.unsigned(++author.ts);
     return MemberOp.of(
         chat, target, type, Role.MEMBER, GROUP, Bytes.EMPTY, "", List.of(prev), signed);

@@ -29,16 +29,16 @@ class GreedyUserAttackTest {
   private final List<RawConnection> open = new ArrayList<>();
 
   private static HttpOptions options() {
-    return TestNode.options()
+    return HttpTestNode.options()
         .withInstances(1)
         .withLimits(HttpLimits.defaults().withMemoryBytes(MEMORY));
   }
 
-  private static double memory(TestNode node) {
+  private static double memory(HttpTestNode node) {
     return node.meters.get("parley.http.memory").gauge().value();
   }
 
-  private static String read(TestUser user, TestUser peer) {
+  private static String read(HttpTestUser user, HttpTestUser peer) {
     String path = "/dialogs/" + peer.address() + "/messages?limit=500";
     StringBuilder request = new StringBuilder("GET " + path + " HTTP/1.1\r\nhost: localhost\r\n");
     user.requestHeaders("GET", path, "", user.ts)
@@ -53,9 +53,9 @@ class GreedyUserAttackTest {
 
   @Test
   void unread_long_answers_stay_within_the_budget_and_others_are_served() {
-    try (TestNode node = TestNode.withStore(directory, options())) {
-      TestUser greedy = new TestUser(node);
-      TestUser peer = new TestUser(node);
+    try (HttpTestNode node = HttpTestNode.withStore(directory, options())) {
+      HttpTestUser greedy = new HttpTestUser(node);
+      HttpTestUser peer = new HttpTestUser(node);
       for (int i = 0; i < 8; i++) {
         greedy.send(peer.address(), "x".repeat(64 * 1024));
       }
@@ -65,7 +65,7 @@ class GreedyUserAttackTest {
         open.add(new RawConnection(node.port()).write(request.repeat(40)));
       }
 
-      TestUser other = new TestUser(node);
+      HttpTestUser other = new HttpTestUser(node);
       for (int i = 0; i < 20; i++) {
         assertThat(other.send(peer.address(), "hi " + i).status()).isEqualTo(202);
         assertThat(memory(node)).isLessThanOrEqualTo(MEMORY);
@@ -85,9 +85,9 @@ class GreedyUserAttackTest {
                 HttpLimits.defaults()
                     .withMemoryBytes(4 << 20)
                     .withTimes(Duration.ofHours(1), Duration.ofSeconds(10)));
-    try (TestNode node = TestNode.withStore(directory, patient)) {
-      TestUser greedy = new TestUser(node);
-      TestUser peer = new TestUser(node);
+    try (HttpTestNode node = HttpTestNode.withStore(directory, patient)) {
+      HttpTestUser greedy = new HttpTestUser(node);
+      HttpTestUser peer = new HttpTestUser(node);
       for (int i = 0; i < 8; i++) {
         greedy.send(peer.address(), "x".repeat(64 * 1024));
       }
@@ -103,9 +103,9 @@ class GreedyUserAttackTest {
   @Test
   void endless_large_writes_of_one_user_do_not_block_another() {
     FaultyStore store = new FaultyStore();
-    try (TestNode node = TestNode.with(store, options())) {
-      TestUser greedy = new TestUser(node);
-      TestUser peer = new TestUser(node);
+    try (HttpTestNode node = HttpTestNode.with(store, options())) {
+      HttpTestUser greedy = new HttpTestUser(node);
+      HttpTestUser peer = new HttpTestUser(node);
       store.hold();
       for (int i = 0; i < 100; i++) {
         String text = "x".repeat(60_000) + i;
@@ -113,7 +113,7 @@ class GreedyUserAttackTest {
       }
       await().until(() -> store.taken.size() > 5);
 
-      TestUser other = new TestUser(node);
+      HttpTestUser other = new HttpTestUser(node);
       open.add(new RawConnection(node.port()).write(write(other, peer, "hi")));
       await().until(() -> store.taken.stream().anyMatch(it -> it.author().equals(other.address())));
       assertThat(store.taken).hasSizeLessThan(60);
@@ -123,7 +123,7 @@ class GreedyUserAttackTest {
     }
   }
 
-  private static String write(TestUser user, TestUser peer, String text) {
+  private static String write(HttpTestUser user, HttpTestUser peer, String text) {
     Message message =
         Message.dialog(peer.address(), 0, text, Bytes.EMPTY, user.unsigned(++user.ts));
     String path = "/dialogs/" + peer.address() + "/messages";
@@ -132,7 +132,7 @@ class GreedyUserAttackTest {
 
   @Test
   void a_client_that_sends_requests_but_never_reads_is_paused() {
-    try (TestNode node = TestNode.with(new FaultyStore(), options())) {
+    try (HttpTestNode node = HttpTestNode.with(new FaultyStore(), options())) {
       String requests = "GET /openapi.json HTTP/1.1\r\nhost: localhost\r\n\r\n".repeat(1_000);
       RawConnection deaf = new RawConnection(node.port());
       open.add(deaf);
@@ -145,7 +145,7 @@ class GreedyUserAttackTest {
       asking.start();
 
       await().until(() -> memory(node) > 0);
-      TestUser other = new TestUser(node);
+      HttpTestUser other = new HttpTestUser(node);
       assertThat(other.send(other.address(), "hi").status()).isEqualTo(202);
       assertThat(memory(node)).isLessThan(1 << 20);
     }
@@ -153,14 +153,14 @@ class GreedyUserAttackTest {
 
   @Test
   void the_longest_identities_fit_into_the_memory_that_is_reserved_before_the_request_is_read() {
-    try (TestNode node = TestNode.withStore(directory, options())) {
+    try (HttpTestNode node = HttpTestNode.withStore(directory, options())) {
       JsonArray users = new JsonArray();
       for (int i = 0; i < 80; i++) {
-        TestUser user = new TestUser(node);
+        HttpTestUser user = new HttpTestUser(node);
         assertThat(user.publish(new byte[Limits.BLOB_BYTES]).status()).isLessThan(300);
         users.add(user.address().toString());
       }
-      TestUser greedy = new TestUser(node);
+      HttpTestUser greedy = new HttpTestUser(node);
       String body = JsonObject.of("addresses", users).encode();
       await()
           .until(

@@ -2,7 +2,7 @@ package dev.parley.node.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.http.TestUser.Reply;
+import dev.parley.node.http.HttpTestUser.Reply;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -22,15 +22,15 @@ class GroupDiscoveryAttackTest {
 
   private static final Bytes NONCE = Bytes.of(new byte[16]);
 
-  private static TestNode node;
+  private static HttpTestNode node;
   private static Hash chat;
 
-  private final TestUser stranger = new TestUser(node);
+  private final HttpTestUser stranger = new HttpTestUser(node);
 
   @BeforeAll
   static void start(@TempDir Path directory) {
-    node = TestNode.withStore(directory);
-    TestUser alice = new TestUser(node);
+    node = HttpTestNode.withStore(directory);
+    HttpTestUser alice = new HttpTestUser(node);
     chat = Ids.groupChat(alice.address(), ChatKind.CHANNEL, NONCE);
     assertThat(alice.ops(chat, alice.create(chat, NONCE, ChatKind.CHANNEL, "T")).status())
         .isEqualTo(202);

@@ -18,10 +18,10 @@ class HalfOpenStreamsAttackTest {
   private static final int CONNECTIONS = 40;
   private static final int PLACES = CONNECTIONS * 3 / 4;
 
-  private final TestNode node =
-      TestNode.with(
+  private final HttpTestNode node =
+      HttpTestNode.with(
           new FaultyStore(),
-          TestNode.options()
+          HttpTestNode.options()
               .withLimits(HttpLimits.defaults().withConnections(CONNECTIONS, CONNECTIONS)));
   private final FakeFeed feed = node.feed();
   private final List<TestStream> abandoned = new ArrayList<>();
@@ -39,17 +39,17 @@ class HalfOpenStreamsAttackTest {
     }
     assertThat(attack().head()).startsWith("HTTP/1.1 429");
 
-    TestUser alice = new TestUser(node);
+    HttpTestUser alice = new HttpTestUser(node);
     try (TestStream honest = TestStream.open(alice, null)) {
       assertThat(honest.next().kind()).isEqualTo("ready");
-      assertThat(alice.send(new TestUser(node).address(), "hi").status()).isEqualTo(202);
+      assertThat(alice.send(new HttpTestUser(node).address(), "hi").status()).isEqualTo(202);
       assertThat(abandoned.get(0).next().data().getString("reason")).isEqualTo("limit");
       await().until(() -> feed.live() == PLACES);
     }
   }
 
   private TestStream attack() throws IOException {
-    TestStream stream = TestStream.openFrom("127.0.0.2", new TestUser(node));
+    TestStream stream = TestStream.openFrom("127.0.0.2", new HttpTestUser(node));
     abandoned.add(stream);
     return stream;
   }

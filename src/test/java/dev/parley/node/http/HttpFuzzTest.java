@@ -32,8 +32,8 @@ class HttpFuzzTest {
 
   @Test
   void random_input_gets_an_answer_and_is_never_stored() {
-    try (TestNode node = TestNode.with(store, TestNode.options())) {
-      TestUser mallory = new TestUser(node);
+    try (HttpTestNode node = HttpTestNode.with(store, HttpTestNode.options())) {
+      HttpTestUser mallory = new HttpTestUser(node);
       List<byte[]> seeds = seeds(mallory);
       Fuzz.repeat(
           10_000,
@@ -64,7 +64,7 @@ class HttpFuzzTest {
   }
 
   /** Requests of every kind, none of them properly signed. */
-  private List<byte[]> seeds(TestUser user) {
+  private List<byte[]> seeds(HttpTestUser user) {
     Message message =
         Message.dialog(user.address(), 0, "else", Bytes.EMPTY, user.unsigned(user.ts));
     String dialog = "/dialogs/" + user.address();
@@ -96,7 +96,7 @@ class HttpFuzzTest {
   }
 
   private static byte[] post(
-      TestUser user, Message message, String method, String path, String body) {
+      HttpTestUser user, Message message, String method, String path, String body) {
     StringBuilder request =
         new StringBuilder(method + " " + path + " HTTP/1.1\r\nhost: localhost\r\n");
     user.headers(message)

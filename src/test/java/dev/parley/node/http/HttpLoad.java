@@ -34,14 +34,14 @@ public final class HttpLoad {
     boolean real = arguments.length > 0 && arguments[0].equals("real");
     int sends = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 40_000;
     Path directory = Files.createTempDirectory("load");
-    try (TestNode node =
+    try (HttpTestNode node =
         real
-            ? TestNode.withStore(directory)
-            : TestNode.with(new FaultyStore(), TestNode.options())) {
+            ? HttpTestNode.withStore(directory)
+            : HttpTestNode.with(new FaultyStore(), HttpTestNode.options())) {
       for (int round = 0; round < ROUNDS; round++) {
         List<List<byte[]>> signed = new ArrayList<>();
         for (int i = 0; i < CONNECTIONS; i++) {
-          signed.add(signed(new TestUser(node), sends / CONNECTIONS));
+          signed.add(signed(new HttpTestUser(node), sends / CONNECTIONS));
         }
         Cost cost = measure(node, signed);
         System.out.printf(
@@ -54,13 +54,13 @@ public final class HttpLoad {
     }
   }
 
-  private static List<byte[]> signed(TestUser user, int count) {
-    Address peer = new TestUser(user.node).address();
+  private static List<byte[]> signed(HttpTestUser user, int count) {
+    Address peer = new HttpTestUser(user.node).address();
     return IntStream.range(0, count).mapToObj(i -> request(user, peer, i)).toList();
   }
 
   /** A signed send of 256 bytes; each number gives another text. */
-  public static byte[] request(TestUser user, Address peer, int number) {
+  public static byte[] request(HttpTestUser user, Address peer, int number) {
     String text = "x".repeat(246) + String.format(Locale.ROOT, "%010d", number);
     Message message =
         Message.dialog(peer, 0, text, Bytes.EMPTY, user.unsigned(user.ts + number % 20_000));
@@ -69,7 +69,7 @@ public final class HttpLoad {
   }
 
   /** Sends each list on a connection of its own. */
-  public static Cost measure(TestNode node, List<List<byte[]>> signed) {
+  public static Cost measure(HttpTestNode node, List<List<byte[]>> signed) {
     int sends = signed.stream().mapToInt(List::size).sum();
     OperatingSystemMXBean process =
         (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
@@ -89,7 +89,7 @@ public final class HttpLoad {
     return new Cost(sends / seconds, server / 1e3 / sends, senderNanos.get() / 1e3 / sends);
   }
 
-  private static long send(TestNode node, List<byte[]> requests) {
+  private static long send(HttpTestNode node, List<byte[]> requests) {
     try (RawConnection connection = new RawConnection(node.port())) {
       for (int i = 0; i < requests.size(); i += PIPELINED) {
         int end = Math.min(requests.size(), i + PIPELINED);

@@ -3,7 +3,7 @@ package dev.parley.node.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.http.TestUser.Reply;
+import dev.parley.node.http.HttpTestUser.Reply;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.records.Message;
 import java.io.ByteArrayInputStream;
@@ -23,11 +23,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** HTTP as different clients use it. */
 class HttpProtocolTest {
 
-  @AutoClose private static TestNode node;
+  @AutoClose private static HttpTestNode node;
 
   @BeforeAll
   static void start(@TempDir Path directory) {
-    node = TestNode.withStore(directory);
+    node = HttpTestNode.withStore(directory);
   }
 
   @Test
@@ -44,7 +44,7 @@ class HttpProtocolTest {
 
   @Test
   void a_signed_head_is_signed_as_head() {
-    TestUser alice = new TestUser(node);
+    HttpTestUser alice = new HttpTestUser(node);
     String path = "/conversations";
 
     Map<String, String> headers = alice.requestHeaders("HEAD", path, "", alice.ts);
@@ -55,8 +55,8 @@ class HttpProtocolTest {
 
   @Test
   void pipelined_requests_are_answered_in_order() {
-    TestUser alice = new TestUser(node);
-    TestUser bob = new TestUser(node);
+    HttpTestUser alice = new HttpTestUser(node);
+    HttpTestUser bob = new HttpTestUser(node);
     String send = rawSend(alice, bob, "first", "");
     String read = "GET /node HTTP/1.1\r\nhost: localhost\r\nconnection: close\r\n\r\n";
 
@@ -69,8 +69,8 @@ class HttpProtocolTest {
 
   @Test
   void a_body_may_come_in_chunks_and_pieces() {
-    TestUser alice = new TestUser(node);
-    TestUser bob = new TestUser(node);
+    HttpTestUser alice = new HttpTestUser(node);
+    HttpTestUser bob = new HttpTestUser(node);
     String[] headAndBody = rawSend(alice, bob, "in pieces", "").split("\r\n\r\n");
     String head = headAndBody[0].replaceFirst("content-length: \\d+", "transfer-encoding: chunked");
 
@@ -86,7 +86,7 @@ class HttpProtocolTest {
   @Test
   void expect_100_continue_is_answered() {
     String[] headAndBody =
-        rawSend(new TestUser(node), new TestUser(node), "hi", "expect: 100-continue\r\n")
+        rawSend(new HttpTestUser(node), new HttpTestUser(node), "hi", "expect: 100-continue\r\n")
             .split("\r\n\r\n");
 
     try (RawConnection connection = new RawConnection(node.port())) {
@@ -98,8 +98,8 @@ class HttpProtocolTest {
 
   @Test
   void a_client_that_disconnects_mid_request_leaks_nothing() {
-    TestUser alice = new TestUser(node);
-    TestUser bob = new TestUser(node);
+    HttpTestUser alice = new HttpTestUser(node);
+    HttpTestUser bob = new HttpTestUser(node);
     String request = rawSend(alice, bob, "never", "");
     for (int length : new int[] {10, 100, request.length() - 5, request.length() - 1}) {
       try (RawConnection connection = new RawConnection(node.port())) {
@@ -113,8 +113,8 @@ class HttpProtocolTest {
 
   @Test
   void a_refusal_keeps_the_connection_open() {
-    TestUser alice = new TestUser(node);
-    String refused = rawSend(alice, new TestUser(node), "hi", "").replace("X-Ts", "X-Tz");
+    HttpTestUser alice = new HttpTestUser(node);
+    String refused = rawSend(alice, new HttpTestUser(node), "hi", "").replace("X-Ts", "X-Tz");
     String node1 = "GET /node HTTP/1.1\r\nhost: localhost\r\nconnection: close\r\n\r\n";
 
     try (RawConnection connection = new RawConnection(node.port())) {
@@ -132,7 +132,7 @@ class HttpProtocolTest {
         assertThat(connection.write(nonsense).readAll()).doesNotContain("HTTP/1.1 200");
       }
     }
-    assertThat(new TestUser(node).call("GET", "/node", null, Map.of()).status()).isEqualTo(200);
+    assertThat(new HttpTestUser(node).call("GET", "/node", null, Map.of()).status()).isEqualTo(200);
   }
 
   @Test
@@ -159,8 +159,8 @@ class HttpProtocolTest {
 
   @Test
   void long_lists_are_compressed_if_the_client_accepts_it() throws IOException {
-    TestUser alice = new TestUser(node);
-    TestUser bob = new TestUser(node);
+    HttpTestUser alice = new HttpTestUser(node);
+    HttpTestUser bob = new HttpTestUser(node);
     alice.send(bob.address(), "long ".repeat(10_000));
     String path = "/dialogs/" + alice.address() + "/messages";
     Map<String, String> headers = bob.requestHeaders("GET", path, "", bob.ts);
@@ -169,7 +169,9 @@ class HttpProtocolTest {
     headers.forEach(request::header);
 
     HttpResponse<byte[]> answer =
-        TestUser.HTTP.sendAsync(request.build(), HttpResponse.BodyHandlers.ofByteArray()).join();
+        HttpTestUser.HTTP
+            .sendAsync(request.build(), HttpResponse.BodyHandlers.ofByteArray())
+            .join();
     assertThat(answer.headers().firstValue("content-encoding")).hasValue("gzip");
     assertThat(answer.body().length).isLessThan(5_000);
     byte[] unpacked = new GZIPInputStream(new ByteArrayInputStream(answer.body())).readAllBytes();
@@ -178,9 +180,9 @@ class HttpProtocolTest {
 
   @Test
   void the_inbox_is_never_compressed() {
-    TestUser alice = new TestUser(node);
+    HttpTestUser alice = new HttpTestUser(node);
     for (int i = 0; i < 20; i++) {
-      new TestUser(node).send(alice.address(), "long ".repeat(30));
+      new HttpTestUser(node).send(alice.address(), "long ".repeat(30));
     }
     Map<String, String> headers = alice.requestHeaders("GET", "/conversations", "", alice.ts);
     headers.put("Accept-Encoding", "gzip");
@@ -192,7 +194,7 @@ class HttpProtocolTest {
 
   @Test
   void content_type_parameters_and_a_trailing_ampersand_are_ignored() {
-    TestUser alice = new TestUser(node);
+    HttpTestUser alice = new HttpTestUser(node);
     Message message =
         Message.dialog(alice.address(), 0, "hi", Bytes.EMPTY, alice.unsigned(alice.ts));
     Map<String, String> headers = alice.headers(message);
@@ -205,7 +207,7 @@ class HttpProtocolTest {
 
   @Test
   void every_answer_has_a_request_id() {
-    TestUser anybody = new TestUser(node);
+    HttpTestUser anybody = new HttpTestUser(node);
 
     assertThat(anybody.call("GET", "/node", null, Map.of()).header("x-request-id"))
         .matches("[0-9a-f]{16}");
@@ -214,13 +216,13 @@ class HttpProtocolTest {
     assertThat(requestId(anybody, "/node", "x".repeat(65))).matches("[0-9a-f]{16}");
   }
 
-  private static String requestId(TestUser user, String path, String id) {
+  private static String requestId(HttpTestUser user, String path, String id) {
     return user.call("GET", path, null, Map.of("X-Request-Id", id)).header("x-request-id");
   }
 
   @Test
   void a_401_names_the_authentication_scheme() {
-    Reply unsigned = new TestUser(node).call("GET", "/conversations", null, Map.of());
+    Reply unsigned = new HttpTestUser(node).call("GET", "/conversations", null, Map.of());
 
     assertThat(unsigned.status()).isEqualTo(401);
     assertThat(unsigned.header("www-authenticate")).isEqualTo("Parley");
@@ -228,7 +230,7 @@ class HttpProtocolTest {
 
   @Test
   void answers_are_dated_and_not_cached() {
-    TestUser alice = new TestUser(node);
+    HttpTestUser alice = new HttpTestUser(node);
     Reply reply = alice.get("/conversations");
 
     assertThat(reply.header("date")).endsWith("GMT");
@@ -236,12 +238,12 @@ class HttpProtocolTest {
     assertThat(reply.header("x-content-type-options")).isEqualTo("nosniff");
   }
 
-  static String rawSend(TestUser from, TestUser to, String text, String more) {
+  static String rawSend(HttpTestUser from, HttpTestUser to, String text, String more) {
     Message message = Message.dialog(to.address(), 0, text, Bytes.EMPTY, from.unsigned(from.ts));
     return raw(from, "/dialogs/" + to.address() + "/messages", message, text, more);
   }
 
-  static String raw(TestUser from, String path, Message message, String text, String more) {
+  static String raw(HttpTestUser from, String path, Message message, String text, String more) {
     String body = "{\"text\":\"" + text + "\"}";
     StringBuilder request = new StringBuilder("POST " + path + " HTTP/1.1\r\nhost: localhost\r\n");
     from.headers(message)

@@ -36,8 +36,8 @@ class HttpServiceTest {
 
   @Test
   void two_nodes_of_one_process_have_ports_of_their_own() {
-    HttpService first = open(TestNode.options());
-    HttpService second = open(TestNode.options());
+    HttpService first = open(HttpTestNode.options());
+    HttpService second = open(HttpTestNode.options());
 
     assertThat(first.port()).isPositive().isNotEqualTo(second.port());
     assertThat(first.operationsPort()).isEqualTo(-1);
@@ -45,8 +45,8 @@ class HttpServiceTest {
 
   @Test
   void a_closed_server_frees_its_port_and_opens_again() throws Exception {
-    HttpService first = open(TestNode.options());
-    HttpOptions same = TestNode.options().listenOn("127.0.0.1", first.port());
+    HttpService first = open(HttpTestNode.options());
+    HttpOptions same = HttpTestNode.options().listenOn("127.0.0.1", first.port());
     await(first.close());
     FreePort.awaitRefusal(same.port());
 
@@ -57,7 +57,7 @@ class HttpServiceTest {
 
   @Test
   void two_nodes_of_one_process_do_not_share_a_port() {
-    HttpOptions options = TestNode.options().listenOn("127.0.0.1", FreePort.next());
+    HttpOptions options = HttpTestNode.options().listenOn("127.0.0.1", FreePort.next());
     open(options);
 
     assertThatThrownBy(() -> open(options)).hasStackTraceContaining("is in use by another server");
@@ -66,7 +66,7 @@ class HttpServiceTest {
   @Test
   void a_port_of_another_process_is_refused() throws Exception {
     try (ServerSocket other = new ServerSocket(0, 1, java.net.InetAddress.getLoopbackAddress())) {
-      HttpOptions options = TestNode.options().listenOn("127.0.0.1", other.getLocalPort());
+      HttpOptions options = HttpTestNode.options().listenOn("127.0.0.1", other.getLocalPort());
 
       assertThatThrownBy(() -> open(options)).hasStackTraceContaining("BindException");
     }
@@ -75,6 +75,6 @@ class HttpServiceTest {
   private HttpService open(HttpOptions options) {
     NodeId node =
         NodeId.of(PrivateKey.generate(KeyType.SECP256K1, new SecureRandom()).peerId().bytes());
-    return TestNode.serve(vertx, options, node, InstantSource.system());
+    return HttpTestNode.serve(vertx, options, node, InstantSource.system());
   }
 }

@@ -3,7 +3,7 @@ package dev.parley.node.http;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.node.http.server.HttpLimits;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,12 +20,12 @@ class IdleConnectionsAttackTest {
   private final List<RawConnection> open = new ArrayList<>();
 
   private static HttpOptions atMost(int connections, int ofAddress) {
-    return TestNode.options()
+    return HttpTestNode.options()
         .withInstances(1)
         .withLimits(HttpLimits.defaults().withConnections(connections, ofAddress));
   }
 
-  private void open(TestNode node, int count) {
+  private void open(HttpTestNode node, int count) {
     for (int i = 0; i < count; i++) {
       open.add(new RawConnection(node.port()));
     }
@@ -38,12 +38,13 @@ class IdleConnectionsAttackTest {
 
   @Test
   void the_oldest_idle_connections_are_evicted_and_everybody_is_served() {
-    try (TestNode node = TestNode.with(store, atMost(20, 20))) {
+    try (HttpTestNode node = HttpTestNode.with(store, atMost(20, 20))) {
       open(node, 100);
 
       assertThat(open.get(99).write(REQUEST).readAnswer()).startsWith("HTTP/1.1 200");
       assertThat(open.get(0).readAll()).isEmpty();
-      assertThat(new TestUser(node).call("GET", "/node", null, Map.of()).status()).isEqualTo(200);
+      assertThat(new HttpTestUser(node).call("GET", "/node", null, Map.of()).status())
+          .isEqualTo(200);
       assertThat(node.meters.get("parley.http.connections").gauge().value())
           .isLessThanOrEqualTo(20);
     }
@@ -51,7 +52,7 @@ class IdleConnectionsAttackTest {
 
   @Test
   void one_address_has_a_limit_of_its_own() {
-    try (TestNode node = TestNode.with(store, atMost(1_000, 20))) {
+    try (HttpTestNode node = HttpTestNode.with(store, atMost(1_000, 20))) {
       open(node, 100);
 
       assertThat(open.get(99).write(REQUEST).readAnswer()).startsWith("HTTP/1.1 200");
@@ -61,8 +62,9 @@ class IdleConnectionsAttackTest {
 
   @Test
   void all_connections_of_a_trusted_proxy_are_kept() {
-    try (TestNode node =
-        TestNode.with(store, Copy.with(atMost(1_000, 20), "trustForwardedFor", true))) {
+    try (HttpTestNode node =
+        HttpTestNode.with(
+            store, OptionsEditor.with(atMost(1_000, 20), "trustForwardedFor", true))) {
       open(node, 100);
 
       assertThat(open)
@@ -73,8 +75,8 @@ class IdleConnectionsAttackTest {
 
   @Test
   void a_connection_that_waits_for_its_answer_is_not_evicted() {
-    try (TestNode node = TestNode.with(store, atMost(10, 10))) {
-      TestUser alice = new TestUser(node);
+    try (HttpTestNode node = HttpTestNode.with(store, atMost(10, 10))) {
+      HttpTestUser alice = new HttpTestUser(node);
       String path = "/identity/" + alice.address();
       StringBuilder request = new StringBuilder("GET " + path + " HTTP/1.1\r\nhost: localhost\r\n");
       alice
@@ -94,10 +96,10 @@ class IdleConnectionsAttackTest {
 
   @Test
   void a_connection_is_idle_again_after_a_request_with_expect_continue() {
-    try (TestNode node = TestNode.with(store, atMost(1, 1))) {
+    try (HttpTestNode node = HttpTestNode.with(store, atMost(1, 1))) {
       String request =
           HttpProtocolTest.rawSend(
-              new TestUser(node), new TestUser(node), "hi", "expect: 100-continue\r\n");
+              new HttpTestUser(node), new HttpTestUser(node), "hi", "expect: 100-continue\r\n");
       open(node, 1);
       assertThat(open.get(0).write(request).readAnswer()).startsWith("HTTP/1.1 100");
       assertThat(open.get(0).readAnswer()).startsWith("HTTP/1.1 202");

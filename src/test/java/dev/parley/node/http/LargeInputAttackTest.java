@@ -19,21 +19,21 @@ class LargeInputAttackTest {
 
   private final FaultyStore store = new FaultyStore();
 
-  private TestNode node;
+  private HttpTestNode node;
 
   @BeforeEach
   void start() {
     node =
-        TestNode.with(
+        HttpTestNode.with(
             store,
-            TestNode.options()
+            HttpTestNode.options()
                 .withInstances(1)
                 .withLimits(HttpLimits.defaults().withMemoryBytes(1024 * 1024)));
   }
 
   @AfterEach
   void the_node_is_well() {
-    assertThat(new TestUser(node).call("GET", "/node", null, Map.of()).status()).isEqualTo(200);
+    assertThat(new HttpTestUser(node).call("GET", "/node", null, Map.of()).status()).isEqualTo(200);
     assertThat(store.taken).isEmpty();
     node.close();
   }
@@ -141,7 +141,7 @@ class LargeInputAttackTest {
   }
 
   private String head(String length) {
-    TestUser user = new TestUser(node);
+    HttpTestUser user = new HttpTestUser(node);
     String path = "/dialogs/" + user.address() + "/messages";
     StringBuilder head = new StringBuilder("POST " + path + " HTTP/1.1\r\nhost: localhost\r\n");
     user.requestHeaders("POST", path, "", user.ts)

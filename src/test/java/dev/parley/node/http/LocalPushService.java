@@ -2,7 +2,7 @@ package dev.parley.node.http;
 
 import static dev.parley.Wait.await;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.base.Backoff;
 import dev.parley.crypto.SelfSigned;
 import dev.parley.node.push.PushNetwork;
@@ -92,7 +92,7 @@ final class LocalPushService implements AutoCloseable {
 
   /** Options with which a node reaches it, and does not wait. */
   PushOptions options(Path directory) {
-    return Copy.with(
+    return OptionsEditor.with(
         PushOptions.DEFAULT
             .withDirectory(directory)
             .withServices(List.of(HOST), "mailto:operator@example.org"),

@@ -2,13 +2,13 @@ package dev.parley.node.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.base.DiskSpace;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.bus.Submission.Source;
-import dev.parley.node.http.TestUser.Reply;
+import dev.parley.node.http.HttpTestUser.Reply;
 import dev.parley.node.http.operator.OperatorOptions;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.db.StoreOptions;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
@@ -35,8 +35,8 @@ class ManyKeysAttackTest {
   @TempDir Path directory;
 
   private final SigningKey operatorKey = SigningKey.random();
-  private TestNode node;
-  private TestUser operator;
+  private HttpTestNode node;
+  private HttpTestUser operator;
 
   @AfterEach
   void close() {
@@ -50,57 +50,59 @@ class ManyKeysAttackTest {
     assertThat(last.code()).isEqualTo("rate_limited");
     assertThat(last.json().getString("detail")).contains("too many bytes");
     assertThat(operator.get("/network/storage").json().getLong("total")).isBetween(1L, 200_000L);
-    assertThat(new TestUser(node).send(operator.address(), "short").status()).isEqualTo(202);
+    assertThat(new HttpTestUser(node).send(operator.address(), "short").status()).isEqualTo(202);
   }
 
   @Test
   void an_ip_address_may_announce_only_so_many_bytes_of_files_but_still_writes() {
     start(Access.OPEN);
-    TestUser mallory = new TestUser(node);
+    HttpTestUser mallory = new HttpTestUser(node);
     Address to = operator.address();
-    assertThat(mallory.announce(to, Records.fileId(1), 90_000).status()).isEqualTo(202);
+    assertThat(mallory.announce(to, RecordFactory.fileId(1), 90_000).status()).isEqualTo(202);
     mallory.ts--;
-    assertThat(mallory.announce(to, Records.fileId(1), 90_000).status()).isEqualTo(200);
-    assertThat(mallory.announce(to, Records.fileId(1), 90_001).code()).isEqualTo("exists");
-    assertThat(new TestUser(node).announce(to, Records.fileId(2), 90_000).status()).isEqualTo(202);
+    assertThat(mallory.announce(to, RecordFactory.fileId(1), 90_000).status()).isEqualTo(200);
+    assertThat(mallory.announce(to, RecordFactory.fileId(1), 90_001).code()).isEqualTo("exists");
+    assertThat(new HttpTestUser(node).announce(to, RecordFactory.fileId(2), 90_000).status())
+        .isEqualTo(202);
 
-    assertThat(new TestUser(node).announce(to, Records.fileId(3), 90_000).code())
+    assertThat(new HttpTestUser(node).announce(to, RecordFactory.fileId(3), 90_000).code())
         .isEqualTo("rate_limited");
-    assertThat(mallory.announce(to, Records.fileId(1), 0).status()).isEqualTo(202);
+    assertThat(mallory.announce(to, RecordFactory.fileId(1), 0).status()).isEqualTo(202);
     assertThat(mallory.send(to, LARGE).status()).isEqualTo(202);
   }
 
   @Test
   void tiny_files_pay_for_their_inodes() {
     start(Access.OPEN);
-    TestUser mallory = new TestUser(node);
+    HttpTestUser mallory = new HttpTestUser(node);
 
     assertThat(
             IntStream.range(0, 13)
-                .mapToObj(i -> mallory.announce(operator.address(), Records.fileId(i), 2).status()))
+                .mapToObj(
+                    i -> mallory.announce(operator.address(), RecordFactory.fileId(i), 2).status()))
         .endsWith(202, 429);
   }
 
   @Test
   void retries_of_a_file_do_not_use_up_the_limit() {
     start(Access.OPEN);
-    TestUser ada = new TestUser(node);
+    HttpTestUser ada = new HttpTestUser(node);
     Address to = operator.address();
     for (int i = 0; i < 3; i++) {
-      assertThat(ada.announce(to, Records.fileId(1), 150_000).status()).isEqualTo(202);
+      assertThat(ada.announce(to, RecordFactory.fileId(1), 150_000).status()).isEqualTo(202);
     }
 
-    assertThat(ada.announce(to, Records.fileId(2), 40_000).status()).isEqualTo(202);
-    assertThat(ada.announce(to, Records.fileId(3), 40_000).code()).isEqualTo("rate_limited");
+    assertThat(ada.announce(to, RecordFactory.fileId(2), 40_000).status()).isEqualTo(202);
+    assertThat(ada.announce(to, RecordFactory.fileId(3), 40_000).code()).isEqualTo("rate_limited");
   }
 
   @Test
   void keeping_an_old_file_for_longer_is_no_retry() {
     start(Access.OPEN);
-    TestUser mallory = new TestUser(node);
+    HttpTestUser mallory = new HttpTestUser(node);
     Address to = operator.address();
     long yesterday = mallory.ts - Hlc.DAY_MS;
-    FileRecord old = Records.file(mallory.address(), to, 1, 150_000, yesterday);
+    FileRecord old = RecordFactory.file(mallory.address(), to, 1, 150_000, yesterday);
     node.store(List.of(old.withHlc(Hlc.of(yesterday, 0))), Source.REPLICA);
 
     assertThat(mallory.announce(to, old.fileId(), 150_000).status()).isEqualTo(202);
@@ -116,7 +118,7 @@ class ManyKeysAttackTest {
   @Test
   void only_the_operator_sees_the_largest_authors() {
     start(Access.OPEN);
-    TestUser mallory = new TestUser(node);
+    HttpTestUser mallory = new HttpTestUser(node);
     operator.send(mallory.address(), "hello");
     mallory.send(operator.address(), LARGE);
 
@@ -132,7 +134,7 @@ class ManyKeysAttackTest {
   @Test
   void a_blocked_user_loses_the_stream_and_stays_out_after_a_restart_until_unblocked() {
     start(Access.OPEN);
-    TestUser mallory = new TestUser(node);
+    HttpTestUser mallory = new HttpTestUser(node);
     try (TestStream stream = TestStream.open(mallory, null)) {
       stream.next();
       assertThat(block(operator, mallory.address()).status()).isEqualTo(200);
@@ -142,7 +144,7 @@ class ManyKeysAttackTest {
 
     node.close();
     start(Access.OPEN);
-    mallory = new TestUser(node, mallory.key);
+    mallory = new HttpTestUser(node, mallory.key);
     assertThat(mallory.get("/conversations").code()).isEqualTo("blocked");
     assertThat(operator.get(BLOCKED_USERS).json().getJsonArray("blocked"))
         .containsExactly(mallory.address().toString());
@@ -153,7 +155,7 @@ class ManyKeysAttackTest {
   @Test
   void nobody_else_can_block_and_the_operator_cannot_be_blocked() {
     start(Access.OPEN);
-    assertThat(block(new TestUser(node), operator.address()).code()).isEqualTo("not_operator");
+    assertThat(block(new HttpTestUser(node), operator.address()).code()).isEqualTo("not_operator");
     assertThat(block(operator, operator.address()).field()).isEqualTo("address");
     assertThat(operator.signed("POST", BLOCKED_USERS, "{\"address\":\"0x12\"}").field())
         .isEqualTo("address");
@@ -164,7 +166,7 @@ class ManyKeysAttackTest {
     SigningKey key = SigningKey.random();
     Files.writeString(directory.resolve("blocked"), "0x12\u00e4\n" + key.address() + "\n");
     start(Access.OPEN);
-    assertThat(new TestUser(node, key).get("/conversations").code()).isEqualTo("blocked");
+    assertThat(new HttpTestUser(node, key).get("/conversations").code()).isEqualTo("blocked");
   }
 
   @Test
@@ -172,11 +174,12 @@ class ManyKeysAttackTest {
     long free = DiskSpace.free(directory).orElseThrow();
     start(
         Access.OPEN,
-        Copy.with(StoreOptions.at(directory.resolve("db")), "minFreeDiskBytes", free / 3 * 2));
+        OptionsEditor.with(
+            StoreOptions.at(directory.resolve("db")), "minFreeDiskBytes", free / 3 * 2));
     Reply refused = operator.send(SigningKey.random().address(), LARGE);
     assertThat(refused.status()).isEqualTo(507);
     assertThat(refused.code()).isEqualTo("disk_low");
-    assertThat(operator.announce(Records.user(1), Records.fileId(1), 1).code())
+    assertThat(operator.announce(RecordFactory.user(1), RecordFactory.fileId(1), 1).code())
         .isEqualTo("disk_low");
     assertThat(operator.send(SigningKey.random().address(), "short").status()).isEqualTo(202);
     assertThat(operator.get("/operator").body()).contains("disk_low");
@@ -189,23 +192,23 @@ class ManyKeysAttackTest {
 
   private void start(Access access, StoreOptions store) {
     node =
-        TestNode.withStore(
+        HttpTestNode.withStore(
             store,
-            Copy.with(TestNode.options().withAccess(access), "ipBytesPerDay", 200_000),
+            OptionsEditor.with(HttpTestNode.options().withAccess(access), "ipBytesPerDay", 200_000),
             new OperatorOptions(List.of(operatorKey.address()), null, null, null)
                 .withBlockedFile(directory.resolve("blocked")));
-    operator = new TestUser(node, operatorKey);
+    operator = new HttpTestUser(node, operatorKey);
   }
 
   /** The answer to the last of five large messages. */
   private Reply flood() {
     return IntStream.range(0, 5)
-        .mapToObj(i -> new TestUser(node).send(operator.address(), LARGE))
+        .mapToObj(i -> new HttpTestUser(node).send(operator.address(), LARGE))
         .toList()
         .get(4);
   }
 
-  private static Reply block(TestUser by, Address user) {
+  private static Reply block(HttpTestUser by, Address user) {
     return by.signed("POST", BLOCKED_USERS, JsonObject.of("address", user.toString()).encode());
   }
 }

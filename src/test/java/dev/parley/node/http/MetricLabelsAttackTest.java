@@ -20,8 +20,8 @@ class MetricLabelsAttackTest {
 
   @Test
   void invented_paths_and_methods_create_no_series() {
-    try (TestNode node = TestNode.with(store, TestNode.optionsWithMetrics())) {
-      TestUser mallory = new TestUser(node);
+    try (HttpTestNode node = HttpTestNode.with(store, HttpTestNode.optionsWithMetrics())) {
+      HttpTestUser mallory = new HttpTestUser(node);
       attack(node, mallory, 0);
       node.metrics();
       int before = series(node);
@@ -34,7 +34,7 @@ class MetricLabelsAttackTest {
 
   @Test
   void peers_that_come_and_go_leave_no_series() {
-    try (TestNode node = TestNode.with(store, TestNode.options().withInstances(1))) {
+    try (HttpTestNode node = HttpTestNode.with(store, HttpTestNode.options().withInstances(1))) {
       NetworkMetrics metrics = new NetworkMetrics(node.meters, InstantSource.system());
       metrics.update(state(false, peers(400, 0).toArray(Peer[]::new)));
       String before = node.meters.scrape();
@@ -52,7 +52,7 @@ class MetricLabelsAttackTest {
     return line.startsWith("parley_sync_equal_age_seconds{");
   }
 
-  private static void attack(TestNode node, TestUser mallory, int from) {
+  private static void attack(HttpTestNode node, HttpTestUser mallory, int from) {
     for (int i = from; i < from + 50; i++) {
       mallory.call("GET", "/invented" + i, null, Map.of());
       mallory.call("GET", "/dialogs/0xfeed" + i + "/messages", null, Map.of());
@@ -65,7 +65,7 @@ class MetricLabelsAttackTest {
     }
   }
 
-  private static int series(TestNode node) {
+  private static int series(HttpTestNode node) {
     // The JVM adds series of its own, such as after its first garbage collection.
     return (int) node.metrics().body().lines().filter(line -> line.startsWith("parley_")).count();
   }

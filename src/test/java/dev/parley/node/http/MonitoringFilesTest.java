@@ -38,10 +38,10 @@ class MonitoringFilesTest {
     List<String> queries = new ArrayList<>(dashboard());
     assertThat(queries).hasSizeGreaterThan(30);
     rules().forEach(rule -> queries.add(rule.group(2)));
-    try (TestNode node = TestNode.withStore(directory, TestNode.optionsWithMetrics())) {
+    try (HttpTestNode node = HttpTestNode.withStore(directory, HttpTestNode.optionsWithMetrics())) {
       DomainState behind = new DomainState("message", 1_000, 7, 3);
       node.network().says(FakeNetwork.state(false, FakeNetwork.peer("a", true, List.of(), behind)));
-      TestUser user = new TestUser(node);
+      HttpTestUser user = new HttpTestUser(node);
       user.send(user.address(), "hello");
       // Its time is a metric after the first one.
       System.gc();

@@ -3,12 +3,12 @@ package dev.parley.node.http;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
 import dev.parley.ExpectedErrors;
+import dev.parley.OptionsEditor;
 import dev.parley.Wait;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ParleyClient;
-import dev.parley.node.http.TestUser.Reply;
+import dev.parley.node.http.HttpTestUser.Reply;
 import dev.parley.node.http.events.EventStreamLimits;
 import dev.parley.node.http.server.HttpLimits;
 import dev.parley.node.site.WebClientVerticle;
@@ -60,20 +60,20 @@ class MountedApiTest {
   private static final Pattern LINK =
       Pattern.compile("(?:href|src|data-url|data-index)=\"([^\"#]+)");
 
-  private TestNode node;
+  private HttpTestNode node;
   private Vertx vertx;
-  private TestUser alice;
-  private TestUser bob;
+  private HttpTestUser alice;
+  private HttpTestUser bob;
   private HttpClient client;
   private String deployment;
   private volatile int port;
 
   @BeforeEach
   void start(@TempDir Path directory) {
-    node = TestNode.withStore(directory, TestNode.options().withoutPort());
+    node = HttpTestNode.withStore(directory, HttpTestNode.options().withoutPort());
     vertx = node.vertx();
-    alice = new TestUser(node);
-    bob = new TestUser(node);
+    alice = new HttpTestUser(node);
+    bob = new HttpTestUser(node);
   }
 
   @AfterEach
@@ -294,17 +294,18 @@ class MountedApiTest {
   void an_unread_http2_stream_is_reset_and_the_connection_goes_on() {
     node.close();
     EventStreamLimits impatient =
-        Copy.with(
+        OptionsEditor.with(
             EventStreamLimits.defaults(),
             "heartbeat",
             Duration.ofMillis(500),
             "stall",
             Duration.ofMillis(500));
     node =
-        TestNode.with(
-            new FaultyStore(), Copy.with(TestNode.options().withoutPort(), "streams", impatient));
+        HttpTestNode.with(
+            new FaultyStore(),
+            OptionsEditor.with(HttpTestNode.options().withoutPort(), "streams", impatient));
     vertx = node.vertx();
-    bob = new TestUser(node);
+    bob = new HttpTestUser(node);
     Message large =
         Message.dialog(
             bob.address(), 0, "x".repeat(60_000), Bytes.EMPTY, new RandomRecords(1).signed());
@@ -333,8 +334,9 @@ class MountedApiTest {
     node.close();
     HttpLimits small = HttpLimits.defaults().withMemoryBytes(1 << 20);
     node =
-        TestNode.with(
-            new FaultyStore(), TestNode.options().withoutPort().withInstances(1).withLimits(small));
+        HttpTestNode.with(
+            new FaultyStore(),
+            HttpTestNode.options().withoutPort().withInstances(1).withLimits(small));
     vertx = node.vertx();
     mount(router -> {});
     connectWithoutReading();
@@ -456,6 +458,6 @@ class MountedApiTest {
   }
 
   private Reply get(String path) {
-    return TestUser.exchange(HttpRequest.newBuilder(url(path)).build());
+    return HttpTestUser.exchange(HttpRequest.newBuilder(url(path)).build());
   }
 }

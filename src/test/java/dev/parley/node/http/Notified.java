@@ -3,7 +3,7 @@ package dev.parley.node.http;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.http.TestUser.Reply;
+import dev.parley.node.http.HttpTestUser.Reply;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -11,14 +11,15 @@ import java.util.Locale;
 import java.util.Map;
 
 /** A user with a browser that gets notifications, and a friend who writes to him. */
-record Notified(LocalPushService service, TestUser user, TestUser friend, String path) {
+record Notified(LocalPushService service, HttpTestUser user, HttpTestUser friend, String path) {
 
   static final String ENDPOINT = "https://" + LocalPushService.HOST;
 
   /** Returns when notifications come. */
-  static Notified at(LocalPushService service, TestNode node, String path) {
+  static Notified at(LocalPushService service, HttpTestNode node, String path) {
     Notified notified =
-        new Notified(service, new TestUser(node), new TestUser(node), path.replaceAll("\\?.*", ""));
+        new Notified(
+            service, new HttpTestUser(node), new HttpTestUser(node), path.replaceAll("\\?.*", ""));
     assertThat(subscribe(notified.user, ENDPOINT + path).status()).isEqualTo(200);
     assertThat(notified.user.send(notified.friend.address(), "hello").status()).isEqualTo(202);
     // The node follows a new subscriber a moment later. Each further message would cause a push
@@ -37,7 +38,7 @@ record Notified(LocalPushService service, TestUser user, TestUser friend, String
     return notified;
   }
 
-  static Reply subscribe(TestUser user, String endpoint) {
+  static Reply subscribe(HttpTestUser user, String endpoint) {
     return user.signed("POST", "/push", new JsonObject(Map.of("endpoint", endpoint)).encode());
   }
 

@@ -4,7 +4,7 @@ import static dev.parley.node.http.FakeNetwork.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.crypto.SigningKey;
-import dev.parley.node.http.TestUser.Reply;
+import dev.parley.node.http.HttpTestUser.Reply;
 import dev.parley.node.http.operator.OperatorOptions;
 import dev.parley.node.http.request.Endpoint;
 import io.vertx.core.http.HttpMethod;
@@ -25,13 +25,13 @@ class OperatorRequestAttackTest {
   private final AtomicInteger commands = new AtomicInteger();
 
   @AutoClose
-  private final TestNode node =
-      TestNode.with(
+  private final HttpTestNode node =
+      HttpTestNode.with(
           new FaultyStore(),
-          TestNode.options(),
+          HttpTestNode.options(),
           new OperatorOptions(List.of(key.address()), null, null, null));
 
-  private final TestUser operator = new TestUser(node, key);
+  private final HttpTestUser operator = new HttpTestUser(node, key);
 
   OperatorRequestAttackTest() {
     node.peers(
@@ -43,7 +43,7 @@ class OperatorRequestAttackTest {
 
   @Test
   void only_operators_reach_any_of_the_endpoints() {
-    TestUser mallory = new TestUser(node);
+    HttpTestUser mallory = new HttpTestUser(node);
     List<Endpoint> all =
         Stream.of(Endpoint.values())
             .filter(endpoint -> endpoint.template().startsWith("/operator"))

@@ -2,7 +2,7 @@ package dev.parley.node.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.http.TestUser.Reply;
+import dev.parley.node.http.HttpTestUser.Reply;
 import dev.parley.protocol.Access;
 import java.net.Socket;
 import java.net.URI;
@@ -22,7 +22,8 @@ class PagePolicyTest {
   private static final Pattern FILE = Pattern.compile("(?:href|src)=\"(client/[^\"]+)\"");
 
   @AutoClose
-  private static final TestNode node = TestNode.with(new FaultyStore(), TestNode.options());
+  private static final HttpTestNode node =
+      HttpTestNode.with(new FaultyStore(), HttpTestNode.options());
 
   @Test
   void the_client_policy_allows_only_own_scripts_and_requires_trusted_types() {
@@ -42,8 +43,8 @@ class PagePolicyTest {
     assertThat(get(path, Map.of()).header("content-security-policy"))
         .contains("connect-src 'self' https: http://127.0.0.1:*");
 
-    try (TestNode open =
-            TestNode.with(new FaultyStore(), TestNode.options().withAccess(Access.OPEN));
+    try (HttpTestNode open =
+            HttpTestNode.with(new FaultyStore(), HttpTestNode.options().withAccess(Access.OPEN));
         Socket socket = new Socket("127.0.0.1", URI.create(open.url("/")).getPort())) {
       String request = "HEAD " + path + " HTTP/1.1\r\nHost: a.example\r\nConnection: close\r\n\r\n";
       socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
@@ -146,6 +147,6 @@ class PagePolicyTest {
   }
 
   private static Reply get(String path, Map<String, String> headers) {
-    return new TestUser(node).call("GET", path, null, headers);
+    return new HttpTestUser(node).call("GET", path, null, headers);
   }
 }

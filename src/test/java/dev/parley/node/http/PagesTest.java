@@ -2,7 +2,7 @@ package dev.parley.node.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.http.TestUser.Reply;
+import dev.parley.node.http.HttpTestUser.Reply;
 import dev.parley.node.monitoring.Problem;
 import dev.parley.node.site.Article;
 import dev.parley.node.site.DocsLocation;
@@ -33,7 +33,8 @@ class PagesTest {
   private static final Pattern LINK = Pattern.compile("(?:href|src)=\"([^\"#:]+)[\"#]");
 
   @AutoClose
-  private static final TestNode node = TestNode.with(new FaultyStore(), TestNode.options());
+  private static final HttpTestNode node =
+      HttpTestNode.with(new FaultyStore(), HttpTestNode.options());
 
   @ParameterizedTest
   @CsvSource({
@@ -242,6 +243,6 @@ class PagesTest {
   }
 
   private static Reply node(String path, Map<String, String> headers) {
-    return new TestUser(node).call("GET", path, null, headers);
+    return new HttpTestUser(node).call("GET", path, null, headers);
   }
 }

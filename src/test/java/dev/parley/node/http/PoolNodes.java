@@ -2,12 +2,12 @@ package dev.parley.node.http;
 
 import static dev.parley.Wait.await;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.Parley;
 import dev.parley.node.TestNetwork;
 import dev.parley.node.config.NodeOptions;
-import dev.parley.node.http.TestUser.Reply;
+import dev.parley.node.http.HttpTestUser.Reply;
 import dev.parley.node.pool.PoolOptions;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -29,16 +29,18 @@ final class PoolNodes {
 
   static UnaryOperator<NodeOptions> inPool(Duration drain, String secret) {
     return options ->
-        options.withHttp(Copy.with(options.http(), "pool", new PoolOptions(drain, secret)));
+        options.withHttp(
+            OptionsEditor.with(options.http(), "pool", new PoolOptions(drain, secret)));
   }
 
   static Reply get(Parley node, String path) {
-    return TestUser.exchange(request(node, path).build());
+    return HttpTestUser.exchange(request(node, path).build());
   }
 
   /** The same as a proxy would send it. */
   static Reply getForwarded(Parley node, String path) {
-    return TestUser.exchange(request(node, path).header("X-Forwarded-For", "192.0.2.1").build());
+    return HttpTestUser.exchange(
+        request(node, path).header("X-Forwarded-For", "192.0.2.1").build());
   }
 
   static Parley ready(Parley node) {
@@ -61,7 +63,7 @@ final class PoolNodes {
     Signed unsigned = new Signed(key.address(), ts, node.peerId(), SigningString.PLAIN, null, 0);
     byte[] text =
         SigningString.ofRecord(Message.dialog(meeting, 9, "", Bytes.of(control), unsigned));
-    JsonObject body = new JsonObject(TestUser.control(9, control)).put("text", "");
+    JsonObject body = new JsonObject(HttpTestUser.control(9, control)).put("text", "");
     return send(
         node,
         key,
@@ -74,7 +76,7 @@ final class PoolNodes {
 
   private static Reply send(
       Parley node, SigningKey key, String method, String path, byte[] body, long ts, byte[] text) {
-    return TestUser.exchange(
+    return HttpTestUser.exchange(
         request(node, path)
             .header("Content-Type", "application/json")
             .header("X-User", key.address().toString())

@@ -7,7 +7,7 @@ import static dev.parley.node.http.PoolNodes.ready;
 import static dev.parley.node.http.PoolNodes.signed;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
@@ -102,7 +102,7 @@ class PoolTest {
   }
 
   private NodeOptions settings(NodeOptions options) {
-    PushOptions push = Copy.with(service.options(null), "delay", DELAY);
+    PushOptions push = OptionsEditor.with(service.options(null), "delay", DELAY);
     return inPool(Duration.ZERO, SECRET).apply(options.withPush(push));
   }
 

@@ -2,10 +2,10 @@ package dev.parley.node.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.node.bus.Warning;
 import dev.parley.node.bus.network.NetworkState;
-import dev.parley.node.http.TestUser.Reply;
+import dev.parley.node.http.HttpTestUser.Reply;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -18,8 +18,8 @@ class PublicMetricsAttackTest {
 
   @Test
   void the_port_of_the_api_serves_the_probes_but_no_metrics() {
-    for (HttpOptions options : List.of(TestNode.options(), TestNode.optionsWithMetrics())) {
-      try (TestNode node = TestNode.with(new FaultyStore(), options)) {
+    for (HttpOptions options : List.of(HttpTestNode.options(), HttpTestNode.optionsWithMetrics())) {
+      try (HttpTestNode node = HttpTestNode.with(new FaultyStore(), options)) {
         Reply metrics = get(node, "/metrics");
 
         assertThat(metrics.status()).isEqualTo(404);
@@ -45,19 +45,22 @@ class PublicMetricsAttackTest {
             new NetworkState.Discovery(0, 0, "off", false, warnings, List.of(), List.of()),
             NetworkState.Files.NONE,
             NetworkState.Received.NONE);
-    try (TestNode node = TestNode.with(new FaultyStore(), TestNode.optionsWithMetrics())) {
+    try (HttpTestNode node =
+        HttpTestNode.with(new FaultyStore(), HttpTestNode.optionsWithMetrics())) {
       node.network().says(state);
 
       assertThat(get(node, "/health/ready").body()).contains("wrong_peer").doesNotContain(peer);
-      assertThat(TestUser.exchange(node.operations("/health/ready").build()).body()).contains(peer);
+      assertThat(HttpTestUser.exchange(node.operations("/health/ready").build()).body())
+          .contains(peer);
     }
   }
 
   @Test
   void a_listener_on_loopback_refuses_dns_rebinding_also_if_the_api_is_behind_a_proxy()
       throws IOException {
-    HttpOptions options = Copy.with(TestNode.optionsWithMetrics(), "trustForwardedFor", true);
-    try (TestNode node = TestNode.with(new FaultyStore(), options);
+    HttpOptions options =
+        OptionsEditor.with(HttpTestNode.optionsWithMetrics(), "trustForwardedFor", true);
+    try (HttpTestNode node = HttpTestNode.with(new FaultyStore(), options);
         Socket socket = new Socket("127.0.0.1", node.operationsPort())) {
       String request = "GET /metrics HTTP/1.0\r\nHost: evil.example\r\n\r\n";
       socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
@@ -67,7 +70,7 @@ class PublicMetricsAttackTest {
     }
   }
 
-  private static Reply get(TestNode node, String path) {
-    return new TestUser(node).call("GET", path, null, Map.of());
+  private static Reply get(HttpTestNode node, String path) {
+    return new HttpTestUser(node).call("GET", path, null, Map.of());
   }
 }

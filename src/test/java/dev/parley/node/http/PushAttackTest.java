@@ -3,8 +3,8 @@ package dev.parley.node.http;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
-import dev.parley.node.http.TestUser.Reply;
+import dev.parley.OptionsEditor;
+import dev.parley.node.http.HttpTestUser.Reply;
 import dev.parley.node.push.PublicAddress;
 import dev.parley.node.push.PushNetwork;
 import dev.parley.node.push.PushOptions;
@@ -24,7 +24,7 @@ class PushAttackTest {
 
   @TempDir private Path directory;
   private LocalPushService service;
-  private TestNode node;
+  private HttpTestNode node;
 
   @BeforeEach
   void start() throws Exception {
@@ -38,7 +38,7 @@ class PushAttackTest {
   }
 
   private void open(PushOptions options) {
-    node = TestNode.withPush(directory.resolve("db"), options);
+    node = HttpTestNode.withPush(directory.resolve("db"), options);
   }
 
   @ParameterizedTest
@@ -63,7 +63,7 @@ class PushAttackTest {
       })
   void only_known_push_services_are_endpoints(String endpoint) {
     open(service.options(directory));
-    Reply refused = Notified.subscribe(new TestUser(node), endpoint.replace("\\r\\n", "\r\n"));
+    Reply refused = Notified.subscribe(new HttpTestUser(node), endpoint.replace("\\r\\n", "\r\n"));
     assertThat(refused.code()).isEqualTo("validation");
     assertThat(refused.field()).isEqualTo("endpoint");
   }
@@ -73,12 +73,12 @@ class PushAttackTest {
     PushNetwork real = service.network();
     InetAddress[] rebound = {InetAddress.getByName("9.9.9.9"), InetAddress.getByName("127.0.0.1")};
     open(
-        Copy.with(
+        OptionsEditor.with(
             service.options(directory),
             "network",
             new PushNetwork(host -> rebound, PublicAddress::test, real.port(), real.trust())));
-    TestUser attacker = new TestUser(node);
-    TestUser helper = new TestUser(node);
+    HttpTestUser attacker = new HttpTestUser(node);
+    HttpTestUser helper = new HttpTestUser(node);
     Notified.subscribe(attacker, Notified.ENDPOINT + "/x");
     attacker.send(helper.address(), "write to me");
     await()
@@ -130,7 +130,7 @@ class PushAttackTest {
 
   private void flood(Notified victim) {
     for (int i = 0; i < 100; i++) {
-      new TestUser(node).send(victim.user().address(), "look at me");
+      new HttpTestUser(node).send(victim.user().address(), "look at me");
     }
   }
 

@@ -3,7 +3,7 @@ package dev.parley.node.http;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.http.TestUser.Reply;
+import dev.parley.node.http.HttpTestUser.Reply;
 import dev.parley.node.push.PushOptions;
 import dev.parley.protocol.records.Directive;
 import io.vertx.core.json.JsonObject;
@@ -28,14 +28,14 @@ class PushDeliveryTest {
 
   @TempDir private Path directory;
   private LocalPushService service;
-  private TestNode node;
+  private HttpTestNode node;
 
   @BeforeEach
   void start() throws Exception {
     service = new LocalPushService(directory);
     PushOptions withoutContact =
         service.options(directory).withServices(List.of(LocalPushService.HOST), "");
-    node = TestNode.withPush(directory.resolve("db"), withoutContact);
+    node = HttpTestNode.withPush(directory.resolve("db"), withoutContact);
   }
 
   @AfterEach
@@ -44,11 +44,11 @@ class PushDeliveryTest {
     service.close();
   }
 
-  private static Reply test(TestUser user, String id) {
+  private static Reply test(HttpTestUser user, String id) {
     return user.signed("POST", "/push/" + id + "/test", "{}");
   }
 
-  private static String subscribe(TestUser user, String endpoint) {
+  private static String subscribe(HttpTestUser user, String endpoint) {
     return Notified.subscribe(user, endpoint).json().getString("id");
   }
 
@@ -119,7 +119,7 @@ class PushDeliveryTest {
 
   @Test
   void a_test_push_reports_the_answer_of_the_service() {
-    TestUser alice = new TestUser(node);
+    HttpTestUser alice = new HttpTestUser(node);
     String id = subscribe(alice, Notified.ENDPOINT + "/alice");
 
     assertThat(test(alice, id).json())
@@ -136,7 +136,7 @@ class PushDeliveryTest {
 
   @Test
   void a_test_push_to_an_ended_subscription_removes_it() {
-    TestUser alice = new TestUser(node);
+    HttpTestUser alice = new HttpTestUser(node);
     String id = subscribe(alice, Notified.ENDPOINT + LocalPushService.GONE);
 
     assertThat(test(alice, id).json().getString("result")).isEqualTo("gone");
@@ -145,17 +145,17 @@ class PushDeliveryTest {
 
   @Test
   void only_its_owner_can_test_a_subscription_and_not_often() {
-    TestUser alice = new TestUser(node);
+    HttpTestUser alice = new HttpTestUser(node);
     String id = subscribe(alice, Notified.ENDPOINT + "/alice");
 
-    assertThat(test(new TestUser(node), id).code()).isEqualTo("not_found");
+    assertThat(test(new HttpTestUser(node), id).code()).isEqualTo("not_found");
     assertThat(service.notifications).isEmpty();
     await().until(() -> test(alice, id).status() == 429);
   }
 
   @Test
   void the_services_of_apple_and_of_chromium_are_known() {
-    TestUser alice = new TestUser(node);
+    HttpTestUser alice = new HttpTestUser(node);
 
     assertThat(subscribe(alice, "https://api.push.apple.com/abc")).isNotNull();
     assertThat(subscribe(alice, "https://jmt17.google.com/fcm/send/a-b:c_d")).isNotNull();

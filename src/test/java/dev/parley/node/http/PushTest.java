@@ -4,9 +4,9 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
+import dev.parley.node.http.HttpTestUser.Reply;
 import dev.parley.node.http.LocalPushService.Notification;
-import dev.parley.node.http.TestUser.Reply;
 import dev.parley.node.push.PushOptions;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -55,16 +55,16 @@ class PushTest {
 
   @TempDir private Path directory;
   private LocalPushService service;
-  private TestNode node;
-  private TestUser alice;
-  private TestUser bob;
+  private HttpTestNode node;
+  private HttpTestUser alice;
+  private HttpTestUser bob;
 
   @BeforeEach
   void start() throws Exception {
     service = new LocalPushService(directory);
     open(service.options(directory));
-    alice = new TestUser(node);
-    bob = new TestUser(node);
+    alice = new HttpTestUser(node);
+    bob = new HttpTestUser(node);
   }
 
   @AfterEach
@@ -74,7 +74,7 @@ class PushTest {
   }
 
   private void open(PushOptions options) {
-    node = TestNode.withPush(directory.resolve("db"), options);
+    node = HttpTestNode.withPush(directory.resolve("db"), options);
   }
 
   @Test
@@ -110,7 +110,7 @@ class PushTest {
   @Test
   void a_user_with_the_page_open_is_not_notified_before_the_delay() {
     node.close();
-    open(Copy.with(service.options(directory), "delay", Duration.ofHours(1)));
+    open(OptionsEditor.with(service.options(directory), "delay", Duration.ofHours(1)));
     Notified alice = Notified.at(service, node, "/alice");
     Notified marker = Notified.at(service, node, "/marker");
     try (TestStream open = TestStream.open(alice.user(), null)) {
@@ -130,7 +130,7 @@ class PushTest {
   @Test
   void after_the_delay_only_what_is_still_unread_notifies() {
     node.close();
-    open(Copy.with(service.options(directory), "delay", Duration.ofSeconds(3)));
+    open(OptionsEditor.with(service.options(directory), "delay", Duration.ofSeconds(3)));
     Notified reader = Notified.at(service, node, "/reader");
     Notified absent = Notified.at(service, node, "/absent");
     Notified marker = Notified.at(service, node, "/marker");
@@ -186,7 +186,7 @@ class PushTest {
   @Test
   void the_delete_of_the_text_in_a_notification_notifies() {
     Notified alice = Notified.at(service, node, "/alice");
-    TestUser friend = alice.friend();
+    HttpTestUser friend = alice.friend();
     markRead(alice, alice.write());
     String id = alice.write().json().getString("msg_id");
     await().until(() -> alice.news().encode().contains(id));
@@ -203,7 +203,7 @@ class PushTest {
   void the_heartbeat_of_a_call_does_not_repeat_its_notification() {
     Notified alice = Notified.at(service, node, "/alice");
     Notified marker = Notified.at(service, node, "/marker");
-    TestUser friend = alice.friend();
+    HttpTestUser friend = alice.friend();
     String id = alice.write().json().getString("msg_id");
     await().until(() -> alice.news().encode().contains(id));
     Message heartbeat = friend.message(alice.user().address(), 19, Directive.NONE);
@@ -215,7 +215,7 @@ class PushTest {
   void addressed_messages_and_responses_send_no_notification() {
     Notified alice = Notified.at(service, node, "/alice");
     Notified marker = Notified.at(service, node, "/marker");
-    TestUser admin = alice.friend();
+    HttpTestUser admin = alice.friend();
     Hash channel =
         admin.found(ChatKind.CHANNEL, Terms.NONE.with(Term.RESPONSES), alice.user(), bob);
     alice.user().markGroup(channel, 1);
@@ -284,7 +284,7 @@ class PushTest {
   @Test
   void an_admins_delete_repeats_the_push_of_the_text_on_display() {
     Notified alice = Notified.at(service, node, "/alice");
-    TestUser admin = alice.friend();
+    HttpTestUser admin = alice.friend();
     Hash group = admin.found(ChatKind.GROUP, Terms.NONE, alice.user(), bob);
     alice.user().markGroup(group, 1);
     Message text = bob.message(group, ChatKind.GROUP, Directive.NONE);
@@ -322,7 +322,7 @@ class PushTest {
     Hash group = mutedGroup(alice, ChatKind.GROUP);
     alice.mute("{}");
     alice.writeAndAwait();
-    TestUser friend = alice.friend();
+    HttpTestUser friend = alice.friend();
     Address user = alice.user().address();
 
     for (Address to : List.of(user, MentionHint.ALL)) {
@@ -347,7 +347,7 @@ class PushTest {
     Notified alice = Notified.at(service, node, "/alice");
     Notified marker = Notified.at(service, node, "/marker");
     Hash channel = mutedGroup(alice, ChatKind.CHANNEL);
-    TestUser admin = alice.friend();
+    HttpTestUser admin = alice.friend();
     Address to = alice.user().address();
     Message text = admin.message(channel, ChatKind.CHANNEL, Directive.NONE);
     long hlc = Long.parseLong(admin.send(text).json().getString("hlc"));
@@ -384,13 +384,13 @@ class PushTest {
     return group;
   }
 
-  private static void mention(TestUser author, Hash chat, ChatKind kind, Address user) {
+  private static void mention(HttpTestUser author, Hash chat, ChatKind kind, Address user) {
     Message text = author.message(chat, kind, Directive.NONE);
     assertThat(author.send(text).status()).isEqualTo(202);
     hint(author, text, user);
   }
 
-  private static void hint(TestUser author, Message text, Address user) {
+  private static void hint(HttpTestUser author, Message text, Address user) {
     Directive to = Directive.to(List.of(user)).withUntil(author.ts + Hlc.DAY_MS);
     Message hint =
         Message.group(
@@ -449,7 +449,7 @@ class PushTest {
   void an_invitation_to_a_group_that_was_accepted_before_does_not_notify() {
     Notified alice = Notified.at(service, node, "/alice");
     Notified marker = Notified.at(service, node, "/marker");
-    TestUser admin = new TestUser(node);
+    HttpTestUser admin = new HttpTestUser(node);
     Hash chat = createGroup(admin, 1);
     alice.getsNoneBy(() -> add(admin, chat, alice), marker);
 
@@ -475,7 +475,7 @@ class PushTest {
     await().until(() -> alice.count() == before + 2);
   }
 
-  private static Hash createGroup(TestUser admin, int number) {
+  private static Hash createGroup(HttpTestUser admin, int number) {
     Bytes nonce = Bytes.of(ByteBuffer.allocate(16).putInt(number).array());
     Hash chat = Ids.groupChat(admin.address(), ChatKind.GROUP, nonce);
     JsonObject create = admin.create(chat, nonce, ChatKind.GROUP, "Hiking");
@@ -483,7 +483,7 @@ class PushTest {
     return chat;
   }
 
-  private static void add(TestUser admin, Hash chat, Notified user) {
+  private static void add(HttpTestUser admin, Hash chat, Notified user) {
     JsonObject op = admin.add(chat, ChatKind.GROUP, user.user().address(), Role.MEMBER);
     assertThat(admin.ops(chat, op).status()).isLessThan(300);
   }
@@ -521,7 +521,7 @@ class PushTest {
           .isEqualTo("rw-------");
     }
     open(service.options(directory));
-    TestUser again = new TestUser(node, alice.key);
+    HttpTestUser again = new HttpTestUser(node, alice.key);
     assertThat(again.get("/push").json().getString("key")).isEqualTo(key);
     assertThat(subscriptions(again)).hasSize(1);
   }
@@ -531,15 +531,15 @@ class PushTest {
     node.close();
     Files.writeString(directory.resolve("push.key"), "damaged");
     open(service.options(directory));
-    assertThat(new TestUser(node, alice.key).get("/push").code()).isEqualTo("unavailable");
+    assertThat(new HttpTestUser(node, alice.key).get("/push").code()).isEqualTo("unavailable");
     assertThat(Files.readString(directory.resolve("push.key"))).isEqualTo("damaged");
   }
 
-  private static Reply subscribe(TestUser user, String path) {
+  private static Reply subscribe(HttpTestUser user, String path) {
     return Notified.subscribe(user, Notified.ENDPOINT + path);
   }
 
-  private static JsonArray subscriptions(TestUser user) {
+  private static JsonArray subscriptions(HttpTestUser user) {
     return user.get("/push").json().getJsonArray("subscriptions");
   }
 

@@ -2,12 +2,12 @@ package dev.parley.node.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.node.bus.Outcomes;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.bus.network.MeshQuery;
 import dev.parley.node.bus.network.NetworkState;
-import dev.parley.node.http.TestUser.Reply;
+import dev.parley.node.http.HttpTestUser.Reply;
 import dev.parley.node.http.api.OtherNode;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.NodeId;
@@ -46,18 +46,19 @@ class ReadYourWritesAttackTest {
   private static final NodeId SIBLING =
       NodeId.parse("16Uiu2HAmThk9GkvY8L1QyD1pyzMUVdTGi9GTmyyA5cYNzbvD8yXr");
 
-  private static TestNode node;
+  private static HttpTestNode node;
   private static FakeNetwork network;
 
-  private final TestUser alice = new TestUser(node);
-  private final TestUser mallory = new TestUser(node);
+  private final HttpTestUser alice = new HttpTestUser(node);
+  private final HttpTestUser mallory = new HttpTestUser(node);
 
   @BeforeAll
   static void start(@TempDir Path directory) {
     List<OtherNode> others = List.of(new OtherNode("https://chat.example", SIBLING));
     node =
-        TestNode.withStore(
-            directory, Copy.with(TestNode.options().withInstances(1), "otherNodes", others));
+        HttpTestNode.withStore(
+            directory,
+            OptionsEditor.with(HttpTestNode.options().withInstances(1), "otherNodes", others));
     network = node.network();
   }
 
@@ -174,7 +175,8 @@ class ReadYourWritesAttackTest {
           HttpRequest.newBuilder(URI.create(node.url(path))).timeout(Duration.ofMinutes(1));
       headers.forEach(request::header);
       request.header("X-Written", String.format(Locale.ROOT, "message.%064x", i + 1));
-      flood.add(TestUser.HTTP.sendAsync(request.build(), HttpResponse.BodyHandlers.discarding()));
+      flood.add(
+          HttpTestUser.HTTP.sendAsync(request.build(), HttpResponse.BodyHandlers.discarding()));
     }
 
     assertThat(alice.send(alice.address(), "meanwhile").status()).isEqualTo(202);
@@ -183,7 +185,7 @@ class ReadYourWritesAttackTest {
   }
 
   /** A message to oneself, as a sibling has stamped it. */
-  private static Message atSibling(TestUser author, String text) {
+  private static Message atSibling(HttpTestUser author, String text) {
     Function<Signature, Message> signed =
         signature ->
             Message.dialog(
@@ -196,7 +198,7 @@ class ReadYourWritesAttackTest {
     return signed.apply(author.key.sign(1, SigningString.ofRecord(signed.apply(null))));
   }
 
-  private static Reply read(TestUser user, String written) {
+  private static Reply read(HttpTestUser user, String written) {
     String path = "/dialogs/" + user.address() + "/messages";
     Map<String, String> headers = user.requestHeaders("GET", path, "", ++user.ts);
     headers.put("X-Written", written);

@@ -11,7 +11,7 @@ import dev.parley.node.InvalidSettingException;
 import dev.parley.node.Parley;
 import dev.parley.node.TestNetwork;
 import dev.parley.node.config.NodeOptions;
-import dev.parley.node.http.TestUser.Reply;
+import dev.parley.node.http.HttpTestUser.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;

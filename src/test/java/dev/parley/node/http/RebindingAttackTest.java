@@ -2,8 +2,8 @@ package dev.parley.node.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
-import dev.parley.node.http.TestUser.Reply;
+import dev.parley.OptionsEditor;
+import dev.parley.node.http.HttpTestUser.Reply;
 import dev.parley.protocol.Access;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,11 +16,13 @@ import org.junit.jupiter.api.io.TempDir;
 class RebindingAttackTest {
 
   @AutoClose
-  private static final TestNode local = TestNode.with(new FaultyStore(), TestNode.options());
+  private static final HttpTestNode local =
+      HttpTestNode.with(new FaultyStore(), HttpTestNode.options());
 
   @AutoClose
-  private static final TestNode proxied =
-      TestNode.with(new FaultyStore(), Copy.with(TestNode.options(), "trustForwardedFor", true));
+  private static final HttpTestNode proxied =
+      HttpTestNode.with(
+          new FaultyStore(), OptionsEditor.with(HttpTestNode.options(), "trustForwardedFor", true));
 
   @Test
   void a_rebound_host_name_is_refused() {
@@ -44,8 +46,8 @@ class RebindingAttackTest {
 
   @Test
   void a_private_node_on_loopback_accepts_any_host_name(@TempDir Path directory) {
-    HttpOptions options = TestNode.options().withAccess(Access.PRIVATE);
-    try (TestNode node = TestNode.withStore(directory, options)) {
+    HttpOptions options = HttpTestNode.options().withAccess(Access.PRIVATE);
+    try (HttpTestNode node = HttpTestNode.withStore(directory, options)) {
       assertThat(head(node, "node.example")).startsWith("HTTP/1.1 200");
     }
   }
@@ -76,10 +78,10 @@ class RebindingAttackTest {
   }
 
   private static Reply get(String path, Map<String, String> headers) {
-    return new TestUser(local).call("GET", path, null, headers);
+    return new HttpTestUser(local).call("GET", path, null, headers);
   }
 
-  private static String head(TestNode node, String host) {
+  private static String head(HttpTestNode node, String host) {
     try (RawConnection connection = new RawConnection(node.port())) {
       return connection.write("GET /node HTTP/1.1\r\nHost: " + host + "\r\n\r\n").readAnswer();
     }

@@ -2,7 +2,7 @@ package dev.parley.node.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import java.util.Locale;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,8 +17,9 @@ class ReflectedRequestAttackTest {
   private static final String SCRIPT = "\"><script>evil7()</script>";
 
   @AutoClose
-  private static final TestNode proxied =
-      TestNode.with(new FaultyStore(), Copy.with(TestNode.options(), "trustForwardedFor", true));
+  private static final HttpTestNode proxied =
+      HttpTestNode.with(
+          new FaultyStore(), OptionsEditor.with(HttpTestNode.options(), "trustForwardedFor", true));
 
   @ParameterizedTest
   @ValueSource(strings = {"/docs", "/docs/run/network", "/docs-search.js", "/api", "/docs/a/b"})

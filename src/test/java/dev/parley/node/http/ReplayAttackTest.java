@@ -2,7 +2,7 @@ package dev.parley.node.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.http.TestUser.Reply;
+import dev.parley.node.http.HttpTestUser.Reply;
 import dev.parley.node.http.server.RateLimit;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Signature;
@@ -28,7 +28,7 @@ class ReplayAttackTest {
 
   @Test
   void a_repeated_write_changes_nothing() {
-    try (TestNode node = TestNode.withStore(directory)) {
+    try (HttpTestNode node = HttpTestNode.withStore(directory)) {
       Replayed seen = new Replayed(node);
       Reply first = seen.send(seen.headers);
 
@@ -44,8 +44,8 @@ class ReplayAttackTest {
   /** A record is public, so its author must not pay for those who send it again for ever. */
   @Test
   void old_records_neither_change_anything_nor_use_up_the_limit_of_their_author() {
-    HttpOptions options = TestNode.options().withRates(new RateLimit(1, 5), RateLimit.OFF);
-    try (TestNode node = TestNode.withStore(directory, options)) {
+    HttpOptions options = HttpTestNode.options().withRates(new RateLimit(1, 5), RateLimit.OFF);
+    try (HttpTestNode node = HttpTestNode.withStore(directory, options)) {
       Replayed seen = new Replayed(node);
       seen.send(seen.headers);
       node.later.set(Duration.ofDays(1));
@@ -63,7 +63,7 @@ class ReplayAttackTest {
 
   @Test
   void a_malleated_signature_makes_no_second_record() {
-    try (TestNode node = TestNode.withStore(directory)) {
+    try (HttpTestNode node = HttpTestNode.withStore(directory)) {
       Replayed seen = new Replayed(node);
       seen.send(seen.headers);
 
@@ -75,7 +75,7 @@ class ReplayAttackTest {
 
   @Test
   void another_recovery_id_makes_no_second_record() {
-    try (TestNode node = TestNode.withStore(directory)) {
+    try (HttpTestNode node = HttpTestNode.withStore(directory)) {
       Replayed seen = new Replayed(node);
       seen.send(seen.headers);
 
@@ -89,7 +89,7 @@ class ReplayAttackTest {
 
   @Test
   void a_read_cannot_be_turned_into_a_write() {
-    try (TestNode node = TestNode.withStore(directory)) {
+    try (HttpTestNode node = HttpTestNode.withStore(directory)) {
       Replayed seen = new Replayed(node);
       String path = "/dialogs/" + seen.bob.address() + "/messages";
 
@@ -113,13 +113,13 @@ class ReplayAttackTest {
 
   private static final class Replayed {
 
-    final TestUser alice;
-    final TestUser bob;
+    final HttpTestUser alice;
+    final HttpTestUser bob;
     final Map<String, String> headers;
 
-    Replayed(TestNode node) {
-      alice = new TestUser(node);
-      bob = new TestUser(node);
+    Replayed(HttpTestNode node) {
+      alice = new HttpTestUser(node);
+      bob = new HttpTestUser(node);
       Message message =
           Message.dialog(bob.address(), 0, "once", Bytes.EMPTY, alice.unsigned(alice.ts));
       Signature signature = alice.key.sign(1, SigningString.ofRecord(message));

@@ -19,7 +19,7 @@ class ReturningStreamsAttackTest {
   private static final int CLIENTS = 500;
 
   private final RandomRecords random = new RandomRecords(1);
-  private final TestNode node = TestNode.with(new FaultyStore(), TestNode.options());
+  private final HttpTestNode node = HttpTestNode.with(new FaultyStore(), HttpTestNode.options());
   private final FakeFeed feed = node.feed();
   private final List<TestStream> streams = new ArrayList<>();
 
@@ -43,7 +43,8 @@ class ReturningStreamsAttackTest {
   void many_clients_that_return_at_once_get_what_they_missed_while_sends_continue() {
     Message[] missed = messages(25);
     feed.add(missed);
-    List<TestUser> users = Stream.generate(() -> new TestUser(node)).limit(CLIENTS).toList();
+    List<HttpTestUser> users =
+        Stream.generate(() -> new HttpTestUser(node)).limit(CLIENTS).toList();
 
     users.forEach(user -> streams.add(TestStream.open(user, "c0")));
 
@@ -61,7 +62,7 @@ class ReturningStreamsAttackTest {
   void clients_that_leave_before_their_stream_begins_leave_nothing_behind() {
     feed.add(messages(5));
     for (int i = 0; i < CLIENTS; i++) {
-      TestStream.open(new TestUser(node), "c0").close();
+      TestStream.open(new HttpTestUser(node), "c0").close();
     }
 
     for (String gauge : List.of("connections", "streams", "in.flight", "memory")) {

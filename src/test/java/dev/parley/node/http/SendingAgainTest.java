@@ -2,7 +2,7 @@ package dev.parley.node.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.http.TestUser.Reply;
+import dev.parley.node.http.HttpTestUser.Reply;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -30,15 +30,15 @@ class SendingAgainTest {
 
   private static final Duration HOUR = Duration.ofHours(1);
 
-  private TestNode node;
-  private TestUser alice;
-  private TestUser bob;
+  private HttpTestNode node;
+  private HttpTestUser alice;
+  private HttpTestUser bob;
 
   @BeforeEach
   void start(@TempDir Path directory) {
-    node = TestNode.withStore(directory);
-    alice = new TestUser(node);
-    bob = new TestUser(node);
+    node = HttpTestNode.withStore(directory);
+    alice = new HttpTestUser(node);
+    bob = new HttpTestUser(node);
   }
 
   @AfterEach

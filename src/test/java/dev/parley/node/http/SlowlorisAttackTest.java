@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class SlowlorisAttackTest {
 
   private static final HttpOptions OPTIONS =
-      TestNode.options()
+      HttpTestNode.options()
           .withLimits(
               HttpLimits.defaults()
                   .withInFlight(2)
@@ -24,7 +24,7 @@ class SlowlorisAttackTest {
 
   @Test
   void a_slow_request_head_is_closed_with_408() {
-    try (TestNode node = TestNode.with(store, OPTIONS);
+    try (HttpTestNode node = HttpTestNode.with(store, OPTIONS);
         RawConnection connection = new RawConnection(node.port())) {
       connection.write("GET /node HTTP/1.1\r\n");
       drip(connection, "x-slow: y\r\n");
@@ -37,7 +37,7 @@ class SlowlorisAttackTest {
 
   @Test
   void a_slow_body_is_closed_with_408_and_not_stored() {
-    try (TestNode node = TestNode.with(store, OPTIONS);
+    try (HttpTestNode node = HttpTestNode.with(store, OPTIONS);
         RawConnection connection = new RawConnection(node.port())) {
       connection.write(unfinished(node));
       drip(connection, " ");
@@ -49,7 +49,7 @@ class SlowlorisAttackTest {
 
   @Test
   void a_second_request_on_a_connection_has_no_more_time_than_the_first() {
-    try (TestNode node = TestNode.with(store, OPTIONS);
+    try (HttpTestNode node = HttpTestNode.with(store, OPTIONS);
         RawConnection connection = new RawConnection(node.port())) {
       connection.write("GET /node HTTP/1.1\r\nhost: localhost\r\n\r\n");
       assertThat(connection.readAnswer()).startsWith("HTTP/1.1 200");
@@ -63,13 +63,13 @@ class SlowlorisAttackTest {
   @Test
   void slow_senders_take_no_slots_from_others() {
     List<RawConnection> slow = new ArrayList<>();
-    try (TestNode node = TestNode.with(store, OPTIONS)) {
+    try (HttpTestNode node = HttpTestNode.with(store, OPTIONS)) {
       for (int i = 0; i < 200; i++) {
         slow.add(new RawConnection(node.port()).write(unfinished(node)));
       }
 
-      TestUser alice = new TestUser(node);
-      assertThat(alice.send(new TestUser(node).address(), "hi").status()).isEqualTo(202);
+      HttpTestUser alice = new HttpTestUser(node);
+      assertThat(alice.send(new HttpTestUser(node).address(), "hi").status()).isEqualTo(202);
       assertThat(slow)
           .allSatisfy(connection -> assertThat(connection.readAll()).startsWith("HTTP/1.1 408"));
     } finally {
@@ -80,20 +80,20 @@ class SlowlorisAttackTest {
   @Test
   void stalled_long_bodies_are_evicted_for_others() {
     HttpOptions little =
-        TestNode.options()
+        HttpTestNode.options()
             .withInstances(1)
             .withLimits(HttpLimits.defaults().withMemoryBytes(4 << 20));
     List<RawConnection> slow = new ArrayList<>();
-    try (TestNode node = TestNode.with(store, little)) {
+    try (HttpTestNode node = HttpTestNode.with(store, little)) {
       for (int i = 0; i < 30; i++) {
         String begun = unfinished(node).replace("length: 1000", "length: 250000");
         slow.add(new RawConnection(node.port()).write(begun));
       }
 
-      TestUser alice = new TestUser(node);
-      assertThat(alice.send(new TestUser(node).address(), "hi").status()).isEqualTo(202);
+      HttpTestUser alice = new HttpTestUser(node);
+      assertThat(alice.send(new HttpTestUser(node).address(), "hi").status()).isEqualTo(202);
       String largest = "x".repeat(64 * 1024);
-      assertThat(alice.send(new TestUser(node).address(), largest).status()).isEqualTo(202);
+      assertThat(alice.send(new HttpTestUser(node).address(), largest).status()).isEqualTo(202);
     } finally {
       slow.forEach(RawConnection::close);
     }
@@ -112,8 +112,8 @@ class SlowlorisAttackTest {
     dripping.start();
   }
 
-  private static String unfinished(TestNode node) {
-    TestUser user = new TestUser(node);
+  private static String unfinished(HttpTestNode node) {
+    HttpTestUser user = new HttpTestUser(node);
     String path = "/dialogs/" + user.address() + "/messages";
     StringBuilder head = new StringBuilder("POST " + path + " HTTP/1.1\r\nhost: localhost\r\n");
     user.requestHeaders("POST", path, "", user.ts)

@@ -56,7 +56,7 @@ public final class TestStream implements AutoCloseable {
    * Asks for the stream of a user where he was, or where he is if {@code after} is null. Does not
    * wait for the answer.
    */
-  public static TestStream open(TestUser user, String after) {
+  public static TestStream open(HttpTestUser user, String after) {
     return open(user.node, request(user, after));
   }
 
@@ -64,7 +64,7 @@ public final class TestStream implements AutoCloseable {
    * The same with a small receive buffer, so that the node soon notices a client that does not
    * read. Not for long streams of small events: Linux then drops segments, and TCP backs off.
    */
-  static TestStream openWithSmallBuffer(TestUser user, String after) {
+  static TestStream openWithSmallBuffer(HttpTestUser user, String after) {
     try {
       Socket socket = new Socket();
       socket.setReceiveBufferSize(4_096);
@@ -75,13 +75,13 @@ public final class TestStream implements AutoCloseable {
   }
 
   /** Opens a new stream from another address of the loopback network. */
-  static TestStream openFrom(String ip, TestUser user) throws IOException {
+  static TestStream openFrom(String ip, HttpTestUser user) throws IOException {
     Socket socket = new Socket();
     socket.bind(new InetSocketAddress(ip, 0));
     return new TestStream(socket, user.node.port(), request(user, null));
   }
 
-  public static TestStream open(TestNode node, String request) {
+  public static TestStream open(HttpTestNode node, String request) {
     return open(node.port(), request);
   }
 
@@ -93,11 +93,11 @@ public final class TestStream implements AutoCloseable {
     }
   }
 
-  private static String request(TestUser user, String after) {
+  private static String request(HttpTestUser user, String after) {
     return request(user, after == null ? "/events" : "/events?after=" + after, Map.of());
   }
 
-  public static String request(TestUser user, String path, Map<String, String> more) {
+  public static String request(HttpTestUser user, String path, Map<String, String> more) {
     StringBuilder request = new StringBuilder("GET " + path + " HTTP/1.1\r\nhost: localhost\r\n");
     user.ts = Math.max(user.ts + 1, System.currentTimeMillis());
     Map<String, String> signature = user.requestHeaders("GET", path, "", user.ts);

@@ -3,7 +3,7 @@ package dev.parley.node.http;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.node.http.events.EventStreamLimits;
 import dev.parley.node.http.server.HttpLimits;
 import dev.parley.protocol.Address;
@@ -25,15 +25,15 @@ class UnreadStreamAttackTest {
   private final RandomRecords random = new RandomRecords(1);
   private final Address peer = random.address();
 
-  private static TestNode node(Duration stall, long memory) {
-    return TestNode.with(
+  private static HttpTestNode node(Duration stall, long memory) {
+    return HttpTestNode.with(
         new FaultyStore(),
-        Copy.with(
-            TestNode.options()
+        OptionsEditor.with(
+            HttpTestNode.options()
                 .withInstances(1)
                 .withLimits(HttpLimits.defaults().withMemoryBytes(memory)),
             "streams",
-            Copy.with(
+            OptionsEditor.with(
                 EventStreamLimits.defaults(),
                 "heartbeat",
                 Duration.ofMillis(500),
@@ -56,10 +56,10 @@ class UnreadStreamAttackTest {
 
   @Test
   void a_paused_reader_resumes_without_a_gap() {
-    try (TestNode node = node(Duration.ofSeconds(30), 64 << 20)) {
+    try (HttpTestNode node = node(Duration.ofSeconds(30), 64 << 20)) {
       FakeFeed feed = node.feed();
       List<Message> sent = new ArrayList<>();
-      try (TestStream stream = TestStream.open(new TestUser(node), null)) {
+      try (TestStream stream = TestStream.open(new HttpTestUser(node), null)) {
         assertThat(stream.next().kind()).isEqualTo("ready");
         for (int i = 0; i < 60; i++) {
           Message[] some = messages(50, 4_000);
@@ -76,13 +76,13 @@ class UnreadStreamAttackTest {
   @Test
   void clients_that_do_not_read_are_disconnected_and_others_are_served() {
     List<TestStream> unread = new ArrayList<>();
-    try (TestNode node = node(Duration.ofSeconds(1), 4 << 20)) {
+    try (HttpTestNode node = node(Duration.ofSeconds(1), 4 << 20)) {
       FakeFeed feed = node.feed();
       feed.add(messages(50, 60_000));
       for (int i = 0; i < 30; i++) {
-        unread.add(TestStream.openWithSmallBuffer(new TestUser(node), "c0"));
+        unread.add(TestStream.openWithSmallBuffer(new HttpTestUser(node), "c0"));
       }
-      TestUser alice = new TestUser(node);
+      HttpTestUser alice = new HttpTestUser(node);
       try (TestStream read = TestStream.open(alice, "c40")) {
         IntStream.range(0, 10).forEach(i -> read.next());
         assertThat(read.next().kind()).isEqualTo("ready");
@@ -99,7 +99,7 @@ class UnreadStreamAttackTest {
     }
   }
 
-  private static double ended(TestNode node) {
+  private static double ended(HttpTestNode node) {
     return node.meters.get("parley.http.streams.ended").tag("reason", "slow").counter().count();
   }
 }

@@ -1,7 +1,7 @@
 package dev.parley.node.interop;
 
 import static dev.parley.Wait.await;
-import static dev.parley.node.interop.JavaNode.eventually;
+import static dev.parley.node.interop.InteropNode.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.MessageFilter;
@@ -29,11 +29,11 @@ class ForeignGossipIT {
 
   @TempDir private Path directory;
 
-  private JavaNode node;
+  private InteropNode node;
 
   @BeforeEach
   void start() {
-    node = JavaNode.start(directory);
+    node = InteropNode.start(directory);
   }
 
   @AfterEach

@@ -1,6 +1,6 @@
 package dev.parley.node.interop;
 
-import static dev.parley.node.interop.JavaNode.eventually;
+import static dev.parley.node.interop.InteropNode.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.TestSize;
@@ -59,11 +59,11 @@ class ForeignSyncIT {
 
   @TempDir private Path directory;
 
-  private JavaNode node;
+  private InteropNode node;
 
   @BeforeEach
   void start() {
-    node = JavaNode.start(directory);
+    node = InteropNode.start(directory);
   }
 
   @AfterEach

@@ -48,7 +48,7 @@ class ForeignWebSocketIT {
             .put("https.key", key.toString())
             .put("p2p.listen", List.of());
     JsOptions js = JsOptions.of(JsStack.JS3).withWebSockets(tls.certificate());
-    try (JavaNode node = JavaNode.start(NodeOptions.fromJson(settings));
+    try (InteropNode node = InteropNode.start(NodeOptions.fromJson(settings));
         JsNode foreigner = JsNode.join(js)) {
       // Together they need several frames in each direction. The texts differ, or two messages of
       // the same millisecond would be one.

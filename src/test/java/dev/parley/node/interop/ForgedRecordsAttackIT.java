@@ -1,6 +1,6 @@
 package dev.parley.node.interop;
 
-import static dev.parley.node.interop.JavaNode.eventually;
+import static dev.parley.node.interop.InteropNode.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -30,11 +30,11 @@ class ForgedRecordsAttackIT {
 
   @TempDir private Path directory;
 
-  private JavaNode node;
+  private InteropNode node;
 
   @BeforeEach
   void start() {
-    node = JavaNode.start(directory);
+    node = InteropNode.start(directory);
   }
 
   @AfterEach

@@ -53,12 +53,12 @@ final class JsNode implements AutoCloseable {
   }
 
   /** Connects to a node and waits until both pass messages on to each other. */
-  void meet(JavaNode node) {
+  void meet(InteropNode node) {
     dial(node);
     peer.awaitInMesh("p2p-mes/commands", node.libp2pId());
   }
 
-  void dial(JavaNode node) {
+  void dial(InteropNode node) {
     peer.dial(node.address());
   }
 
@@ -144,7 +144,7 @@ final class JsNode implements AutoCloseable {
   }
 
   /** Compares a domain with a node and moves what differs, both ways. */
-  Session sync(JavaNode node, String version, Domain domain) {
+  Session sync(InteropNode node, String version, Domain domain) {
     JsonObject session = session(node, version).put("domain", domain.ordinal());
     JsonObject report = (JsonObject) tell("sync", session);
     return new Session(
@@ -159,19 +159,19 @@ final class JsNode implements AutoCloseable {
   }
 
   /** Sends frames over one stream; the names of the answers, or the codes of errors. */
-  List<String> exchange(JavaNode node, String version, List<byte[]> frames) {
+  List<String> exchange(InteropNode node, String version, List<byte[]> frames) {
     JsonArray hex = new JsonArray(frames.stream().map(frame -> Bytes.of(frame).toHex()).toList());
     return strings(tell("exchange", session(node, version).put("frames", hex)));
   }
 
   /** Pushes damaged copies of records that it holds; what the node says to it. */
-  JsonObject pushDamaged(JavaNode node, String version, List<String> messages, String damage) {
+  JsonObject pushDamaged(InteropNode node, String version, List<String> messages, String damage) {
     JsonObject session = session(node, version).put("domain", Domain.MESSAGES.ordinal());
     session.put("keys", new JsonArray(messages)).put("damage", damage);
     return (JsonObject) tell("pushDamaged", session);
   }
 
-  private static JsonObject session(JavaNode node, String version) {
+  private static JsonObject session(InteropNode node, String version) {
     return new JsonObject().put("peer", node.libp2pId().toString()).put("version", version);
   }
 

@@ -3,7 +3,7 @@ package dev.parley.node.peers;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Libp2p;
@@ -135,7 +135,7 @@ class DiscoveryOnTcpTest {
                     }
                   });
               return Discovery.start(
-                  second, Copy.with(LOCAL, "bootstrap", List.of(entry)), data, vertx);
+                  second, OptionsEditor.with(LOCAL, "bootstrap", List.of(entry)), data, vertx);
             });
 
     await(connected.future());

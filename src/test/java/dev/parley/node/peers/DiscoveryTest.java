@@ -2,12 +2,12 @@ package dev.parley.node.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.libp2p.ConnectionRules;
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.kad.KademliaMode;
 import dev.parley.libp2p.keys.PeerId;
-import dev.parley.libp2p.sim.Cluster;
+import dev.parley.libp2p.sim.SimSwarm;
 import dev.parley.node.bus.Warning;
 import dev.parley.node.bus.Warning.Code;
 import dev.parley.node.config.NetworkOptions;
@@ -28,7 +28,7 @@ class DiscoveryTest {
 
   @TempDir private Path directory;
 
-  private final Cluster cluster = new Cluster(1);
+  private final SimSwarm cluster = new SimSwarm(1);
   private final Map<Integer, Discovery> discoveries = new LinkedHashMap<>();
 
   /** Starts nodes of which every one but the first knows the first. */
@@ -36,14 +36,14 @@ class DiscoveryTest {
     cluster.onStart(node -> discover(node, options.apply(throughTheFirst(node)))).start(count);
   }
 
-  private NetworkOptions throughTheFirst(Cluster.Node node) {
-    return Copy.with(
+  private NetworkOptions throughTheFirst(SimSwarm.Node node) {
+    return OptionsEditor.with(
         NetworkOptions.DEFAULT,
         "bootstrap",
         node.index() == 0 ? List.of() : List.of(cluster.node(0).address()));
   }
 
-  private void discover(Cluster.Node node, NetworkOptions options) {
+  private void discover(SimSwarm.Node node, NetworkOptions options) {
     Path data = directory.resolve("node" + node.index());
     discoveries.put(node.index(), Discovery.start(node.host(), options, data, Runnable::run));
   }
@@ -128,7 +128,8 @@ class DiscoveryTest {
   @Test
   void a_node_that_its_bootstrap_peer_refuses_warns_and_that_peer_logs_it_once() {
     start(1, options -> options);
-    ConnectionRules onlyItself = Copy.with(ConnectionRules.NONE, "allowedPeers", List.of(peer(0)));
+    ConnectionRules onlyItself =
+        OptionsEditor.with(ConnectionRules.NONE, "allowedPeers", List.of(peer(0)));
     List<String> lines = new ArrayList<>();
     cluster.host(0).rules(onlyItself);
     cluster
@@ -151,7 +152,7 @@ class DiscoveryTest {
     cluster.onStart(
         node -> {
           ConnectionRules rules =
-              Copy.with(ConnectionRules.NONE, "allowedPeers", List.of(node.peerId()));
+              OptionsEditor.with(ConnectionRules.NONE, "allowedPeers", List.of(node.peerId()));
           node.host().rules(rules);
           discover(node, throughTheFirst(node).withRules(rules));
         });
@@ -183,7 +184,7 @@ class DiscoveryTest {
 
   @Test
   void a_bootstrap_peer_that_is_down_is_dialled_less_and_less_often() {
-    start(2, options -> Copy.with(options, "kademlia", false).withRememberPeers(false));
+    start(2, options -> OptionsEditor.with(options, "kademlia", false).withRememberPeers(false));
     cluster.crash(cluster.node(0));
     cluster.run(10 * MINUTE);
     long failed = cluster.host(1).stats().dialsFailed();
@@ -194,7 +195,7 @@ class DiscoveryTest {
 
   @Test
   void a_full_bootstrap_peer_is_rarely_dialled_by_nodes_with_other_peers() {
-    start(2, options -> Copy.with(options, "kademlia", false).withRememberPeers(false));
+    start(2, options -> OptionsEditor.with(options, "kademlia", false).withRememberPeers(false));
     cluster.onStart(other -> {}).start(ConnectionSummary.ENOUGH);
     for (int i = 2; i < cluster.size(); i++) {
       cluster.connect(cluster.node(1), cluster.node(i));
@@ -211,7 +212,7 @@ class DiscoveryTest {
 
   @Test
   void without_kademlia_only_bootstrap_peers_are_known() {
-    start(5, options -> Copy.with(options, "kademlia", false));
+    start(5, options -> OptionsEditor.with(options, "kademlia", false));
     cluster.run(10 * MINUTE);
 
     assertThat(stats(0)).isEqualTo(new Discovery.Stats(4, 4, 0, 0, 0, 0, null));
@@ -246,7 +247,8 @@ class DiscoveryTest {
 
   @Test
   void the_node_itself_among_the_bootstrap_peers_is_left_out() {
-    start(1, options -> Copy.with(options, "bootstrap", List.of(cluster.node(0).address())));
+    start(
+        1, options -> OptionsEditor.with(options, "bootstrap", List.of(cluster.node(0).address())));
     cluster.run(10 * MINUTE);
 
     assertThat(stats(0).bootstrapPeers()).isZero();
@@ -262,7 +264,7 @@ class DiscoveryTest {
     cluster.run(MINUTE);
     discover(
         cluster.node(1),
-        Copy.with(
+        OptionsEditor.with(
             NetworkOptions.DEFAULT.withRememberPeers(false),
             "bootstrap",
             List.of(dead, cluster.node(0).address())));
@@ -286,7 +288,7 @@ class DiscoveryTest {
   void a_partitioned_network_reconnects() {
     start(6, options -> options);
     cluster.until("all know all", MINUTE, this::allKnowAll);
-    List<String> ips = cluster.nodes().stream().map(Cluster.Node::ip).toList();
+    List<String> ips = cluster.nodes().stream().map(SimSwarm.Node::ip).toList();
     cluster.network().partition(ips.subList(0, 3), ips.subList(3, 6));
     cluster.until("they lost each other", 30 * MINUTE, () -> stats(5).connected() == 2);
     cluster.run(60 * MINUTE);
@@ -327,7 +329,7 @@ class DiscoveryTest {
   void a_node_that_announces_itself_is_a_server() {
     Multiaddr announced = Multiaddr.parse("/dns4/node.example/tcp/4001");
     cluster.withAddresses(index -> index == 1 ? "192.168.1.2" : "198.51." + index + ".1");
-    start(2, options -> Copy.with(options, "announce", List.of(announced)));
+    start(2, options -> OptionsEditor.with(options, "announce", List.of(announced)));
 
     assertThat(stats(1).mode()).isEqualTo(KademliaMode.SERVER);
   }
@@ -398,12 +400,13 @@ class DiscoveryTest {
   }
 
   private static String trace(long seed) {
-    Cluster run = new Cluster(seed);
+    SimSwarm run = new SimSwarm(seed);
     run.onStart(
             node ->
                 Discovery.start(
                     node.host(),
-                    Copy.with(NetworkOptions.DEFAULT, "bootstrap", List.of(run.node(0).address()))))
+                    OptionsEditor.with(
+                        NetworkOptions.DEFAULT, "bootstrap", List.of(run.node(0).address()))))
         .start(6);
     return run.run(10 * MINUTE).trace().toString();
   }

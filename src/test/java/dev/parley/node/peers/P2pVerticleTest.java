@@ -3,8 +3,8 @@ package dev.parley.node.peers;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.Author;
 import dev.parley.node.Parley;
+import dev.parley.node.RecordSigner;
 import dev.parley.node.TestNetwork;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.Outcomes;
@@ -67,11 +67,11 @@ class P2pVerticleTest {
   }
 
   private Message write(Source source, long age) {
-    Author alice = new Author(1, writer.peerId());
+    RecordSigner alice = new RecordSigner(1, writer.peerId());
     Message message =
         alice.message(
-            new Author(2, writer.peerId()).address(), "hi", System.currentTimeMillis() - age);
-    Message written = source == Source.LOCAL ? message : Author.stamped(message);
+            new RecordSigner(2, writer.peerId()).address(), "hi", System.currentTimeMillis() - age);
+    Message written = source == Source.LOCAL ? message : RecordSigner.stamped(message);
     Submission submission = new Submission(List.of(written), source, false);
     await(vertx.eventBus().<Outcomes>request(Addresses.of(writer.peerId()).writer(), submission));
     return message;

@@ -4,11 +4,11 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.parley.Copy;
 import dev.parley.ExpectedErrors;
+import dev.parley.OptionsEditor;
 import dev.parley.libp2p.address.Multiaddr;
-import dev.parley.node.Author;
 import dev.parley.node.Parley;
+import dev.parley.node.RecordSigner;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.Submission;
 import dev.parley.node.bus.network.NetworkQuery;
@@ -157,7 +157,7 @@ class PeerCommandsTest {
     Multiaddr named = Multiaddr.parse("/ip4/192.0.2.1/tcp/4001/p2p/" + STRANGER);
     Parley one =
         node(
-            options("one", Copy.with(network(), "bootstrap", List.of(named)))
+            options("one", OptionsEditor.with(network(), "bootstrap", List.of(named)))
                 .withAccess(Access.OPEN));
     assertRefused(one, new PeerCommand.RemoveBootstrap(STRANGER), Refused.IN_SETTINGS);
     NetworkOptions denying =
@@ -207,19 +207,21 @@ class PeerCommandsTest {
     }
     await(node.close());
     NodeOptions options = options(name, network());
-    return node(options.withStore(Copy.with(options.store(), "minFreeDiskBytes", 1L << 60)));
+    return node(
+        options.withStore(OptionsEditor.with(options.store(), "minFreeDiskBytes", 1L << 60)));
   }
 
   private void write(Parley node, int author, long time) {
-    Author alice = new Author(author, node.peerId());
+    RecordSigner alice = new RecordSigner(author, node.peerId());
     dev.parley.protocol.records.Message message =
-        Author.stamped(alice.message(new Author(9, node.peerId()).address(), "hi", time));
+        RecordSigner.stamped(
+            alice.message(new RecordSigner(9, node.peerId()).address(), "hi", time));
     Submission submission = new Submission(List.of(message), Submission.Source.REPLICA, false);
     await(vertx.eventBus().request(Addresses.of(node.peerId()).writer(), submission));
   }
 
   private static NetworkOptions network() {
-    return Copy.with(
+    return OptionsEditor.with(
             NetworkOptions.DEFAULT.withListen(List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/0"))),
             "kademlia",
             false)
@@ -230,7 +232,7 @@ class PeerCommandsTest {
     return NodeOptions.at(directory.resolve(name))
         .withRoles(Set.of(NodeRole.STORE, NodeRole.P2P))
         .withHttp(HttpOptions.defaults())
-        .withNetwork(Copy.with(network, "syncInterval", Duration.ofHours(1)));
+        .withNetwork(OptionsEditor.with(network, "syncInterval", Duration.ofHours(1)));
   }
 
   private Parley node(String name) {

@@ -2,7 +2,7 @@ package dev.parley.node.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.Author;
+import dev.parley.node.RecordSigner;
 import dev.parley.node.bus.SyncQuery;
 import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.peers.PeerNetwork.Peer;
@@ -70,12 +70,12 @@ class PeerFloodAttackTest {
 
   @Test
   void a_flood_by_sync_is_slowed_down_and_other_peers_are_not() {
-    flooder.hold(flood(flooder).stream().map(Author::stamped).toList());
+    flooder.hold(flood(flooder).stream().map(RecordSigner::stamped).toList());
     network.run(20_000);
     network.connect(flooder.host(), node.host());
     network.run(60_000);
     long before = stored();
-    flooder.hold(flood(flooder).stream().map(Author::stamped).toList());
+    flooder.hold(flood(flooder).stream().map(RecordSigner::stamped).toList());
     network.run(60_000);
     assertThat(stored()).isLessThan(before + 10);
 
@@ -92,7 +92,7 @@ class PeerFloodAttackTest {
 
   @Test
   void a_new_node_catches_up_with_a_peer_of_its_choice_at_full_speed() {
-    flooder.hold(flood(flooder).stream().map(Author::stamped).toList());
+    flooder.hold(flood(flooder).stream().map(RecordSigner::stamped).toList());
     network.run(20_000);
 
     network.connect(node.host(), flooder.host());

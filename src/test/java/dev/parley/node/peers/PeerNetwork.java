@@ -1,6 +1,6 @@
 package dev.parley.node.peers;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.crypto.Signatures;
 import dev.parley.libp2p.Host;
@@ -10,9 +10,9 @@ import dev.parley.libp2p.gossipsub.GossipSub;
 import dev.parley.libp2p.pubsub.PubSub;
 import dev.parley.libp2p.pubsub.Topic;
 import dev.parley.libp2p.pubsub.TopicOptions;
-import dev.parley.libp2p.sim.Cluster;
+import dev.parley.libp2p.sim.SimSwarm;
 import dev.parley.libp2p.sim.VirtualTime;
-import dev.parley.node.Author;
+import dev.parley.node.RecordSigner;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Submission.Source;
@@ -52,16 +52,16 @@ public final class PeerNetwork implements AutoCloseable {
   private static final GossipOptions GOSSIP = GossipOptions.ANONYMOUS;
 
   private final Path directory;
-  private final Cluster cluster;
+  private final SimSwarm cluster;
   private final List<Peer> peers = new ArrayList<>();
   private Hash roster;
   private SyncOptions syncing = SyncOptions.DEFAULT;
-  private NetworkOptions limits = Copy.with(NetworkOptions.DEFAULT, "peerKibPerSecond", 0);
+  private NetworkOptions limits = OptionsEditor.with(NetworkOptions.DEFAULT, "peerKibPerSecond", 0);
   private UnaryOperator<RecordStore> seam = store -> store;
 
   public PeerNetwork(Path directory, long seed) {
     this.directory = directory;
-    this.cluster = new Cluster(seed);
+    this.cluster = new SimSwarm(seed);
   }
 
   public PeerNetwork withSync(SyncOptions options) {
@@ -77,7 +77,7 @@ public final class PeerNetwork implements AutoCloseable {
 
   /** The limit of bytes for each peer, in the nodes that start from now on. */
   public PeerNetwork withLimit(int kibPerSecond) {
-    limits = Copy.with(limits, "peerKibPerSecond", kibPerSecond);
+    limits = OptionsEditor.with(limits, "peerKibPerSecond", kibPerSecond);
     return this;
   }
 
@@ -89,7 +89,7 @@ public final class PeerNetwork implements AutoCloseable {
     return this;
   }
 
-  public Cluster cluster() {
+  public SimSwarm cluster() {
     return cluster;
   }
 
@@ -121,7 +121,7 @@ public final class PeerNetwork implements AutoCloseable {
     return machine().host();
   }
 
-  private Cluster.Node machine() {
+  private SimSwarm.Node machine() {
     cluster.start(1);
     return cluster.node(cluster.size() - 1);
   }
@@ -171,7 +171,7 @@ public final class PeerNetwork implements AutoCloseable {
     private final Peers peers;
     private long aheadMs;
 
-    private Peer(Cluster.Node machine) {
+    private Peer(SimSwarm.Node machine) {
       host = machine.host();
       Loop loop = host.loop();
       store =
@@ -210,8 +210,8 @@ public final class PeerNetwork implements AutoCloseable {
     }
 
     /** A user of this node. */
-    public Author author(int number) {
-      return new Author(number, name());
+    public RecordSigner author(int number) {
+      return new RecordSigner(number, name());
     }
 
     /** What a client's request does: the node stamps, stores and tells. */

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.bus.Notification;
 import dev.parley.node.bus.Notification.Cause;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.records.RandomRecords;
 import java.util.stream.IntStream;
@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PushLimitsTest {
 
-  private static final Address ADA = Records.user(1);
+  private static final Address ADA = RecordFactory.user(1);
 
   private final PushLimits limits = new PushLimits();
   private final RandomRecords random = new RandomRecords(1);
@@ -46,7 +46,7 @@ class PushLimitsTest {
     flood();
 
     assertThat(limits.tryAcquire(ADA, by(3, Cause.TEXT), 0)).isTrue();
-    assertThat(limits.tryAcquire(Records.user(4), by(2, Cause.TEXT), 0)).isTrue();
+    assertThat(limits.tryAcquire(RecordFactory.user(4), by(2, Cause.TEXT), 0)).isTrue();
     assertThat(limits.hasDeferred()).isFalse();
   }
 
@@ -66,7 +66,8 @@ class PushLimitsTest {
     recent.add(honest);
 
     recent.add(
-        new Notification(Cause.MENTION, honest.chat(), false, Records.user(2), random.hash(), 2));
+        new Notification(
+            Cause.MENTION, honest.chat(), false, RecordFactory.user(2), random.hash(), 2));
     IntStream.range(0, 100).forEach(i -> recent.add(by(2, Cause.TEXT)));
 
     assertThat(recent.list()).hasSize(RecentNotifications.MAX).contains(honest);
@@ -79,6 +80,7 @@ class PushLimitsTest {
   }
 
   private Notification by(int author, Cause cause) {
-    return new Notification(cause, random.hash(), false, Records.user(author), random.hash(), 1);
+    return new Notification(
+        cause, random.hash(), false, RecordFactory.user(author), random.hash(), 1);
   }
 }

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.parley.node.http.FakeFeed;
 import dev.parley.node.http.FaultyStore;
+import dev.parley.node.http.HttpTestNode;
+import dev.parley.node.http.HttpTestUser;
+import dev.parley.node.http.HttpTestUser.Reply;
 import dev.parley.node.http.RawConnection;
-import dev.parley.node.http.TestNode;
 import dev.parley.node.http.TestStream;
-import dev.parley.node.http.TestUser;
-import dev.parley.node.http.TestUser.Reply;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.records.Message;
 import dev.parley.protocol.records.RandomRecords;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class WebClientVerticleTest {
 
   @TempDir private Path directory;
-  private TestNode node;
+  private HttpTestNode node;
 
   @AfterEach
   void stop() {
@@ -49,15 +49,15 @@ class WebClientVerticleTest {
         HttpRequest.newBuilder(client.page().resolve(path))
             .method(method, body == null ? BodyPublishers.noBody() : BodyPublishers.ofString(body));
     more.forEach(request::header);
-    return TestUser.exchange(request.build());
+    return HttpTestUser.exchange(request.build());
   }
 
   @Test
   void what_a_user_signs_for_the_node_reaches_it_and_the_answer_comes_back() {
-    node = TestNode.withStore(directory);
+    node = HttpTestNode.withStore(directory);
     WebClientVerticle client = before(node.url(""));
-    TestUser alice = new TestUser(node);
-    TestUser bob = new TestUser(node);
+    HttpTestUser alice = new HttpTestUser(node);
+    HttpTestUser bob = new HttpTestUser(node);
     String text = "é".repeat(30_000);
     Message message = Message.dialog(bob.address(), 0, text, Bytes.EMPTY, alice.unsigned(alice.ts));
     Map<String, String> headers = alice.headers(message);
@@ -84,7 +84,7 @@ class WebClientVerticleTest {
   @Test
   void the_page_is_marked_as_self_hosted() {
     assumeFalse(ClientFiles.paths().isEmpty());
-    node = TestNode.withStore(directory);
+    node = HttpTestNode.withStore(directory);
 
     assertThat(call(before(node.url("")), "GET", "/", null, Map.of()).body())
         .contains("<html data-self-hosted ");
@@ -92,10 +92,10 @@ class WebClientVerticleTest {
 
   @Test
   void events_are_forwarded_at_once_and_a_disconnect_frees_the_slot_at_the_node() {
-    node = TestNode.with(new FaultyStore(), TestNode.options());
+    node = HttpTestNode.with(new FaultyStore(), HttpTestNode.options());
     FakeFeed feed = node.feed();
     int port = before(node.url("")).page().getPort();
-    TestUser alice = new TestUser(node);
+    HttpTestUser alice = new HttpTestUser(node);
     Message message = new RandomRecords(1).message();
 
     try (TestStream stream =
@@ -110,7 +110,7 @@ class WebClientVerticleTest {
 
   @Test
   void without_the_node_the_page_is_served_and_api_calls_get_a_proxy_error() {
-    node = TestNode.with(new FaultyStore(), TestNode.options());
+    node = HttpTestNode.with(new FaultyStore(), HttpTestNode.options());
     WebClientVerticle client = before("http://127.0.0.1:1");
 
     assertThat(call(client, "GET", "/", null, Map.of()).status()).isEqualTo(200);
@@ -121,7 +121,7 @@ class WebClientVerticleTest {
 
   @Test
   void only_pages_and_programs_of_this_machine_are_served() {
-    node = TestNode.with(new FaultyStore(), TestNode.options());
+    node = HttpTestNode.with(new FaultyStore(), HttpTestNode.options());
     WebClientVerticle client = before(node.url(""));
 
     Map<String, String> foreign = Map.of("Origin", "https://evil.example");

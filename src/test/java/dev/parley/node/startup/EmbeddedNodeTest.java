@@ -4,18 +4,18 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.content.Draft;
 import dev.parley.crypto.SigningKey;
-import dev.parley.node.Author;
 import dev.parley.node.CannotStartException;
 import dev.parley.node.MissedMessagesException;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
+import dev.parley.node.RecordSigner;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.CommittedMessages;
 import dev.parley.node.bus.Submission;
@@ -78,7 +78,7 @@ class EmbeddedNodeTest {
   }
 
   private void write(List<String> all) {
-    Author alice = new Author(1, node.peerId());
+    RecordSigner alice = new RecordSigner(1, node.peerId());
     List<SignedRecord> messages =
         all.stream()
             .<SignedRecord>map(
@@ -156,7 +156,7 @@ class EmbeddedNodeTest {
   @Test
   void a_stream_whose_position_is_gone_fails_instead_of_skipping() {
     Addresses addresses = Addresses.of(node.peerId());
-    Addresses replaced = Copy.with(addresses, "prefix", "replaced.");
+    Addresses replaced = OptionsEditor.with(addresses, "prefix", "replaced.");
     vertx.eventBus().consumer(replaced.newestArrival(), ask -> ask.reply("7-00000000"));
     Promise<Throwable> failure = Promise.promise();
 

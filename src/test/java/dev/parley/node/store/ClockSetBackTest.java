@@ -1,6 +1,6 @@
 package dev.parley.node.store;
 
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.bus.Outcome;
@@ -42,7 +42,7 @@ class ClockSetBackTest {
   private final Address alice = user(1);
   private final Address bob = user(2);
   private final Address carol = user(3);
-  private final Hash group = Records.group(alice, 1);
+  private final Hash group = RecordFactory.group(alice, 1);
   private TestStore store;
 
   @BeforeEach
@@ -84,7 +84,7 @@ class ClockSetBackTest {
   @Test
   void messages_that_reuse_a_timestamp_are_all_kept() {
     // Their ids begin alike, so that they would have the same place in the database.
-    List<Message> two = Records.colliding(alice, bob, Hlc.of(store.nowMs, 0));
+    List<Message> two = RecordFactory.colliding(alice, bob, Hlc.of(store.nowMs, 0));
     assertThat(store.local(two.get(0)).hlc()).isEqualTo(Hlc.of(store.nowMs, 0));
     store.jump(HOUR);
     send("from the future");
@@ -95,7 +95,7 @@ class ClockSetBackTest {
 
   @Test
   void an_existing_group_still_takes_members_and_messages() {
-    store.local(Records.create(alice, 1, ChatKind.GROUP, "T", store.nowMs));
+    store.local(RecordFactory.create(alice, 1, ChatKind.GROUP, "T", store.nowMs));
     store.jump(HOUR);
     store.local(add(carol));
     store.jump(-HOUR);
@@ -108,7 +108,7 @@ class ClockSetBackTest {
 
   @Test
   void a_member_added_by_a_clock_that_was_ahead_is_a_member_at_once() {
-    store.local(Records.create(alice, 1, ChatKind.GROUP, "T", store.nowMs));
+    store.local(RecordFactory.create(alice, 1, ChatKind.GROUP, "T", store.nowMs));
     store.jump(HOUR);
     store.local(add(carol));
     store.jump(-HOUR);
@@ -167,19 +167,20 @@ class ClockSetBackTest {
   }
 
   private Outcome send(String text) {
-    return store.local(Records.dialog(alice, bob, text, store.nowMs));
+    return store.local(RecordFactory.dialog(alice, bob, text, store.nowMs));
   }
 
   private Outcome mark(long position) {
     return store.local(
-        ReadMark.of(Ids.dmChat(alice, bob), position, Records.signed(bob, store.nowMs)));
+        ReadMark.of(Ids.dmChat(alice, bob), position, RecordFactory.signed(bob, store.nowMs)));
   }
 
   private MemberOp add(Address member) {
-    return Records.op(alice, group, OpType.ADD, member, Role.MEMBER, ChatKind.GROUP, store.nowMs);
+    return RecordFactory.op(
+        alice, group, OpType.ADD, member, Role.MEMBER, ChatKind.GROUP, store.nowMs);
   }
 
   private Message toGroup(Address from, String text) {
-    return Records.toGroup(from, group, ChatKind.GROUP, text, store.nowMs);
+    return RecordFactory.toGroup(from, group, ChatKind.GROUP, text, store.nowMs);
   }
 }

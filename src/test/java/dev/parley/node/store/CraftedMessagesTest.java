@@ -1,7 +1,7 @@
 package dev.parley.node.store;
 
-import static dev.parley.node.store.Records.NOW;
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.NOW;
+import static dev.parley.node.store.RecordFactory.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.bus.MessageRange;
@@ -54,7 +54,7 @@ class CraftedMessagesTest {
 
   @Test
   void messages_with_colliding_keys_are_all_kept() {
-    List<Message> met = Records.colliding(alice, bob, HLC);
+    List<Message> met = RecordFactory.colliding(alice, bob, HLC);
     met.forEach(store::replica);
     assertThat(store.dialog(alice, bob))
         .extracting(Message::key)
@@ -64,7 +64,7 @@ class CraftedMessagesTest {
 
   @Test
   void messages_with_colliding_keys_in_one_batch_are_all_kept() {
-    List<Message> met = Records.colliding(alice, bob, HLC);
+    List<Message> met = RecordFactory.colliding(alice, bob, HLC);
     store.apply(met, Source.REPLICA);
     assertThat(store.dialog(alice, bob)).hasSize(2);
     assertThat(store.verify()).isEmpty();
@@ -73,7 +73,7 @@ class CraftedMessagesTest {
   @Test
   void a_replica_message_does_not_overwrite_a_colliding_local_one_in_the_same_batch()
       throws Exception {
-    List<Message> met = Records.colliding(alice, bob, HLC);
+    List<Message> met = RecordFactory.colliding(alice, bob, HLC);
     store.writes.apply(met.get(0).withHlc(0), Source.LOCAL);
     store.writes.apply(met.get(1), Source.REPLICA);
     store.writes.write();
@@ -83,7 +83,7 @@ class CraftedMessagesTest {
 
   @Test
   void a_message_with_a_crafted_id_is_known_when_it_comes_again() {
-    List<Message> met = Records.colliding(alice, bob, HLC);
+    List<Message> met = RecordFactory.colliding(alice, bob, HLC);
     met.forEach(store::replica);
     assertThat(store.replica(met.get(0)).status()).isEqualTo(Status.KNOWN);
     assertThat(store.replica(met.get(1)).status()).isEqualTo(Status.KNOWN);
@@ -91,7 +91,7 @@ class CraftedMessagesTest {
 
   @Test
   void a_message_with_a_crafted_id_is_replaced_by_a_copy_with_a_lower_timestamp() {
-    List<Message> met = Records.colliding(alice, bob, HLC);
+    List<Message> met = RecordFactory.colliding(alice, bob, HLC);
     met.forEach(store::replica);
     long lower = Hlc.of(NOW - 1, 0);
     for (Message message : met) {
@@ -104,9 +104,9 @@ class CraftedMessagesTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void pages_neither_repeat_nor_skip_messages_with_colliding_keys(boolean ascending) {
-    List<Message> all = new ArrayList<>(Records.colliding(alice, bob, HLC));
-    all.add(Records.dialog(bob, alice, "before", NOW).withHlc(HLC - 1));
-    all.add(Records.dialog(bob, alice, "after", NOW).withHlc(HLC + 1));
+    List<Message> all = new ArrayList<>(RecordFactory.colliding(alice, bob, HLC));
+    all.add(RecordFactory.dialog(bob, alice, "before", NOW).withHlc(HLC - 1));
+    all.add(RecordFactory.dialog(bob, alice, "after", NOW).withHlc(HLC + 1));
     all.forEach(store::replica);
     List<Hash> read = new ArrayList<>();
     Bytes cursor = null;
@@ -123,7 +123,7 @@ class CraftedMessagesTest {
 
   @Test
   void a_stranger_cannot_put_a_message_into_a_dialog() {
-    store.local(Records.dialog(alice, bob, "ours", NOW));
+    store.local(RecordFactory.dialog(alice, bob, "ours", NOW));
     store.replica(intruding(HLC + 5));
     assertThat(store.dialog(alice, bob)).extracting(Message::text).containsExactly("ours");
     assertThat(store.inbox(bob))
@@ -136,8 +136,8 @@ class CraftedMessagesTest {
   @Test
   void a_stranger_cannot_keep_a_dialog_out_of_the_inbox() {
     store.replica(intruding(HLC + 5));
-    store.replica(Records.dialog(alice, bob, "earlier", NOW).withHlc(HLC));
-    store.replica(Records.dialog(alice, bob, "later", NOW).withHlc(HLC + 9));
+    store.replica(RecordFactory.dialog(alice, bob, "earlier", NOW).withHlc(HLC));
+    store.replica(RecordFactory.dialog(alice, bob, "later", NOW).withHlc(HLC + 9));
     assertThat(store.inbox(bob)).hasSize(1);
     assertThat(store.inbox(alice)).hasSize(1);
     assertThat(store.verify()).isEmpty();
@@ -145,7 +145,7 @@ class CraftedMessagesTest {
 
   @Test
   void many_messages_of_strangers_do_not_hide_a_dialog() {
-    store.replica(Records.dialog(alice, bob, "ours", NOW).withHlc(HLC));
+    store.replica(RecordFactory.dialog(alice, bob, "ours", NOW).withHlc(HLC));
     for (int i = 1; i <= 150; i++) {
       store.replica(intruding(HLC + i));
     }
@@ -156,15 +156,15 @@ class CraftedMessagesTest {
 
   @Test
   void a_message_of_another_kind_than_its_group_is_invisible() {
-    store.local(Records.create(alice, 1, ChatKind.CHANNEL, "title", NOW));
-    Hash channel = Records.group(alice, 1, ChatKind.CHANNEL);
+    store.local(RecordFactory.create(alice, 1, ChatKind.CHANNEL, "title", NOW));
+    Hash channel = RecordFactory.group(alice, 1, ChatKind.CHANNEL);
     store.replica(
-        Records.toGroup(alice, channel, ChatKind.GROUP, "not a post", NOW).withHlc(HLC + 5));
+        RecordFactory.toGroup(alice, channel, ChatKind.GROUP, "not a post", NOW).withHlc(HLC + 5));
     assertThat(store.group(alice, channel)).isEmpty();
   }
 
   /** To a group, it says; but under the id of a dialog. */
   private Message intruding(long hlc) {
-    return Records.toGroup(mallory, dialog, ChatKind.GROUP, "psst " + hlc, NOW).withHlc(hlc);
+    return RecordFactory.toGroup(mallory, dialog, ChatKind.GROUP, "psst " + hlc, NOW).withHlc(hlc);
   }
 }

@@ -1,7 +1,7 @@
 package dev.parley.node.store;
 
-import static dev.parley.node.store.Records.NOW;
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.NOW;
+import static dev.parley.node.store.RecordFactory.user;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -71,7 +71,7 @@ class DamagedDatabaseTest {
   }
 
   private static SignedRecord message(int number) {
-    return Records.dialog(user(number % 50), user(50), "message " + number, NOW + number)
+    return RecordFactory.dialog(user(number % 50), user(50), "message " + number, NOW + number)
         .withHlc(Hlc.of(NOW + number, 0));
   }
 

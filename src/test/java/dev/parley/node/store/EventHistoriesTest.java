@@ -1,6 +1,6 @@
 package dev.parley.node.store;
 
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.TestSize;

@@ -2,13 +2,13 @@ package dev.parley.node.store;
 
 import static dev.parley.Wait.await;
 import static dev.parley.Wait.failure;
-import static dev.parley.node.store.Records.NOW;
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.NOW;
+import static dev.parley.node.store.RecordFactory.user;
 import static dev.parley.protocol.records.Terms.NONE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
 import dev.parley.ExpectedErrors;
+import dev.parley.OptionsEditor;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.Submission.Source;
@@ -47,12 +47,13 @@ class FullDiskAttackTest {
 
   @BeforeEach
   void fillDisk() {
-    MemberOp create = Records.create(root, 1, ChatKind.NETWORK, "Club", NOW);
+    MemberOp create = RecordFactory.create(root, 1, ChatKind.NETWORK, "Club", NOW);
     store = new TestStore(StoreOptions.at(directory).withNetwork(create.chat()), NOW);
     roster = new ScriptedGroup(store, create);
     nodeAdd = roster.accepted(roster.add(root, hostile, Role.NODE, NONE));
     running =
-        new RunningStore(vertx, store, Copy.with(store.options, "minFreeDiskBytes", 1L << 60), 1);
+        new RunningStore(
+            vertx, store, OptionsEditor.with(store.options, "minFreeDiskBytes", 1L << 60), 1);
   }
 
   @AfterEach
@@ -67,7 +68,7 @@ class FullDiskAttackTest {
     Terms strangers = NONE.with(Term.STRANGERS);
     MemberOp purge =
         roster.op(root, OpType.PURGE, root, Role.MEMBER, strangers, List.of(removal.key()));
-    Message text = Records.dialog(root, hostile, "hello", NOW);
+    Message text = RecordFactory.dialog(root, hostile, "hello", NOW);
 
     assertThat(await(running.local(removal, text, purge)).outcomes())
         .extracting(Outcome::refusal)

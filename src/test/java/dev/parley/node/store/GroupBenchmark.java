@@ -1,9 +1,9 @@
 package dev.parley.node.store;
 
-import static dev.parley.node.store.Records.NOW;
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.NOW;
+import static dev.parley.node.store.RecordFactory.user;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.store.db.StoreOptions;
@@ -50,14 +50,14 @@ final class GroupBenchmark {
     this.number = number;
     this.members = members;
     admin = user(number);
-    group = Records.group(admin, number);
+    group = RecordFactory.group(admin, number);
   }
 
   public static void main(String[] arguments) throws Exception {
     int members = arguments.length == 0 ? 10_000 : Integer.parseInt(arguments[0]);
     Path directory = Files.createTempDirectory("parley-groups");
     StoreOptions wholeHeap =
-        Copy.with(StoreOptions.at(directory), "maxReplayBytes", Long.MAX_VALUE);
+        OptionsEditor.with(StoreOptions.at(directory), "maxReplayBytes", Long.MAX_VALUE);
     try (TestStore store = new TestStore(wholeHeap, NOW + 3_600_000)) {
       GroupBenchmark small = new GroupBenchmark(store, 1, 10);
       GroupBenchmark large = new GroupBenchmark(store, 2, members);
@@ -91,8 +91,8 @@ final class GroupBenchmark {
   /** A group that somebody founds to be slow: all are admins, act at once and are removed. */
   private static void slow(int count) {
     Address founder = user(3);
-    Hash chat = Records.group(founder, 3);
-    MemberOp create = Records.create(founder, 3, ChatKind.GROUP, "slow", NOW);
+    Hash chat = RecordFactory.group(founder, 3);
+    MemberOp create = RecordFactory.create(founder, 3, ChatKind.GROUP, "slow", NOW);
     List<MemberOp> ops = new ArrayList<>(List.of(create));
     for (int i = 0; ops.size() < count; i++) {
       Address admin = user(1_000 + i);
@@ -110,11 +110,11 @@ final class GroupBenchmark {
 
   private static MemberOp op(
       Address author, Hash chat, OpType type, Address target, Role role, long ts, MemberOp prev) {
-    return Records.op(author, chat, type, target, role, ChatKind.GROUP, ts, prev.key());
+    return RecordFactory.op(author, chat, type, target, role, ChatKind.GROUP, ts, prev.key());
   }
 
   private void fill() {
-    store.replica(stamped(Records.create(admin, number, ChatKind.GROUP, "title", ts)));
+    store.replica(stamped(RecordFactory.create(admin, number, ChatKind.GROUP, "title", ts)));
     List<SignedRecord> batch = new ArrayList<>();
     for (int i = 0; i < 10 * members; i++) {
       OpType type = i < members || i % 2 == 1 ? OpType.ADD : OpType.REMOVE;
@@ -138,7 +138,8 @@ final class GroupBenchmark {
         TIMES,
         i ->
             store.local(
-                Records.toGroup(admin, group, ChatKind.GROUP, "hi " + first + i, store.nowMs)));
+                RecordFactory.toGroup(
+                    admin, group, ChatKind.GROUP, "hi " + first + i, store.nowMs)));
     measure(
         "add or remove",
         TIMES,
@@ -160,7 +161,8 @@ final class GroupBenchmark {
     int first = 1_000_000 + TIMES * rounds++;
     for (int i = 0; i < TIMES; i++) {
       long before = System.nanoTime();
-      store.local(Records.toGroup(admin, group, ChatKind.GROUP, "hi " + first + i, store.nowMs));
+      store.local(
+          RecordFactory.toGroup(admin, group, ChatKind.GROUP, "hi " + first + i, store.nowMs));
       nanos[i] = System.nanoTime() - before;
     }
     Arrays.sort(nanos);
@@ -184,7 +186,7 @@ final class GroupBenchmark {
 
   private MemberOp op(OpType type, int target) {
     ts++;
-    return Records.op(admin, group, type, user(target), Role.MEMBER, ChatKind.GROUP, ts);
+    return RecordFactory.op(admin, group, type, user(target), Role.MEMBER, ChatKind.GROUP, ts);
   }
 
   private static MemberOp stamped(MemberOp op) {

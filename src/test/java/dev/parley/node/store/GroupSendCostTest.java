@@ -1,7 +1,7 @@
 package dev.parley.node.store;
 
-import static dev.parley.node.store.Records.NOW;
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.NOW;
+import static dev.parley.node.store.RecordFactory.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.bus.Outcome.Status;
@@ -37,7 +37,7 @@ class GroupSendCostTest {
   @TempDir Path directory;
 
   private final Address alice = user(1);
-  private final Hash group = Records.group(alice, 1);
+  private final Hash group = RecordFactory.group(alice, 1);
 
   @ParameterizedTest
   @ValueSource(ints = {10, 100, 10_000})
@@ -45,7 +45,8 @@ class GroupSendCostTest {
     try (TestStore store = new TestStore(directory)) {
       fill(store, members);
       long before = store.database.rocks().getLatestSequenceNumber();
-      assertThat(store.local(Records.toGroup(alice, group, ChatKind.GROUP, "hi", NOW)).status())
+      assertThat(
+              store.local(RecordFactory.toGroup(alice, group, ChatKind.GROUP, "hi", NOW)).status())
           .isEqualTo(Status.STORED);
       long written = store.database.rocks().getLatestSequenceNumber() - before;
       assertThat(written).isIn(ROWS_OF_A_MESSAGE, ROWS_OF_A_MESSAGE + ROWS_OF_A_RANK);
@@ -56,9 +57,9 @@ class GroupSendCostTest {
   @Test
   void a_message_of_a_busy_dialog_writes_few_rows_too() {
     try (TestStore store = new TestStore(directory)) {
-      store.local(Records.dialog(alice, user(2), "first", NOW));
+      store.local(RecordFactory.dialog(alice, user(2), "first", NOW));
       long before = store.database.rocks().getLatestSequenceNumber();
-      store.local(Records.dialog(alice, user(2), "second", NOW));
+      store.local(RecordFactory.dialog(alice, user(2), "second", NOW));
       long written = store.database.rocks().getLatestSequenceNumber() - before;
       assertThat(written).isIn(ROWS_OF_A_MESSAGE, ROWS_OF_A_MESSAGE + ROWS_OF_A_RANK);
     }
@@ -66,10 +67,11 @@ class GroupSendCostTest {
 
   private void fill(TestStore store, int members) {
     List<SignedRecord> ops = new ArrayList<>();
-    ops.add(Records.create(alice, 1, ChatKind.GROUP, "title", NOW).withHlc(Hlc.of(NOW - 100, 0)));
+    ops.add(
+        RecordFactory.create(alice, 1, ChatKind.GROUP, "title", NOW).withHlc(Hlc.of(NOW - 100, 0)));
     for (int i = 1; i <= members; i++) {
       ops.add(
-          Records.op(alice, group, OpType.ADD, member(i), Role.MEMBER, ChatKind.GROUP, NOW)
+          RecordFactory.op(alice, group, OpType.ADD, member(i), Role.MEMBER, ChatKind.GROUP, NOW)
               .withHlc(Hlc.of(NOW - 50, i)));
     }
     store.apply(ops, Source.REPLICA);

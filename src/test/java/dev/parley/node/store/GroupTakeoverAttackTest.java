@@ -1,7 +1,7 @@
 package dev.parley.node.store;
 
-import static dev.parley.node.store.Records.NOW;
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.NOW;
+import static dev.parley.node.store.RecordFactory.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.bus.GroupOpsPage;
@@ -40,7 +40,7 @@ class GroupTakeoverAttackTest {
   private final Address bob = user(2);
   private final Address carol = user(3);
   private final Address mallory = user(66);
-  private final Hash group = Records.group(alice, 1);
+  private final Hash group = RecordFactory.group(alice, 1);
   private TestStore store;
   private MemberOp create;
   private MemberOp admin;
@@ -50,7 +50,7 @@ class GroupTakeoverAttackTest {
   @BeforeEach
   void found() {
     store = new TestStore(directory.resolve("store"), NOW + 10_000);
-    create = stored(Records.create(alice, 1, ChatKind.GROUP, "tea", ts));
+    create = stored(RecordFactory.create(alice, 1, ChatKind.GROUP, "tea", ts));
     admin = stored(add(alice, bob, Role.ADMIN, create));
     last = stored(add(alice, carol, Role.ADMIN, admin));
   }
@@ -151,7 +151,7 @@ class GroupTakeoverAttackTest {
   @Test
   void a_second_create_changes_nothing_but_the_first_title() {
     for (int i = 1; i < 20; i++) {
-      stored(Records.create(alice, 1, ChatKind.GROUP, "coffee " + i, NOW + i));
+      stored(RecordFactory.create(alice, 1, ChatKind.GROUP, "coffee " + i, NOW + i));
     }
     assertThat(store.members(alice, group)).containsOnlyKeys(alice, bob, carol);
     stored(title(bob, "milk", last));
@@ -196,14 +196,14 @@ class GroupTakeoverAttackTest {
         Bytes.EMPTY,
         title,
         List.of(prev.key()),
-        Records.signed(author, ++ts));
+        RecordFactory.signed(author, ++ts));
   }
 
   private MemberOp op(Address author, OpType type, Address target, Role role, MemberOp... prev) {
     Hash[] named =
         prev.length == 0
-            ? new Hash[] {Records.HEADS}
+            ? new Hash[] {RecordFactory.HEADS}
             : Stream.of(prev).map(MemberOp::key).toArray(Hash[]::new);
-    return Records.op(author, group, type, target, role, ChatKind.GROUP, ++ts, named);
+    return RecordFactory.op(author, group, type, target, role, ChatKind.GROUP, ++ts, named);
   }
 }

@@ -1,6 +1,6 @@
 package dev.parley.node.store;
 
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.user;
 
 import dev.parley.node.store.rows.ConflictOrder;
 import dev.parley.protocol.Address;
@@ -47,8 +47,8 @@ public final class History {
       long ts = time();
       MemberOp create =
           number == WITH_RESPONSES
-              ? Records.createWithResponses(user(number), number, ts)
-              : Records.create(user(number), number, kind(number), "t" + number, ts);
+              ? RecordFactory.createWithResponses(user(number), number, ts)
+              : RecordFactory.create(user(number), number, kind(number), "t" + number, ts);
       records.add(create.withHlc(near(ts)));
     }
     while (records.size() < count) {
@@ -61,7 +61,7 @@ public final class History {
   }
 
   public static Hash group(int number) {
-    return Records.group(user(number), number, kind(number));
+    return RecordFactory.group(user(number), number, kind(number));
   }
 
   private SignedRecord one() {
@@ -73,24 +73,24 @@ public final class History {
     if (form < 8) {
       int type = random.nextInt(4) == 0 ? 1 + random.nextInt(200) : 0;
       Message message =
-          Message.dialog(other, type, "d" + ts, Bytes.EMPTY, Records.signed(author, ts));
-      return Records.varied(message, random, records).withHlc(near(ts));
+          Message.dialog(other, type, "d" + ts, Bytes.EMPTY, RecordFactory.signed(author, ts));
+      return RecordFactory.varied(message, random, records).withHlc(near(ts));
     } else if (form < 14) {
       // Now and then of the wrong kind, or to a dialog as if it were a group.
       Hash chat = random.nextInt(10) == 0 ? Ids.dmChat(author, other) : group(number);
       ChatKind kind = random.nextInt(10) == 0 ? ChatKind.CHANNEL : kind(number);
-      Message message = Records.toGroup(author, chat, kind, "g" + ts, ts);
-      return Records.varied(message, random, records).withHlc(near(ts));
+      Message message = RecordFactory.toGroup(author, chat, kind, "g" + ts, ts);
+      return RecordFactory.varied(message, random, records).withHlc(near(ts));
     } else if (form < 17) {
       Hash chat = random.nextBoolean() ? group(number) : Ids.dmChat(author, other);
       long position = Math.min(near(time()), Hlc.of(ts, 0));
-      return ReadMark.of(chat, position, Records.signed(author, ts)).withHlc(near(ts));
+      return ReadMark.of(chat, position, RecordFactory.signed(author, ts)).withHlc(near(ts));
     }
     OpType type = random.nextInt(3) == 0 ? OpType.REMOVE : OpType.ADD;
     Address admin = random.nextInt(4) == 0 ? author : user(number);
     Role role = Role.of(random.nextInt(2));
-    Hash[] prev = Records.named(random, records, group(number));
-    return Records.op(admin, group(number), type, other, role, kind(number), ts, prev)
+    Hash[] prev = RecordFactory.named(random, records, group(number));
+    return RecordFactory.op(admin, group(number), type, other, role, kind(number), ts, prev)
         .withHlc(near(ts));
   }
 
@@ -101,7 +101,7 @@ public final class History {
   }
 
   private long time() {
-    long hour = Records.NOW - random.nextInt(HOURS) * HOUR_MS;
+    long hour = RecordFactory.NOW - random.nextInt(HOURS) * HOUR_MS;
     // Half of them near the full hour, so that stamps fall on either side of it.
     return random.nextBoolean() ? hour - random.nextInt(20_000) : hour - random.nextInt(3_600_000);
   }

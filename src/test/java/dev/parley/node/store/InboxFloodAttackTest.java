@@ -1,7 +1,7 @@
 package dev.parley.node.store;
 
-import static dev.parley.node.store.Records.NOW;
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.NOW;
+import static dev.parley.node.store.RecordFactory.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.bus.Conversation;
@@ -70,8 +70,8 @@ class InboxFloodAttackTest {
   void thousands_of_groups_do_not_keep_a_new_one_out() {
     addToGroups(0, 4_100);
     store.nowMs += 600_000;
-    Hash group = Records.group(bob, 1);
-    store.local(Records.create(bob, 1, ChatKind.GROUP, "friends", store.nowMs));
+    Hash group = RecordFactory.group(bob, 1);
+    store.local(RecordFactory.create(bob, 1, ChatKind.GROUP, "friends", store.nowMs));
     store.local(add(bob, group, alice));
     assertThat(page(alice, InboxFilter.ALL, 50, null).conversations().get(0))
         .returns(group, Conversation::chat)
@@ -81,11 +81,11 @@ class InboxFloodAttackTest {
 
   @Test
   void fifteen_thousand_strangers_in_an_hour_push_no_friend_out() {
-    store.local(Records.dialog(alice, bob, "hi", NOW));
-    store.local(Records.dialog(carol, alice, "hi", NOW));
-    store.local(Records.dialog(alice, carol, "hi", NOW));
+    store.local(RecordFactory.dialog(alice, bob, "hi", NOW));
+    store.local(RecordFactory.dialog(carol, alice, "hi", NOW));
+    store.local(RecordFactory.dialog(alice, carol, "hi", NOW));
     strangers(15_000);
-    store.local(Records.dialog(bob, alice, "where are you?", store.nowMs));
+    store.local(RecordFactory.dialog(bob, alice, "where are you?", store.nowMs));
     assertThat(page(alice, InboxFilter.ALL, 10, null).conversations().get(0))
         .returns(bob, Conversation::peer)
         .returns(1, Conversation::unread);
@@ -97,7 +97,7 @@ class InboxFloodAttackTest {
 
   @Test
   void a_user_lists_all_12000_dialogs_while_replies_arrive() {
-    apply(12_000, i -> Records.dialog(alice, user(100 + i), "news", NOW));
+    apply(12_000, i -> RecordFactory.dialog(alice, user(100 + i), "news", NOW));
     List<Hash> listed = new ArrayList<>();
     Bytes after = null;
     do {
@@ -105,8 +105,9 @@ class InboxFloodAttackTest {
       page.conversations().forEach(line -> listed.add(line.chat()));
       after = page.next();
       store.nowMs += 60_000;
-      store.local(Records.dialog(user(100), alice, "thanks", store.nowMs));
-      store.local(Records.dialog(user(200_000 + listed.size()), alice, "hello?", store.nowMs));
+      store.local(RecordFactory.dialog(user(100), alice, "thanks", store.nowMs));
+      store.local(
+          RecordFactory.dialog(user(200_000 + listed.size()), alice, "hello?", store.nowMs));
     } while (after != null);
     Set<Hash> distinct = new HashSet<>(listed);
     assertThat(distinct).hasSameSizeAs(listed);
@@ -126,14 +127,15 @@ class InboxFloodAttackTest {
       after = page.next();
       Hash seen = listed.get(listed.size() - 1);
       store.local(
-          Records.op(mallory, seen, OpType.REMOVE, mallory, Role.MEMBER, ChatKind.GROUP, NOW));
+          RecordFactory.op(
+              mallory, seen, OpType.REMOVE, mallory, Role.MEMBER, ChatKind.GROUP, NOW));
     } while (after != null);
     assertThat(new HashSet<>(listed)).hasSameSizeAs(listed).hasSize(5_000);
   }
 
   @Test
   void a_page_costs_the_same_with_ten_strangers_and_with_a_hundred_thousand() {
-    store.local(Records.dialog(alice, bob, "hi", NOW));
+    store.local(RecordFactory.dialog(alice, bob, "hi", NOW));
     strangers(10);
     long few = comparedKeys(alice, 10);
     strangers(1_000);
@@ -155,27 +157,27 @@ class InboxFloodAttackTest {
                 7,
                 "",
                 Bytes.of(new byte[] {1}),
-                Records.signed(user(100 + i % chats), NOW + i / chats)));
+                RecordFactory.signed(user(100 + i % chats), NOW + i / chats)));
     assertThat(passedKeys(alice, chats)).isLessThan(chats * 1_000 / 2);
     assertThat(store.inbox(alice)).hasSize(chats).allMatch(line -> line.unread() == 0);
   }
 
   @Test
   void a_page_does_not_hold_long_messages() {
-    store.local(Records.dialog(mallory, alice, "ä".repeat(30_000), NOW));
+    store.local(RecordFactory.dialog(mallory, alice, "ä".repeat(30_000), NOW));
     assertThat(store.inbox(alice).get(0).last().message()).isNull();
   }
 
   @Test
   void messages_of_strangers_do_not_hide_what_a_member_wrote() {
-    Hash group = Records.group(bob, 1);
-    store.local(Records.create(bob, 1, ChatKind.GROUP, "friends", NOW));
+    Hash group = RecordFactory.group(bob, 1);
+    store.local(RecordFactory.create(bob, 1, ChatKind.GROUP, "friends", NOW));
     store.local(add(bob, group, alice));
-    store.local(Records.toGroup(bob, group, ChatKind.GROUP, "hello", NOW));
+    store.local(RecordFactory.toGroup(bob, group, ChatKind.GROUP, "hello", NOW));
     apply(
         1_000,
         i ->
-            Records.toGroup(mallory, group, ChatKind.GROUP, "junk " + i, NOW)
+            RecordFactory.toGroup(mallory, group, ChatKind.GROUP, "junk " + i, NOW)
                 .withHlc(Hlc.of(NOW + 5_000, i)));
     assertThat(store.inbox(alice))
         .singleElement()
@@ -188,15 +190,16 @@ class InboxFloodAttackTest {
 
   @Test
   void leaving_a_group_does_not_count_as_accepting_it() {
-    Hash group = Records.group(mallory, 1);
-    store.local(Records.create(mallory, 1, ChatKind.GROUP, "buy", NOW));
+    Hash group = RecordFactory.group(mallory, 1);
+    store.local(RecordFactory.create(mallory, 1, ChatKind.GROUP, "buy", NOW));
     for (int i = 0; i < 20; i++) {
       store.nowMs += 400_000;
       store.local(add(mallory, group, alice));
       assertThat(list(alice, InboxFilter.REQUESTS, 10)).containsExactly(group);
       store.nowMs += 400_000;
       store.local(
-          Records.op(alice, group, OpType.REMOVE, alice, Role.MEMBER, ChatKind.GROUP, store.nowMs));
+          RecordFactory.op(
+              alice, group, OpType.REMOVE, alice, Role.MEMBER, ChatKind.GROUP, store.nowMs));
       assertThat(store.inbox(alice)).isEmpty();
     }
     assertThat(store.verify()).isEmpty();
@@ -204,7 +207,7 @@ class InboxFloodAttackTest {
 
   private void strangers(int count) {
     int first = 1_000 + (int) store.trees.of(Domain.MESSAGES).count();
-    apply(count, i -> Records.dialog(user(first + i), alice, "buy", store.nowMs));
+    apply(count, i -> RecordFactory.dialog(user(first + i), alice, "buy", store.nowMs));
   }
 
   private static Hash hash(int number) {
@@ -216,14 +219,15 @@ class InboxFloodAttackTest {
     for (int i = from; i < to; i++) {
       Bytes nonce = Bytes.of(ByteBuffer.allocate(16).putInt(i).array());
       Hash chat = Ids.groupChat(mallory, ChatKind.GROUP, nonce);
-      ops.add(MemberOp.create(ChatKind.GROUP, nonce, "buy", Records.signed(mallory, NOW)));
+      ops.add(MemberOp.create(ChatKind.GROUP, nonce, "buy", RecordFactory.signed(mallory, NOW)));
       ops.add(add(mallory, chat, alice));
     }
     store.apply(ops, Source.LOCAL);
   }
 
   private MemberOp add(Address admin, Hash group, Address target) {
-    return Records.op(admin, group, OpType.ADD, target, Role.MEMBER, ChatKind.GROUP, store.nowMs);
+    return RecordFactory.op(
+        admin, group, OpType.ADD, target, Role.MEMBER, ChatKind.GROUP, store.nowMs);
   }
 
   private void apply(int count, IntFunction<SignedRecord> record) {

@@ -1,8 +1,8 @@
 package dev.parley.node.store;
 
-import static dev.parley.node.store.Records.NOW;
-import static dev.parley.node.store.Records.fileId;
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.NOW;
+import static dev.parley.node.store.RecordFactory.fileId;
+import static dev.parley.node.store.RecordFactory.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.bus.FilesChanged;
@@ -64,7 +64,7 @@ class LiveFilesTest {
     TestFeed feed = new TestFeed(store);
     TestStream stream = feed.open(ben);
     FileRecord file = file(ada, 1, 5_000);
-    LiveFile live = new LiveFile(file.ref(), 5_000, Records.node(0), store.local(file).hlc());
+    LiveFile live = new LiveFile(file.ref(), 5_000, RecordFactory.node(0), store.local(file).hlc());
     feed.advance();
 
     assertThat(Stream.of(null, ada, ben, cleo).map(reader -> store.file(file.ref(), reader)))
@@ -107,7 +107,7 @@ class LiveFilesTest {
     ScriptedGroup channel = group(ChatKind.CHANNEL);
     channel.accepted(channel.add(ada, ben, Role.MEMBER, Terms.NONE));
     FileRecord asGroup =
-        FileRecord.group(channel.id, ChatKind.GROUP, fileId(1), 9, Records.signed(ben, NOW));
+        FileRecord.group(channel.id, ChatKind.GROUP, fileId(1), 9, RecordFactory.signed(ben, NOW));
 
     assertThat(store.local(inGroup(ben, channel, 9)).refusal()).isEqualTo(Refusal.NOT_ADMIN);
     store.replica(stamped(asGroup));
@@ -164,7 +164,8 @@ class LiveFilesTest {
     for (int i = 0; i < 200; i++) {
       long ts = NOW + random.nextInt(3);
       records.add(
-          Records.file(user(random.nextInt(2)), ben, random.nextInt(20), random.nextInt(5), ts)
+          RecordFactory.file(
+                  user(random.nextInt(2)), ben, random.nextInt(20), random.nextInt(5), ts)
               .withHlc(Hlc.of(ts, random.nextInt(3))));
     }
     store.apply(records, Source.REPLICA);
@@ -183,16 +184,16 @@ class LiveFilesTest {
   }
 
   private ScriptedGroup group(ChatKind kind) {
-    return new ScriptedGroup(store, Records.create(ada, 1, kind, "Crew", NOW));
+    return new ScriptedGroup(store, RecordFactory.create(ada, 1, kind, "Crew", NOW));
   }
 
   private FileRecord inGroup(Address author, ScriptedGroup group, long size) {
-    Signed signed = Records.signed(author, ++store.nowMs);
+    Signed signed = RecordFactory.signed(author, ++store.nowMs);
     return FileRecord.group(group.id, group.create.kind(), fileId(1), size, signed);
   }
 
   private FileRecord file(Address author, int number, long size) {
-    return Records.file(author, ben, number, size, ++store.nowMs);
+    return RecordFactory.file(author, ben, number, size, ++store.nowMs);
   }
 
   private static FileRecord stamped(FileRecord record) {

@@ -38,16 +38,16 @@ class ManyOpsAttackTest {
 
   @TempDir Path directory;
 
-  private final Address root = Records.user(1);
-  private final Address mallory = Records.user(2);
-  private final Address ben = Records.user(3);
+  private final Address root = RecordFactory.user(1);
+  private final Address mallory = RecordFactory.user(2);
+  private final Address ben = RecordFactory.user(3);
   private TestStore store;
   private ScriptedGroup roster;
 
   @BeforeEach
   void open() {
-    MemberOp create = Records.create(root, 1, ChatKind.NETWORK, "Club", Records.NOW);
-    store = new TestStore(StoreOptions.at(directory).withNetwork(create.chat()), Records.NOW);
+    MemberOp create = RecordFactory.create(root, 1, ChatKind.NETWORK, "Club", RecordFactory.NOW);
+    store = new TestStore(StoreOptions.at(directory).withNetwork(create.chat()), RecordFactory.NOW);
     roster = new ScriptedGroup(store, create);
     roster.accepted(roster.add(root, mallory, Role.MEMBER, Terms.NONE));
     roster.accepted(roster.add(root, ben, Role.ADMIN, Terms.NONE));
@@ -63,9 +63,13 @@ class ManyOpsAttackTest {
     int stored = flood(group(mallory, 1));
 
     assertThat(stored).isBetween(850, 900);
-    assertThat(store.local(Records.create(mallory, 2, ChatKind.GROUP, "", store.nowMs)).refusal())
+    assertThat(
+            store
+                .local(RecordFactory.create(mallory, 2, ChatKind.GROUP, "", store.nowMs))
+                .refusal())
         .isEqualTo(Refusal.TOO_MANY_OPS);
-    assertThat(store.local(Records.dialog(mallory, ben, "hi", store.nowMs)).refusal()).isNull();
+    assertThat(store.local(RecordFactory.dialog(mallory, ben, "hi", store.nowMs)).refusal())
+        .isNull();
     assertThat(flood(group(ben, 1))).isEqualTo(stored);
 
     store.nowMs += Hlc.DAY_MS;
@@ -75,7 +79,7 @@ class ManyOpsAttackTest {
   @Test
   void removals_revocations_and_leaves_are_still_taken() {
     ScriptedGroup group = group(mallory, 1);
-    Address link = Records.user(9);
+    Address link = RecordFactory.user(9);
     group.accepted(group.add(mallory, ben, Role.MEMBER, Terms.NONE));
     group.accepted(group.add(mallory, link, Role.INVITATION, Terms.NONE));
     flood(group);
@@ -98,7 +102,7 @@ class ManyOpsAttackTest {
   @Test
   void ops_that_make_the_writer_scan_many_rows_end_soon() {
     ScriptedGroup group = group(mallory, 1);
-    Address link = Records.user(9);
+    Address link = RecordFactory.user(9);
     List<Hash> beforeLast = null;
     for (int i = 0; i < 1_000; i++) {
       beforeLast = group.heads();
@@ -128,7 +132,7 @@ class ManyOpsAttackTest {
 
     for (ScriptedGroup chat : Stream.concat(Stream.of(roster), groups).toList()) {
       for (int i = 0; i < 1_000; i++) {
-        chat.accepted(chat.add(ben, Records.user(100 + i), Role.MEMBER, Terms.NONE));
+        chat.accepted(chat.add(ben, RecordFactory.user(100 + i), Role.MEMBER, Terms.NONE));
       }
     }
 
@@ -138,13 +142,14 @@ class ManyOpsAttackTest {
   @Test
   void the_nodes_that_one_link_adds_neither_fill_the_memory_nor_displace_others() {
     Terms forNodes = Terms.NONE.with(Term.FOR_NODES);
-    MemberOp link = roster.accepted(roster.add(root, Records.user(9), Role.INVITATION, forNodes));
-    Address honest = Records.user(5_000);
+    MemberOp link =
+        roster.accepted(roster.add(root, RecordFactory.user(9), Role.INVITATION, forNodes));
+    Address honest = RecordFactory.user(5_000);
     roster.accepted(roster.add(root, honest, Role.NODE, Terms.NONE));
 
     store.apply(
         IntStream.range(0, 500)
-            .mapToObj(i -> roster.join(link, Records.user(100 + i), Role.NODE, Terms.NONE))
+            .mapToObj(i -> roster.join(link, RecordFactory.user(100 + i), Role.NODE, Terms.NONE))
             .toList(),
         Submission.Source.REPLICA);
 
@@ -168,12 +173,13 @@ class ManyOpsAttackTest {
   void while_too_many_groups_wait_for_a_replay_only_the_roster_changes() {
     List<MemberOp> ops = new ArrayList<>();
     for (int i = 0; i < 10_000; i++) {
-      MemberOp create = Records.create(Records.user(100 + i), 1, ChatKind.GROUP, "", store.nowMs);
+      MemberOp create =
+          RecordFactory.create(RecordFactory.user(100 + i), 1, ChatKind.GROUP, "", store.nowMs);
       // An earlier stamp causes a replay.
       ops.add(create.withHlc(Hlc.of(store.nowMs, 1)));
       ops.add(create.withHlc(Hlc.of(store.nowMs, 0)));
     }
-    MemberOp further = Records.create(ben, 1, ChatKind.GROUP, "", store.nowMs);
+    MemberOp further = RecordFactory.create(ben, 1, ChatKind.GROUP, "", store.nowMs);
     ops.add(further.withHlc(Hlc.of(store.nowMs, 0)));
     ops.add(roster.remove(ben, mallory, Role.MEMBER, List.of()));
 
@@ -187,7 +193,7 @@ class ManyOpsAttackTest {
 
   private ScriptedGroup group(Address creator, int number) {
     return new ScriptedGroup(
-        store, Records.create(creator, number, ChatKind.GROUP, "", store.nowMs));
+        store, RecordFactory.create(creator, number, ChatKind.GROUP, "", store.nowMs));
   }
 
   /**

@@ -1,7 +1,7 @@
 package dev.parley.node.store;
 
-import static dev.parley.node.store.Records.NOW;
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.NOW;
+import static dev.parley.node.store.RecordFactory.user;
 import static dev.parley.protocol.clock.Hlc.DAY_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -36,7 +36,7 @@ class MessageDaysTest {
   @TempDir Path directory;
 
   private final Address root = user(1);
-  private final MemberOp create = Records.create(root, 1, ChatKind.NETWORK, "Club", NOW);
+  private final MemberOp create = RecordFactory.create(root, 1, ChatKind.NETWORK, "Club", NOW);
   private TestStore store;
 
   @BeforeEach
@@ -113,7 +113,7 @@ class MessageDaysTest {
   @Test
   void files_stay_as_long_as_messages_unless_they_have_days_of_their_own() throws RocksDBException {
     found();
-    store.replica(Records.file(root, user(2), 1, 1_040, NOW).withHlc(Hlc.of(NOW, 0)));
+    store.replica(RecordFactory.file(root, user(2), 1, 1_040, NOW).withHlc(Hlc.of(NOW, 0)));
     pass(35 * DAY_MS);
     assertThat(store.writes.expire(9)).isZero();
     assertThat(store.trees.of(Domain.FILES).count()).isOne();
@@ -129,7 +129,7 @@ class MessageDaysTest {
   void files_have_their_own_days_and_their_own_week() throws RocksDBException {
     found();
     long ts = NOW - 10 * DAY_MS;
-    store.replica(Records.file(root, user(2), 1, 1_040, ts).withHlc(Hlc.of(ts, 0)));
+    store.replica(RecordFactory.file(root, user(2), 1, 1_040, ts).withHlc(Hlc.of(ts, 0)));
     store.replica(message(10));
     configure(Term.FILE_DAYS, 3);
     pass(6 * DAY_MS);
@@ -217,19 +217,19 @@ class MessageDaysTest {
             ChatKind.NETWORK,
             Bytes.EMPTY,
             "",
-            List.of(Records.HEADS),
+            List.of(RecordFactory.HEADS),
             Terms.NONE.with(term, days),
-            Records.signed(root, ++store.nowMs));
+            RecordFactory.signed(root, ++store.nowMs));
     assertThat(store.local(op).status()).isEqualTo(Status.STORED);
   }
 
   private Message message(int daysOld) {
     long ts = store.nowMs - daysOld * DAY_MS;
-    return Records.dialog(root, user(2), "old", ts).withHlc(Hlc.of(ts, 0));
+    return RecordFactory.dialog(root, user(2), "old", ts).withHlc(Hlc.of(ts, 0));
   }
 
   private Message grant(int daysOld) {
-    return Records.with(message(daysOld), Directive.to(List.of(user(2))));
+    return RecordFactory.with(message(daysOld), Directive.to(List.of(user(2))));
   }
 
   private void pass(long millis) {

@@ -1,7 +1,7 @@
 package dev.parley.node.store;
 
-import static dev.parley.node.store.Records.NOW;
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.NOW;
+import static dev.parley.node.store.RecordFactory.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.bus.Submission.Source;
@@ -30,7 +30,7 @@ class MessageTypesTest {
 
   private final Address ada = user(1);
   private final Address ben = user(2);
-  private final MemberOp create = Records.create(ada, 1, ChatKind.GROUP, "Crew", NOW);
+  private final MemberOp create = RecordFactory.create(ada, 1, ChatKind.GROUP, "Crew", NOW);
 
   @Test
   void all_256_types_are_listed_previewed_and_delivered_alike() {
@@ -40,7 +40,7 @@ class MessageTypesTest {
       TestStream stream = feed.open(ada);
       List<Hash> sent = new ArrayList<>();
       for (int type = 0; type < 256; type++) {
-        Signed signed = Records.signed(ada, ++store.nowMs);
+        Signed signed = RecordFactory.signed(ada, ++store.nowMs);
         Message direct = Message.dialog(ben, type, "", CONTROL, signed);
         Message toAll = Message.group(create.chat(), ChatKind.GROUP, type, "", CONTROL, signed);
         store.apply(List.of(direct, toAll), Source.LOCAL);

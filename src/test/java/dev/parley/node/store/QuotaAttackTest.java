@@ -1,7 +1,7 @@
 package dev.parley.node.store;
 
-import static dev.parley.node.store.Records.NOW;
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.NOW;
+import static dev.parley.node.store.RecordFactory.user;
 import static dev.parley.protocol.records.Terms.NONE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -58,13 +58,13 @@ class QuotaAttackTest {
 
   @BeforeEach
   void open() {
-    MemberOp create = Records.create(root, 1, ChatKind.NETWORK, "Club", NOW);
+    MemberOp create = RecordFactory.create(root, 1, ChatKind.NETWORK, "Club", NOW);
     store = new TestStore(StoreOptions.at(directory).withNetwork(create.chat()), NOW);
     roster = new ScriptedGroup(store, create);
     roster.accepted(roster.add(root, mallory, Role.MEMBER, NONE));
     roster.accepted(roster.add(root, ben, Role.MEMBER, NONE));
     setQuota(QUOTA);
-    group = new ScriptedGroup(store, Records.create(mallory, 1, ChatKind.GROUP, "Mine", NOW));
+    group = new ScriptedGroup(store, RecordFactory.create(mallory, 1, ChatKind.GROUP, "Mine", NOW));
   }
 
   @AfterEach
@@ -149,7 +149,8 @@ class QuotaAttackTest {
 
   @Test
   void a_join_counts_for_the_newcomer_since_each_link_has_a_new_key() {
-    ScriptedGroup other = new ScriptedGroup(store, Records.create(ben, 1, ChatKind.GROUP, "", NOW));
+    ScriptedGroup other =
+        new ScriptedGroup(store, RecordFactory.create(ben, 1, ChatKind.GROUP, "", NOW));
     MemberOp link = other.accepted(other.add(ben, user(9), Role.INVITATION, NONE));
     flood(i -> text(mallory, 1));
     assertThat(store.local(other.join(link, mallory)).refusal())
@@ -228,7 +229,7 @@ class QuotaAttackTest {
   }
 
   private Message text(Address author, int length) {
-    return Records.dialog(author, root, "x".repeat(length), ++store.nowMs);
+    return RecordFactory.dialog(author, root, "x".repeat(length), ++store.nowMs);
   }
 
   private ReadMark mark(Address peer, long position) {
@@ -236,7 +237,7 @@ class QuotaAttackTest {
   }
 
   private Signed signed(Address author) {
-    return Records.signed(author, ++store.nowMs);
+    return RecordFactory.signed(author, ++store.nowMs);
   }
 
   private Message stamped(Message message) {

@@ -35,7 +35,7 @@ class RecordSnapshotTest {
   @BeforeEach
   void open() {
     options = StoreOptions.at(directory.resolve("db"));
-    store = Store.open(options, () -> Instant.ofEpochMilli(Records.NOW + 1_000)).inline();
+    store = Store.open(options, () -> Instant.ofEpochMilli(RecordFactory.NOW + 1_000)).inline();
   }
 
   @AfterEach
@@ -44,8 +44,9 @@ class RecordSnapshotTest {
   }
 
   private void write(int number) {
-    long ts = Records.NOW + number;
-    Message message = Records.dialog(Records.user(0), Records.user(1), "" + number, ts);
+    long ts = RecordFactory.NOW + number;
+    Message message =
+        RecordFactory.dialog(RecordFactory.user(0), RecordFactory.user(1), "" + number, ts);
     store.apply(List.of(message.withHlc(Hlc.of(ts, 0))), Source.REPLICA);
   }
 

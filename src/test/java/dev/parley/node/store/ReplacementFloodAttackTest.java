@@ -33,14 +33,14 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class ReplacementFloodAttackTest {
 
-  private final Address mallory = Records.user(2);
-  private final Address ben = Records.user(3);
+  private final Address mallory = RecordFactory.user(2);
+  private final Address ben = RecordFactory.user(3);
   private TestStore store;
 
   @BeforeEach
   void open(@TempDir Path directory) {
-    MemberOp create = Records.create(ben, 1, ChatKind.NETWORK, "Club", Records.NOW);
-    store = new TestStore(StoreOptions.at(directory).withNetwork(create.chat()), Records.NOW);
+    MemberOp create = RecordFactory.create(ben, 1, ChatKind.NETWORK, "Club", RecordFactory.NOW);
+    store = new TestStore(StoreOptions.at(directory).withNetwork(create.chat()), RecordFactory.NOW);
     ScriptedGroup roster = new ScriptedGroup(store, create);
     roster.accepted(roster.add(ben, mallory, Role.MEMBER, Terms.NONE));
   }
@@ -74,7 +74,7 @@ class ReplacementFloodAttackTest {
   void a_key_sends_a_hundred_megabytes_of_messages_a_day() {
     Bytes control = Bytes.of(new byte[40_000]);
     Supplier<SignedRecord> message =
-        () -> Message.dialog(ben, 3, "", control, Records.signed(mallory, ++store.nowMs));
+        () -> Message.dialog(ben, 3, "", control, RecordFactory.signed(mallory, ++store.nowMs));
 
     assertThat(countAccepted(2_600, message)).isBetween(2_400L, 2_500L);
 
@@ -92,11 +92,13 @@ class ReplacementFloodAttackTest {
 
   private Identity identity(Address author) {
     return Identity.of(
-        Bytes.of(new byte[Limits.BLOB_BYTES]), Records.signed(author, ++store.nowMs));
+        Bytes.of(new byte[Limits.BLOB_BYTES]), RecordFactory.signed(author, ++store.nowMs));
   }
 
   private ReadMark readMark() {
     return ReadMark.of(
-        Ids.dmChat(mallory, ben), Hlc.of(store.nowMs, 0), Records.signed(mallory, ++store.nowMs));
+        Ids.dmChat(mallory, ben),
+        Hlc.of(store.nowMs, 0),
+        RecordFactory.signed(mallory, ++store.nowMs));
   }
 }

@@ -41,7 +41,7 @@ public final class RunningStore {
 
   public RunningStore(Vertx vertx, TestStore store, StoreOptions options, int node) {
     this.vertx = vertx;
-    addresses = Addresses.of(Records.node(node));
+    addresses = Addresses.of(RecordFactory.node(node));
     BusCodec.registerAll(vertx.eventBus());
     vertx
         .eventBus()

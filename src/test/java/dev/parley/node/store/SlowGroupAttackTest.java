@@ -1,8 +1,8 @@
 package dev.parley.node.store;
 
 import static dev.parley.Wait.await;
-import static dev.parley.node.store.Records.NOW;
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.NOW;
+import static dev.parley.node.store.RecordFactory.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.bus.MembersPage;
@@ -40,9 +40,10 @@ class SlowGroupAttackTest {
   @TempDir Path directory;
 
   private final Address mallory = user(66);
-  private final Hash group = Records.group(mallory, 1);
+  private final Hash group = RecordFactory.group(mallory, 1);
   private final Address root = user(7);
-  private final MemberOp founding = Records.create(root, 1, ChatKind.NETWORK, "Club", NOW + 60_000);
+  private final MemberOp founding =
+      RecordFactory.create(root, 1, ChatKind.NETWORK, "Club", NOW + 60_000);
   private Vertx vertx;
   private TestStore store;
 
@@ -61,7 +62,7 @@ class SlowGroupAttackTest {
 
   @Test
   void other_writes_continue_during_a_slow_replay_and_the_result_is_correct() {
-    MemberOp create = Records.create(mallory, 1, ChatKind.GROUP, "slow", NOW);
+    MemberOp create = RecordFactory.create(mallory, 1, ChatKind.GROUP, "slow", NOW);
     List<MemberOp> ops = new ArrayList<>(List.of(create));
     List<MemberOp> removals = new ArrayList<>();
     for (int i = 0; i < ADMINS; i++) {
@@ -79,7 +80,9 @@ class SlowGroupAttackTest {
               .toArray(MemberOp[]::new);
       running.submit(Source.REPLICA, false, some);
       assertThat(
-              await(running.local(Records.dialog(user(1), user(2), "hi " + from, store.nowMs)))
+              await(
+                      running.local(
+                          RecordFactory.dialog(user(1), user(2), "hi " + from, store.nowMs)))
                   .outcomes())
           .singleElement()
           .returns(Status.STORED, outcome -> outcome.status());
@@ -108,6 +111,6 @@ class SlowGroupAttackTest {
   }
 
   private MemberOp op(Address author, OpType type, Address target, Role role, MemberOp prev) {
-    return Records.op(author, group, type, target, role, ChatKind.GROUP, NOW, prev.key());
+    return RecordFactory.op(author, group, type, target, role, ChatKind.GROUP, NOW, prev.key());
   }
 }

@@ -1,6 +1,6 @@
 package dev.parley.node.store;
 
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.base.MalformedException;
@@ -42,7 +42,7 @@ class StoreFuzzTest {
   @BeforeEach
   void open() {
     store = new TestStore(directory);
-    store.apply(Records.random(5, 120), Source.REPLICA);
+    store.apply(RecordFactory.random(5, 120), Source.REPLICA);
   }
 
   @AfterEach
@@ -86,7 +86,7 @@ class StoreFuzzTest {
           new Query.Messages(user(0), dialog, user(number), MessageRange.latest(50), user(1)));
     }
     for (int number = 0; number < 2; number++) {
-      Hash group = Records.group(user(number), number);
+      Hash group = RecordFactory.group(user(number), number);
       queries.add(new Query.KindOf(group));
       queries.add(new Query.Members(user(number), group, 50, null));
       queries.add(new Query.Messages(user(number), group, null, MessageRange.latest(50)));

@@ -53,7 +53,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
-/** A store without verticles: what is applied is written at once, unless a test says otherwise. */
+/**
+ * A RocksDB store without verticles. It writes each record at once, unless a test says otherwise.
+ */
 public final class TestStore implements AutoCloseable {
 
   public final StoreOptions options;
@@ -84,7 +86,7 @@ public final class TestStore implements AutoCloseable {
   long jumpedMs;
 
   public TestStore(Path directory) {
-    this(directory, Records.NOW);
+    this(directory, RecordFactory.NOW);
   }
 
   public TestStore(Path directory, long startMs) {
@@ -176,9 +178,9 @@ public final class TestStore implements AutoCloseable {
     return outcome.status() == Outcome.Status.STORED || outcome.refusal() == Refusal.GROUP_BUSY;
   }
 
-  /** Puts in what {@link Records#HEADS} stands for. */
+  /** Puts in what {@link RecordFactory#HEADS} stands for. */
   MemberOp withHeads(MemberOp op) {
-    if (!op.prev().equals(List.of(Records.HEADS))) {
+    if (!op.prev().equals(List.of(RecordFactory.HEADS))) {
       return op;
     }
     GroupRow group = new GroupRows(database).row(op.chat());

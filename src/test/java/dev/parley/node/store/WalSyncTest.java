@@ -1,11 +1,11 @@
 package dev.parley.node.store;
 
 import static dev.parley.Wait.await;
-import static dev.parley.node.store.Records.NOW;
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.NOW;
+import static dev.parley.node.store.RecordFactory.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.node.bus.Outcomes;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.store.db.Database;
@@ -41,7 +41,8 @@ class WalSyncTest {
   @BeforeEach
   void open() {
     StoreOptions options =
-        Copy.with(StoreOptions.at(directory.resolve("store")), "durability", Durability.ALWAYS);
+        OptionsEditor.with(
+            StoreOptions.at(directory.resolve("store")), "durability", Durability.ALWAYS);
     database = Database.open(options, Column.LAYOUT, this::enableStatistics);
     running = new RunningStore(vertx, new TestStore(database, NOW), options, 1);
   }
@@ -69,7 +70,7 @@ class WalSyncTest {
 
     for (int i = 0; i < 3; i++) {
       long before = walSyncs();
-      SignedRecord record = Records.create(user(1), i, ChatKind.GROUP, "title", NOW);
+      SignedRecord record = RecordFactory.create(user(1), i, ChatKind.GROUP, "title", NOW);
       await(running.submit(Source.LOCAL, true, record));
       assertThat(syncsAtReply).hasValueGreaterThan(before);
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.StreamLimits;
-import dev.parley.libp2p.sim.Cluster;
+import dev.parley.libp2p.sim.SimSwarm;
 import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.sync.Comparison.Difference;
 import dev.parley.node.sync.Comparison.Result;
@@ -221,7 +221,7 @@ class ComparisonTest {
 
   @Test
   void hosts_are_compared_over_streams() {
-    Cluster cluster = new Cluster(1);
+    SimSwarm cluster = new SimSwarm(1);
     cluster.start(3);
     Host here = cluster.node(0).host();
     new SyncProtocol(cluster.node(1).host(), ann);
@@ -240,7 +240,7 @@ class ComparisonTest {
 
   @Test
   void a_host_that_never_answers_is_named() {
-    Cluster cluster = new Cluster(1);
+    SimSwarm cluster = new SimSwarm(1);
     cluster.start(3);
     Host here = cluster.node(0).host();
     new SyncProtocol(cluster.node(1).host(), ann);
@@ -253,7 +253,7 @@ class ComparisonTest {
     assertThat(compared.cause()).hasMessageStartingWith("bob: the peer timed out");
   }
 
-  private Future<Result> between(Cluster cluster, Host here) {
+  private Future<Result> between(SimSwarm cluster, Host here) {
     return Comparison.between(
         here,
         new Side("ann", cluster.node(1).peerId()),

@@ -2,7 +2,7 @@ package dev.parley.node.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.Author;
+import dev.parley.node.RecordSigner;
 import dev.parley.node.bus.SyncResponse;
 import dev.parley.protocol.records.Message;
 import java.nio.file.Path;
@@ -81,7 +81,8 @@ class ExpiredReplayAttackTest {
     MemoryReplica replica = new MemoryReplica(attack.network.nowMs());
     for (int i = 0; i < MESSAGES; i++) {
       long ts = attack.network.nowMs() + millisFromNow + i;
-      Message message = Author.stamped(attack.alice.message(attack.bob.address(), "m" + i, ts));
+      Message message =
+          RecordSigner.stamped(attack.alice.message(attack.bob.address(), "m" + i, ts));
       replica.add(message);
     }
     return replica;

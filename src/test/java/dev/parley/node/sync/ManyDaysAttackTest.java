@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Stream;
-import dev.parley.node.Author;
+import dev.parley.node.RecordSigner;
 import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.sync.wire.SyncRequest;
 import dev.parley.protocol.Bytes;
@@ -55,10 +55,10 @@ class ManyDaysAttackTest {
     }
   }
 
-  private static byte[] create(Author author, int day) {
+  private static byte[] create(RecordSigner author, int day) {
     Bytes nonce = Bytes.of(ByteBuffer.allocate(Limits.NONCE_BYTES).putInt(day).array());
     MemberOp op =
         author.sign(day * Hlc.DAY_MS, signed -> MemberOp.create(ChatKind.GROUP, nonce, "", signed));
-    return RecordCodec.encode(Author.stamped(op));
+    return RecordCodec.encode(RecordSigner.stamped(op));
   }
 }

@@ -2,7 +2,7 @@ package dev.parley.node.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.Author;
+import dev.parley.node.RecordSigner;
 import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.sync.sketch.Symbols;
 import dev.parley.node.sync.wire.ShortDigests;
@@ -51,7 +51,7 @@ class PoisonedAnswerAttackTest {
   @ParameterizedTest
   @ValueSource(strings = {SyncProtocol.RANGES, SyncProtocol.TREES})
   void forged_records_are_not_stored(String version) {
-    byte[] forged = RecordCodec.encode(Author.forged(attack.messages.get(0)));
+    byte[] forged = RecordCodec.encode(RecordSigner.forged(attack.messages.get(0)));
     attack.impostor(version, records(truth -> Collections.nCopies(truth.size(), forged)));
     attack.network.run(10 * SyncAttack.SECOND);
     assertThat(attack.held()).isZero();
@@ -62,7 +62,7 @@ class PoisonedAnswerAttackTest {
   @ParameterizedTest
   @ValueSource(strings = {SyncProtocol.RANGES, SyncProtocol.TREES})
   void valid_records_among_forged_ones_are_kept(String version) {
-    byte[] forged = RecordCodec.encode(Author.forged(attack.messages.get(0)));
+    byte[] forged = RecordCodec.encode(RecordSigner.forged(attack.messages.get(0)));
     attack.impostor(version, records(truth -> with(truth.subList(1, truth.size()), forged)));
     attack.network.run(2 * SyncAttack.SECOND);
     assertThat(attack.held()).isEqualTo(MESSAGES - 1);
@@ -73,7 +73,8 @@ class PoisonedAnswerAttackTest {
   @ParameterizedTest
   @ValueSource(strings = {SyncProtocol.RANGES, SyncProtocol.TREES})
   void records_of_another_domain_are_not_stored(String version) {
-    SignedRecord identity = Author.stamped(attack.alice.identity("key", attack.network.nowMs()));
+    SignedRecord identity =
+        RecordSigner.stamped(attack.alice.identity("key", attack.network.nowMs()));
     byte[] other = RecordCodec.encode(identity);
     attack.impostor(version, records(truth -> Collections.nCopies(truth.size(), other)));
     attack.network.run(10 * SyncAttack.SECOND);

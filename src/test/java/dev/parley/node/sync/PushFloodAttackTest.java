@@ -6,7 +6,7 @@ import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.request.FramedStream;
 import dev.parley.libp2p.request.FramedStream.Prefix;
-import dev.parley.node.Author;
+import dev.parley.node.RecordSigner;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.SyncQuery;
 import dev.parley.node.bus.SyncResponse;
@@ -124,9 +124,9 @@ class PushFloodAttackTest {
   }
 
   private void flood(Stream stream) {
-    Author alice = victim.author(1);
+    RecordSigner alice = victim.author(1);
     Message message =
-        Author.stamped(alice.message(victim.author(2).address(), "spam", network.nowMs()));
+        RecordSigner.stamped(alice.message(victim.author(2).address(), "spam", network.nowMs()));
     List<byte[]> records = Collections.nCopies(RECORDS, RecordCodec.encode(message));
     Buffer push = Buffer.buffer(SyncCodec.encode(new SyncRequest.Push(Domain.MESSAGES, records)));
     FramedStream frames = new FramedStream(stream, Prefix.INT32, SyncCodec.MAX_FRAME);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.bus.SyncQuery;
 import dev.parley.node.replication.verification.WorkerPool;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.sync.wire.SyncRequest;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -203,7 +203,8 @@ class RangeSyncTest {
   }
 
   private static FileRecord file(long ms) {
-    return Records.file(Records.user(1), Records.user(2), 1, 1_040, ms).withHlc(Hlc.of(ms, 0));
+    return RecordFactory.file(RecordFactory.user(1), RecordFactory.user(2), 1, 1_040, ms)
+        .withHlc(Hlc.of(ms, 0));
   }
 
   @Test

@@ -2,7 +2,7 @@ package dev.parley.node.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.Author;
+import dev.parley.node.RecordSigner;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.replication.verification.RecordVerifier.Verdict;
@@ -45,7 +45,8 @@ class ReadPositionAttackTest {
   @ValueSource(strings = {SyncProtocol.RANGES, SyncProtocol.TREES})
   void a_future_read_position_is_refused_in_sync(String version) {
     MemoryReplica replica = new MemoryReplica(attack.network.nowMs());
-    replica.add(Author.stamped(mark(Long.MAX_VALUE, attack.network.nowMs() - SyncAttack.MINUTE)));
+    replica.add(
+        RecordSigner.stamped(mark(Long.MAX_VALUE, attack.network.nowMs() - SyncAttack.MINUTE)));
     attack.impostor(version, replica, Impostor.Lie.NONE);
     attack.network.run(SyncAttack.MINUTE);
     assertThat(attack.victim.export(Domain.READS)).isEmpty();
@@ -69,7 +70,7 @@ class ReadPositionAttackTest {
   }
 
   private Verdict verdict(ReadMark mark) {
-    List<Verified> verified = attack.victim.verifier().verify(List.of(Author.stamped(mark)));
+    List<Verified> verified = attack.victim.verifier().verify(List.of(RecordSigner.stamped(mark)));
     return verified.get(0).verdict();
   }
 

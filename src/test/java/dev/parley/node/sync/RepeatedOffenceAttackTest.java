@@ -6,7 +6,7 @@ import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.request.FramedStream;
 import dev.parley.libp2p.request.FramedStream.Prefix;
-import dev.parley.node.Author;
+import dev.parley.node.RecordSigner;
 import dev.parley.node.sync.wire.SyncCodec;
 import dev.parley.node.sync.wire.SyncRequest;
 import dev.parley.protocol.records.Domain;
@@ -78,7 +78,7 @@ class RepeatedOffenceAttackTest {
   }
 
   private void offend(int times) {
-    byte[] forged = RecordCodec.encode(Author.forged(attack.messages.get(0)));
+    byte[] forged = RecordCodec.encode(RecordSigner.forged(attack.messages.get(0)));
     SyncRequest<?> push = new SyncRequest.Push(Domain.MESSAGES, List.of(forged));
     for (int i = 0; i < times; i++) {
       Future<Stream> opening = offender.open(victim.peerId(), SyncProtocol.RANGES);

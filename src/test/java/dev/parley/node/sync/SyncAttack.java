@@ -2,7 +2,7 @@ package dev.parley.node.sync;
 
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Stream;
-import dev.parley.node.Author;
+import dev.parley.node.RecordSigner;
 import dev.parley.node.peers.PeerNetwork;
 import dev.parley.node.peers.PeerNetwork.Peer;
 import dev.parley.protocol.records.Domain;
@@ -24,8 +24,8 @@ final class SyncAttack implements AutoCloseable {
   final PeerNetwork network;
   final Peer victim;
   final Peer honest;
-  final Author alice;
-  final Author bob;
+  final RecordSigner alice;
+  final RecordSigner bob;
 
   /** Records that the honest node has and the victim has not, older than the live edge. */
   final List<Message> messages = new ArrayList<>();
@@ -44,7 +44,7 @@ final class SyncAttack implements AutoCloseable {
   }
 
   Message message(String text, long ts) {
-    return Author.stamped(alice.message(bob.address(), text, ts));
+    return RecordSigner.stamped(alice.message(bob.address(), text, ts));
   }
 
   /** A peer with all the records that lies of them. */

@@ -11,7 +11,7 @@ import dev.parley.libp2p.request.FramedStream;
 import dev.parley.libp2p.request.FramedStream.Prefix;
 import dev.parley.libp2p.request.RequestOptions;
 import dev.parley.libp2p.request.Requests;
-import dev.parley.libp2p.sim.Cluster;
+import dev.parley.libp2p.sim.SimSwarm;
 import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.sync.wire.SyncCodec;
 import dev.parley.node.sync.wire.SyncRequest;
@@ -32,7 +32,7 @@ class SyncProtocolTest {
   private static final long NOW = 1_767_225_600_000L + 12 * 3_600_000L;
   private static final long MINUTE = 60_000;
 
-  private final Cluster cluster = new Cluster(1);
+  private final SimSwarm cluster = new SimSwarm(1);
   private final MemoryReplica ann = new MemoryReplica(NOW);
   private final MemoryReplica bob = new MemoryReplica(NOW);
   private Host annHost;

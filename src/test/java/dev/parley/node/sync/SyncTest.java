@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.pubsub.Topic;
-import dev.parley.node.Author;
+import dev.parley.node.RecordSigner;
 import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.gossip.RecordGossip;
 import dev.parley.node.peers.PeerNetwork;
 import dev.parley.node.peers.PeerNetwork.Peer;
 import dev.parley.node.replication.verification.RecordStore;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.protocol.Ids;
 import dev.parley.protocol.RawCbor;
 import dev.parley.protocol.records.Domain;
@@ -44,8 +44,8 @@ class SyncTest {
   private PeerNetwork network;
   private Peer first;
   private Peer second;
-  private Author alice;
-  private Author bob;
+  private RecordSigner alice;
+  private RecordSigner bob;
 
   @BeforeEach
   void start() {
@@ -67,7 +67,7 @@ class SyncTest {
     first.write(alice.create("a group", network.nowMs()));
     first.write(alice.identity("key", network.nowMs()));
     first.write(alice.read(Ids.dmChat(alice.address(), bob.address()), 7, network.nowMs()));
-    first.write(alice.file(bob.address(), Records.fileId(1), 1_040, network.nowMs()));
+    first.write(alice.file(bob.address(), RecordFactory.fileId(1), 1_040, network.nowMs()));
     network.run(MINUTE).connectAll().run(2 * GREETING);
     for (Domain domain : Domain.values()) {
       assertThat(second.export(domain)).hasSize(1).isEqualTo(first.export(domain));
@@ -89,7 +89,7 @@ class SyncTest {
   @CsvSource({"300, 0", "300, 1", "300, 2", "1500, 1"})
   void a_gap_is_transferred_once_whoever_has_dialled(int gap, int dialled) {
     List<Message> messages =
-        IntStream.range(0, gap).mapToObj(i -> Author.stamped(message("text " + i))).toList();
+        IntStream.range(0, gap).mapToObj(i -> RecordSigner.stamped(message("text " + i))).toList();
     first.hold(messages);
     second.hold(messages);
     network.run(MINUTE).connectAll();
@@ -132,7 +132,7 @@ class SyncTest {
   void pushed_records_are_counted() {
     Host stranger = network.stranger();
     network.connect(stranger, first.host());
-    List<byte[]> records = List.of(RecordCodec.encode(Author.stamped(message("hello"))));
+    List<byte[]> records = List.of(RecordCodec.encode(RecordSigner.stamped(message("hello"))));
 
     for (int i = 0; i < 2; i++) {
       network
@@ -148,7 +148,7 @@ class SyncTest {
 
   @Test
   void a_record_that_comes_by_gossip_and_by_sync_is_checked_once() {
-    Message message = Author.stamped(message("hello"));
+    Message message = RecordSigner.stamped(message("hello"));
     first.hold(List.of(message));
     network.run(MINUTE);
     Host stranger = network.stranger();
@@ -184,7 +184,7 @@ class SyncTest {
   @Test
   void a_session_that_brought_something_is_followed_by_another_at_once() {
     MemoryReplica replica = new MemoryReplica(network.nowMs());
-    replica.add(Author.stamped(message("hello")));
+    replica.add(RecordSigner.stamped(message("hello")));
     network.run(MINUTE);
     Impostor other = peer(replica);
     network.run(GREETING);

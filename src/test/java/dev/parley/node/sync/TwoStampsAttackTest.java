@@ -3,7 +3,7 @@ package dev.parley.node.sync;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.libp2p.Host;
-import dev.parley.node.Author;
+import dev.parley.node.RecordSigner;
 import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.peers.PeerNetwork;
 import dev.parley.node.peers.PeerNetwork.Peer;
@@ -38,8 +38,8 @@ class TwoStampsAttackTest {
   @TempDir Path directory;
 
   private PeerNetwork network;
-  private Author alice;
-  private Author bob;
+  private RecordSigner alice;
+  private RecordSigner bob;
 
   @BeforeEach
   void start() {

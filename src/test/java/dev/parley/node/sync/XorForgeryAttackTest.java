@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.parley.TestSize;
-import dev.parley.node.Author;
+import dev.parley.node.RecordSigner;
 import dev.parley.node.peers.PeerNetwork;
 import dev.parley.node.peers.PeerNetwork.Peer;
 import dev.parley.protocol.Address;
@@ -64,7 +64,7 @@ class XorForgeryAttackTest {
   static void search(@TempDir Path elsewhere) throws IOException {
     try (PeerNetwork same = new PeerNetwork(elsewhere, 1)) {
       Peer node = same.start();
-      Author mallory = node.author(666);
+      RecordSigner mallory = node.author(666);
       Hash digest = mallory.message(node.author(2).address(), TEXT, 0).digest();
       long last = same.nowMs();
       times =
@@ -84,12 +84,12 @@ class XorForgeryAttackTest {
     network = new PeerNetwork(directory, 1);
     holder = network.start();
     victim = network.start();
-    Author mallory = holder.author(666);
+    RecordSigner mallory = holder.author(666);
     Address bob = holder.author(2).address();
     forged =
         cancelling(
             LongStream.of(times)
-                .mapToObj(ts -> Author.stamped(mallory.message(bob, TEXT, ts)))
+                .mapToObj(ts -> RecordSigner.stamped(mallory.message(bob, TEXT, ts)))
                 .toList());
     holder.hold(forged);
     network.run(MINUTE);

@@ -8,8 +8,8 @@ import dev.parley.cli.shell.BlockingClient;
 import dev.parley.client.ClientOptions;
 import dev.parley.node.Parley;
 import dev.parley.node.config.NodeOptions;
-import dev.parley.node.http.TestNode;
-import dev.parley.node.http.TestUser;
+import dev.parley.node.http.HttpTestNode;
+import dev.parley.node.http.HttpTestUser;
 import dev.parley.node.membership.RootKeyFile;
 import dev.parley.protocol.Access;
 import io.vertx.core.Vertx;
@@ -38,15 +38,15 @@ class IceApiTest {
 
   @TempDir private Path directory;
 
-  private TestNode start(TurnOptions turn, Access access) {
-    return TestNode.withTurn(directory, TestNode.options().withAccess(access), turn);
+  private HttpTestNode start(TurnOptions turn, Access access) {
+    return HttpTestNode.withTurn(directory, HttpTestNode.options().withAccess(access), turn);
   }
 
   @Test
   void each_user_has_a_fixed_pseudonym_that_depends_on_the_secret() {
-    try (TestNode node = start(BUNDLED, Access.LOCAL)) {
-      TestUser ada = new TestUser(node);
-      TestUser.Reply reply = ada.get("/ice");
+    try (HttpTestNode node = start(BUNDLED, Access.LOCAL)) {
+      HttpTestUser ada = new HttpTestUser(node);
+      HttpTestUser.Reply reply = ada.get("/ice");
       String pseudonym = reply.json().getString("username").split(":")[1];
 
       assertThat(reply.header("cache-control")).isEqualTo("no-store");
@@ -55,25 +55,26 @@ class IceApiTest {
           .isEqualTo("43200:" + pseudonym);
       assertThat(TurnCredentials.issue("other", ada.address().view(), Instant.EPOCH).username())
           .doesNotContain(pseudonym);
-      assertThat(new TestUser(node).get("/ice").body()).doesNotContain(pseudonym);
-      assertThat(new TestUser(node).claiming(ada.address()).get("/ice").status()).isEqualTo(401);
+      assertThat(new HttpTestUser(node).get("/ice").body()).doesNotContain(pseudonym);
+      assertThat(new HttpTestUser(node).claiming(ada.address()).get("/ice").status())
+          .isEqualTo(401);
     }
   }
 
   @Test
   void an_embedded_node_answers_another_origin_below_a_prefix() {
-    try (TestNode node = start(BUNDLED, Access.LOCAL)) {
+    try (HttpTestNode node = start(BUNDLED, Access.LOCAL)) {
       Router router = Router.router(node.vertx());
       router.route("/chat/*").subRouter(node.router());
       int port =
           await(node.vertx().createHttpServer().requestHandler(router).listen(0, "127.0.0.1"))
               .actualPort();
       node.servedAt("http://127.0.0.1:" + port + "/chat");
-      TestUser ada = new TestUser(node);
+      HttpTestUser ada = new HttpTestUser(node);
       Map<String, String> headers = new HashMap<>(ada.requestHeaders("GET", "/ice", "", ada.ts));
       headers.put("Origin", "http://localhost:1");
 
-      TestUser.Reply reply = ada.call("GET", "/ice", null, headers);
+      HttpTestUser.Reply reply = ada.call("GET", "/ice", null, headers);
 
       assertThat(reply.json().getJsonArray("urls"))
           .containsExactly("stun:127.0.0.1:3479", "turn:127.0.0.1:3479?transport=udp");
@@ -83,14 +84,14 @@ class IceApiTest {
 
   @Test
   void an_open_node_offers_only_explicit_urls() {
-    try (TestNode node = start(BUNDLED, Access.OPEN)) {
-      assertThat(new TestUser(node).get("/ice").body()).isEqualTo("{\"urls\":[]}");
+    try (HttpTestNode node = start(BUNDLED, Access.OPEN)) {
+      assertThat(new HttpTestUser(node).get("/ice").body()).isEqualTo("{\"urls\":[]}");
     }
-    try (TestNode node =
+    try (HttpTestNode node =
         start(
             new TurnOptions(List.of("turns:example.org"), BACKEND, Coturn.SECRET, null),
             Access.OPEN)) {
-      assertThat(new TestUser(node).get("/ice").json().getJsonArray("urls"))
+      assertThat(new HttpTestUser(node).get("/ice").json().getJsonArray("urls"))
           .containsExactly("turns:example.org");
     }
   }

@@ -3,8 +3,8 @@ package dev.parley.node.turn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.NeedsLinux;
-import dev.parley.node.http.TestNode;
-import dev.parley.node.http.TestUser;
+import dev.parley.node.http.HttpTestNode;
+import dev.parley.node.http.HttpTestUser;
 import dev.parley.node.http.tls.TestTls;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RelayAttackTest {
 
   @AutoClose private static Coturn coturn;
-  @AutoClose private static TestNode node;
+  @AutoClose private static HttpTestNode node;
   private static TurnCredentials member;
 
   @BeforeAll
@@ -35,11 +35,11 @@ class RelayAttackTest {
     coturn = new Coturn(directory);
     InetSocketAddress backend = InetSocketAddress.createUnresolved("localhost", coturn.port);
     node =
-        TestNode.withTurn(
+        HttpTestNode.withTurn(
             directory.resolve("db"),
             TestTls.options(),
             new TurnOptions(List.of(), backend, Coturn.SECRET, null));
-    JsonObject ice = new TestUser(node).get("/ice").json();
+    JsonObject ice = new HttpTestUser(node).get("/ice").json();
     member = new TurnCredentials(ice.getString("username"), ice.getString("credential"));
   }
 

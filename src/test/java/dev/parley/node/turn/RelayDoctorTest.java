@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.FreePort;
 import dev.parley.NeedsLinux;
-import dev.parley.cli.Shell;
+import dev.parley.cli.InProcessCli;
 import dev.parley.node.Parley;
 import dev.parley.node.certificates.TestCertificate;
 import dev.parley.node.config.NodeOptions;
@@ -119,7 +119,7 @@ class RelayDoctorTest {
     Parley node = await(Parley.create(vertx, NodeOptions.fromJson(settings)));
     try {
       Stream<String> words = Stream.concat(Stream.of("doctor", "--data", data), Stream.of(options));
-      Shell.Result result = new Shell().run(words.toArray(String[]::new));
+      InProcessCli.Result result = new InProcessCli().run(words.toArray(String[]::new));
       assertThat(result.code()).as(result.toString()).isEqualTo(exitCode);
       assertThat(result.out()).doesNotContain(Coturn.SECRET);
       return result.out().replaceAll("\\s+", " ");

@@ -3,8 +3,8 @@ package dev.parley.node.turn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.FreePort;
-import dev.parley.node.http.TestNode;
-import dev.parley.node.http.TestUser;
+import dev.parley.node.http.HttpTestNode;
+import dev.parley.node.http.HttpTestUser;
 import dev.parley.node.http.server.HttpLimits;
 import dev.parley.node.http.tls.TestTls;
 import java.io.IOException;
@@ -67,14 +67,14 @@ class TurnForwarderTest {
   private final List<Socket> sockets = new ArrayList<>();
   @TempDir private Path directory;
   private ServerSocket backend;
-  private TestNode node;
+  private HttpTestNode node;
 
   private void start(HttpLimits limits) throws IOException {
     listen(FreePort.next());
     InetSocketAddress address =
         InetSocketAddress.createUnresolved("127.0.0.1", backend.getLocalPort());
     node =
-        TestNode.withTurn(
+        HttpTestNode.withTurn(
             directory,
             TestTls.options().withLimits(limits),
             new TurnOptions(List.of(), address, Coturn.SECRET, null));
@@ -119,7 +119,7 @@ class TurnForwarderTest {
   }
 
   private void assertHttpsWorks() {
-    assertThat(new TestUser(node).get("/ice").json().getJsonArray("urls"))
+    assertThat(new HttpTestUser(node).get("/ice").json().getJsonArray("urls"))
         .contains("turn:127.0.0.1:" + node.httpsPort() + "?transport=tcp");
   }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.parley.base.MalformedException;
 import dev.parley.node.http.api.MessageBody;
 import dev.parley.node.http.request.HttpError;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
@@ -34,7 +34,8 @@ class DirectiveTest {
   @ParameterizedTest
   @MethodSource("vectors")
   void a_message_has_the_content_and_the_id_of_its_vector(JsonObject vector) {
-    Signed signed = Records.signed(Address.parse(vector.getString("author")), vector.getLong("ts"));
+    Signed signed =
+        RecordFactory.signed(Address.parse(vector.getString("author")), vector.getLong("ts"));
     JsonObject request = vector.copy();
     request.fieldNames().retainAll(List.of("to", "erases", "until"));
 
@@ -55,7 +56,7 @@ class DirectiveTest {
   static Stream<JsonObject> malformed() {
     List<String> ids =
         Stream.generate(new RandomRecords(1)::hash).limit(17).sorted().map(Hash::toHex).toList();
-    List<String> users = List.of(Records.user(1).toString());
+    List<String> users = List.of(RecordFactory.user(1).toString());
     return Stream.of(
         JsonObject.of("erases", ids),
         JsonObject.of("erases", List.of(ids.get(1), ids.get(0))),

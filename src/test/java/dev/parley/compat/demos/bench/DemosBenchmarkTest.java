@@ -3,7 +3,7 @@ package dev.parley.compat.demos.bench;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.cli.Shell.Result;
+import dev.parley.cli.InProcessCli.Result;
 import dev.parley.compat.demos.DemosServerOptions;
 import dev.parley.compat.demos.server.SocketLimits;
 import dev.parley.compat.demos.server.SocketOptions;

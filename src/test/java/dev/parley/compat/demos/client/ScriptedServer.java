@@ -2,7 +2,7 @@ package dev.parley.compat.demos.client;
 
 import static dev.parley.Wait.await;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.Wait;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
@@ -104,7 +104,7 @@ final class ScriptedServer implements AutoCloseable {
   }
 
   DemosOptions options() {
-    return Copy.with(
+    return OptionsEditor.with(
         DemosOptions.of(URI.create("ws://127.0.0.1:" + server.actualPort())),
         "firstRetry",
         Duration.ofMillis(20),

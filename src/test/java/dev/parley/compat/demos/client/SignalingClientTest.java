@@ -6,8 +6,8 @@ import static dev.parley.compat.demos.client.ScriptedServer.frame;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.Copy;
 import dev.parley.FreePort;
+import dev.parley.OptionsEditor;
 import dev.parley.client.UnreachableException;
 import dev.parley.compat.demos.client.SignalingListener.Incoming;
 import dev.parley.compat.demos.client.SignalingListener.Question;
@@ -439,7 +439,7 @@ class SignalingClientTest {
   void an_unanswered_call_fails_and_the_client_reconnects() {
     server.registering((socket, frame) -> {});
     DemosOptions impatient =
-        Copy.with(
+        OptionsEditor.with(
             server.options(),
             "connectTimeout",
             Duration.ofSeconds(5),
@@ -458,7 +458,7 @@ class SignalingClientTest {
     server.registering((socket, frame) -> socket.pause());
     SignalingClient watchful =
         client(
-            Copy.with(server.options(), "keepAlive", Duration.ofMillis(50)),
+            OptionsEditor.with(server.options(), "keepAlive", Duration.ofMillis(50)),
             ProofAlgorithm.ED25519);
     await(watchful.connect());
     server.next("register");

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.compat.demos.mail.AuditLog.Head;
 import dev.parley.compat.demos.mail.SignedCheckpoint.Kind;
 import dev.parley.compat.demos.mail.SignedCheckpoint.Signer;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.db.Database;
 import dev.parley.protocol.Bytes;
 import java.nio.file.Path;
@@ -47,7 +47,7 @@ class AuditLogTamperingAttackTest {
     try (MailBatch batch = new MailBatch(database)) {
       for (int i = 1; i <= ENTRIES; i++) {
         byte[] content = AuditEntry.sha256().digest(new byte[] {(byte) i});
-        log.append(batch, Records.NOW + i, letter("ann", "bob", "", "hi"), content);
+        log.append(batch, RecordFactory.NOW + i, letter("ann", "bob", "", "hi"), content);
         log.sign(batch);
         batch.write();
         log.written();

@@ -2,7 +2,7 @@ package dev.parley.compat.demos.mail;
 
 import static dev.parley.Wait.await;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.compat.demos.bus.Letter;
 import dev.parley.compat.demos.bus.MailClient;
 import dev.parley.compat.demos.bus.PostResult;
@@ -63,7 +63,8 @@ public final class MailBenchmark {
     Vertx vertx = Vertx.vertx();
     BusCodec.registerAll(vertx.eventBus());
     MailOptions options =
-        MailOptions.at(data, Copy.with(StoreOptions.at(data), "durability", durability), signer);
+        MailOptions.at(
+            data, OptionsEditor.with(StoreOptions.at(data), "durability", durability), signer);
     Mail mail = Mail.open(options, InstantSource.system());
     await(mail.deploy(vertx, addresses));
     long cpu = cpuNanos();

@@ -6,8 +6,8 @@ import static dev.parley.compat.demos.mail.TestMail.letter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.Copy;
 import dev.parley.ExpectedErrors;
+import dev.parley.OptionsEditor;
 import dev.parley.Wait;
 import dev.parley.base.MalformedException;
 import dev.parley.compat.demos.bus.Letter;
@@ -19,7 +19,7 @@ import dev.parley.compat.demos.bus.PostResult;
 import dev.parley.compat.demos.bus.PostResult.Kind;
 import dev.parley.compat.demos.bus.WaitingLetter;
 import dev.parley.node.bus.Refusal;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.Durability;
 import dev.parley.node.store.db.StoreHealth;
@@ -258,7 +258,7 @@ class MailTest {
     mail.post(letter("ann", "bob", "h", "hi"), false);
     mail.now.addAndGet(-3_600_000);
     mail.postAll(letters("bob", 10), false, 200);
-    assertThat(history(500).letters()).extracting(Kept::timeMs).containsOnly(Records.NOW);
+    assertThat(history(500).letters()).extracting(Kept::timeMs).containsOnly(RecordFactory.NOW);
 
     List<String> seen = new ArrayList<>();
     LetterPage page = history(Long.MAX_VALUE, null, 3);
@@ -409,7 +409,9 @@ class MailTest {
         new TestMail(
             vertx,
             MailOptions.at(
-                data, Copy.with(StoreOptions.at(data), "durability", durability), TestMail.SIGNER));
+                data,
+                OptionsEditor.with(StoreOptions.at(data), "durability", durability),
+                TestMail.SIGNER));
 
     assertThat(mail.post(letter("ann", "bob", "h", "hi"), true).kind()).isEqualTo(Kind.KEPT);
   }
@@ -470,7 +472,7 @@ class MailTest {
   private MailOptions full(long minFree) {
     StoreOptions store = mail.options.store();
     return new MailOptions(
-        Copy.with(store, "minFreeDiskBytes", minFree),
+        OptionsEditor.with(store, "minFreeDiskBytes", minFree),
         mail.options.keepLetters(),
         mail.options.keepLog(),
         1_000,

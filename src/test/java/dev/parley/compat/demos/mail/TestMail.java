@@ -9,7 +9,7 @@ import dev.parley.compat.demos.mail.SignedCheckpoint.Signer;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.BusCodec;
 import dev.parley.node.bus.network.PeerClocks;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.StoreHealth;
 import dev.parley.node.store.db.StoreOptions;
@@ -37,8 +37,8 @@ final class TestMail implements AutoCloseable {
   static final Signer SIGNER = new Signer(Bytes.of(new byte[] {1}), TestMail::seal);
 
   final Vertx vertx;
-  final Addresses addresses = Addresses.of(Records.node(0));
-  final AtomicLong now = new AtomicLong(Records.NOW);
+  final Addresses addresses = Addresses.of(RecordFactory.node(0));
+  final AtomicLong now = new AtomicLong(RecordFactory.NOW);
 
   /** By how much the clock was set: so much less time has passed. */
   final AtomicLong jumped = new AtomicLong();

@@ -3,7 +3,7 @@ package dev.parley.compat.demos.server;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.compat.demos.server.SocketCounters.Reason;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,7 @@ class HalfArrivedAttackTest {
   private static final int BUDGET = 4 << 20;
 
   private static final SocketLimits LIMITS =
-      Copy.with(
+      OptionsEditor.with(
           SocketLimits.DEFAULT.withMessageBytes(1 << 20),
           "arrivingBytes",
           BUDGET,

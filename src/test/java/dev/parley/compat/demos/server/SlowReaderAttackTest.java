@@ -3,7 +3,7 @@ package dev.parley.compat.demos.server;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.compat.demos.server.SocketCounters.Reason;
 import org.junit.jupiter.api.Test;
 
@@ -28,10 +28,10 @@ class SlowReaderAttackTest {
   @Test
   void unread_pongs_do_not_pile_up() {
     SocketLimits limits =
-        Copy.with(SocketLimits.DEFAULT, "socketRate", 1_000_000, "ipRate", 1_000_000);
+        OptionsEditor.with(SocketLimits.DEFAULT, "socketRate", 1_000_000, "ipRate", 1_000_000);
     try (EchoServer server =
             EchoServer.start(
-                Copy.with(
+                OptionsEditor.with(
                     limits,
                     "arrivingBytes",
                     1 << 20,
@@ -59,7 +59,7 @@ class SlowReaderAttackTest {
   @Test
   void many_slow_readers_share_one_limit() {
     SocketLimits limits =
-        Copy.with(
+        OptionsEditor.with(
             SocketLimits.DEFAULT,
             "arrivingBytes",
             1 << 20,

@@ -4,7 +4,7 @@ import static dev.parley.Wait.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.Wait;
 import dev.parley.compat.demos.server.SocketCounters.Reason;
 import dev.parley.compat.demos.server.TestSocket.Frame;
@@ -154,7 +154,8 @@ class SocketServerTest {
   @Tag("slow")
   void a_silent_client_is_pinged_and_dropped_if_it_does_not_answer() {
     SocketLimits limits =
-        Copy.with(SocketLimits.DEFAULT, "silence", SHORT, "pongTimeout", PATIENCE, "arrival", LONG);
+        OptionsEditor.with(
+            SocketLimits.DEFAULT, "silence", SHORT, "pongTimeout", PATIENCE, "arrival", LONG);
     try (EchoServer server = EchoServer.start(limits);
         TestSocket client = TestSocket.connect(server.port())) {
       for (int i = 0; i < 3; i++) {
@@ -172,7 +173,8 @@ class SocketServerTest {
   @Test
   void an_incomplete_message_times_out() {
     SocketLimits limits =
-        Copy.with(SocketLimits.DEFAULT, "silence", LONG, "pongTimeout", LONG, "arrival", SHORT);
+        OptionsEditor.with(
+            SocketLimits.DEFAULT, "silence", LONG, "pongTimeout", LONG, "arrival", SHORT);
     try (EchoServer server = EchoServer.start(limits);
         TestSocket client = TestSocket.connect(server.port())) {
       client.raw(new byte[] {(byte) 0x81, (byte) 0x85, 0, 0, 0, 0, 'h', 'e'});
@@ -241,7 +243,8 @@ class SocketServerTest {
 
   @Test
   void a_client_that_sends_too_fast_is_throttled_and_loses_nothing() {
-    SocketLimits limits = Copy.with(SocketLimits.DEFAULT, "socketRate", 100, "ipRate", 100_000);
+    SocketLimits limits =
+        OptionsEditor.with(SocketLimits.DEFAULT, "socketRate", 100, "ipRate", 100_000);
     try (EchoServer server = EchoServer.start(limits);
         TestSocket client = TestSocket.connect(server.port())) {
       List<String> sent = IntStream.range(0, 250).mapToObj(Integer::toString).toList();

@@ -3,11 +3,11 @@ package dev.parley.node.http.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.TestSize;
-import dev.parley.node.http.TestNode;
-import dev.parley.node.http.TestUser;
-import dev.parley.node.http.TestUser.Reply;
+import dev.parley.node.http.HttpTestNode;
+import dev.parley.node.http.HttpTestUser;
+import dev.parley.node.http.HttpTestUser.Reply;
 import dev.parley.node.http.server.RateLimit;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.ChatKind;
@@ -38,7 +38,7 @@ class CompareApiTest {
 
   @TempDir Path directory;
 
-  private static Reply compare(TestUser user, List<JsonObject> chats) {
+  private static Reply compare(HttpTestUser user, List<JsonObject> chats) {
     return user.now()
         .signed("POST", "/compare", JsonObject.of("chats", new JsonArray(chats)).encode());
   }
@@ -51,11 +51,11 @@ class CompareApiTest {
     return JsonObject.of("chat_id", chat.toHex());
   }
 
-  private static void write(TestNode node, Address from, Address to, int count, String text) {
+  private static void write(HttpTestNode node, Address from, Address to, int count, String text) {
     long now = System.currentTimeMillis();
     node.store(
         IntStream.range(0, count)
-            .<SignedRecord>mapToObj(i -> Records.dialog(from, to, text + i, now))
+            .<SignedRecord>mapToObj(i -> RecordFactory.dialog(from, to, text + i, now))
             .toList());
   }
 
@@ -73,9 +73,9 @@ class CompareApiTest {
 
   @Test
   void each_chat_gets_the_parts_of_its_pages_or_the_reason_why_it_cannot_be_read() {
-    try (TestNode node = TestNode.withStore(directory)) {
-      TestUser ada = new TestUser(node);
-      TestUser ben = new TestUser(node);
+    try (HttpTestNode node = HttpTestNode.withStore(directory)) {
+      HttpTestUser ada = new HttpTestUser(node);
+      HttpTestUser ben = new HttpTestUser(node);
       write(node, ben.address(), ada.address(), 107, "hi");
       String path = "/dialogs/" + ben.address() + "/messages?limit=100";
       JsonObject first = part(ada.get(path).json());
@@ -117,12 +117,12 @@ class CompareApiTest {
 
   @Test
   void the_rows_that_a_request_reads_count_in_the_rate_limit() {
-    try (TestNode node =
-        TestNode.withStore(
-            directory, TestNode.options().withRates(new RateLimit(1, 1_000), RateLimit.OFF))) {
-      TestUser ada = new TestUser(node);
-      write(node, Records.user(1), ada.address(), 300, "hi");
-      List<JsonObject> one = List.of(dialog(Records.user(1)));
+    try (HttpTestNode node =
+        HttpTestNode.withStore(
+            directory, HttpTestNode.options().withRates(new RateLimit(1, 1_000), RateLimit.OFF))) {
+      HttpTestUser ada = new HttpTestUser(node);
+      write(node, RecordFactory.user(1), ada.address(), 300, "hi");
+      List<JsonObject> one = List.of(dialog(RecordFactory.user(1)));
       List<JsonObject> full = Collections.nCopies(256, one.get(0));
 
       assertThat(Stream.generate(() -> compare(ada, one).status()).limit(10)).containsOnly(200);
@@ -136,9 +136,9 @@ class CompareApiTest {
   @Test
   void many_chats_are_compared_in_a_few_requests() {
     int messagesEach = TestSize.of(10, 500);
-    try (TestNode node = TestNode.withStore(directory)) {
-      TestUser ada = new TestUser(node);
-      List<Address> peers = IntStream.range(0, 200).mapToObj(Records::user).toList();
+    try (HttpTestNode node = HttpTestNode.withStore(directory)) {
+      HttpTestUser ada = new HttpTestUser(node);
+      List<Address> peers = IntStream.range(0, 200).mapToObj(RecordFactory::user).toList();
       Random random = new Random(1);
       for (Address peer : peers) {
         byte[] noise = new byte[200];

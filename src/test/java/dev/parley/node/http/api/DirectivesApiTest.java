@@ -6,11 +6,11 @@ import static dev.parley.protocol.records.Directive.NONE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.bus.Submission;
-import dev.parley.node.http.TestNode;
+import dev.parley.node.http.HttpTestNode;
+import dev.parley.node.http.HttpTestUser;
+import dev.parley.node.http.HttpTestUser.Reply;
 import dev.parley.node.http.TestStream;
-import dev.parley.node.http.TestUser;
-import dev.parley.node.http.TestUser.Reply;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
@@ -33,16 +33,16 @@ import org.junit.jupiter.api.io.TempDir;
 /** Addressed, erasing and disappearing messages, conditions, and the responses in a channel. */
 class DirectivesApiTest {
 
-  private static TestNode node;
+  private static HttpTestNode node;
 
-  private final TestUser ada = new TestUser(node);
-  private final TestUser ben = new TestUser(node);
-  private final TestUser cem = new TestUser(node);
-  private final TestUser stranger = new TestUser(node);
+  private final HttpTestUser ada = new HttpTestUser(node);
+  private final HttpTestUser ben = new HttpTestUser(node);
+  private final HttpTestUser cem = new HttpTestUser(node);
+  private final HttpTestUser stranger = new HttpTestUser(node);
 
   @BeforeAll
   static void start(@TempDir Path directory) {
-    node = TestNode.withStore(directory);
+    node = HttpTestNode.withStore(directory);
   }
 
   @AfterAll
@@ -53,7 +53,7 @@ class DirectivesApiTest {
   @Test
   void only_addressees_in_the_chat_get_the_event_also_on_a_resumed_stream() {
     Hash group = ada.found(GROUP, Terms.NONE, ben, cem);
-    for (TestUser user : List.of(ben, cem, stranger)) {
+    for (HttpTestUser user : List.of(ben, cem, stranger)) {
       Message grant = ada.message(group, GROUP, to(ada, ben, stranger));
       Message marker = ada.message(user.address(), NONE);
       List<Hash> expected =
@@ -77,7 +77,8 @@ class DirectivesApiTest {
     Hash first = sent(ada, ada.message(group, GROUP, to(ada, ben)));
     refused(stranger.send(stranger.message(group, GROUP, to(ben))), 403, "not_member");
     long later = System.currentTimeMillis() + 1;
-    Message ofStranger = Records.addressed(stranger.address(), group, GROUP, later, ben.address());
+    Message ofStranger =
+        RecordFactory.addressed(stranger.address(), group, GROUP, later, ben.address());
     node.store(List.of(ofStranger.withHlc(Hlc.of(later, 0))), Submission.Source.REPLICA);
 
     String toBen = messages(group) + "?to=" + ben.address();
@@ -185,7 +186,7 @@ class DirectivesApiTest {
   }
 
   /** Publishes an identity, and returns the condition that there is no newer one. */
-  private static JsonArray published(TestUser user, int content) {
+  private static JsonArray published(HttpTestUser user, int content) {
     byte[] blob = {(byte) content};
     assertThat(user.publish(blob).status()).isEqualTo(202);
     Hash digest = Identity.of(Bytes.of(blob), user.unsigned(user.ts)).digest();
@@ -216,11 +217,11 @@ class DirectivesApiTest {
     refused(stranger.send(stranger.message(channel, CHANNEL, NONE)), 403, "not_member");
   }
 
-  private static Directive to(TestUser... users) {
-    return Directive.to(Stream.of(users).map(TestUser::address).toList());
+  private static Directive to(HttpTestUser... users) {
+    return Directive.to(Stream.of(users).map(HttpTestUser::address).toList());
   }
 
-  private static Hash sent(TestUser author, Message message) {
+  private static Hash sent(HttpTestUser author, Message message) {
     Reply reply = author.send(message);
     assertThat(reply.status()).as(reply.body()).isEqualTo(202);
     return message.key();
@@ -244,15 +245,15 @@ class DirectivesApiTest {
     return "/groups/" + group + "/messages";
   }
 
-  private static String messages(TestUser peer) {
+  private static String messages(HttpTestUser peer) {
     return "/dialogs/" + peer.address() + "/messages";
   }
 
-  private static JsonArray conversations(TestUser user) {
+  private static JsonArray conversations(HttpTestUser user) {
     return user.get("/conversations").json().getJsonArray("conversations");
   }
 
-  private static JsonObject conversation(TestUser user, Hash chat) {
+  private static JsonObject conversation(HttpTestUser user, Hash chat) {
     return conversations(user).stream()
         .map(JsonObject.class::cast)
         .filter(row -> row.getString("chat_id").equals(chat.toHex()))

@@ -1,13 +1,13 @@
 package dev.parley.node.http.api;
 
-import static dev.parley.node.store.Records.fileId;
+import static dev.parley.node.store.RecordFactory.fileId;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.http.TestNode;
-import dev.parley.node.http.TestUser;
-import dev.parley.node.http.TestUser.Reply;
+import dev.parley.node.http.HttpTestNode;
+import dev.parley.node.http.HttpTestUser;
+import dev.parley.node.http.HttpTestUser.Reply;
 import dev.parley.node.http.operator.OperatorOptions;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.db.StoreOptions;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -32,18 +32,18 @@ class FileRecordsApiTest {
 
   private static final long LARGEST = 1 << 20;
 
-  @AutoClose private static TestNode node;
+  @AutoClose private static HttpTestNode node;
 
-  private final TestUser ada = new TestUser(node);
-  private final Address ben = Records.user(2);
+  private final HttpTestUser ada = new HttpTestUser(node);
+  private final Address ben = RecordFactory.user(2);
 
   @BeforeAll
   static void start(@TempDir Path directory) {
     StoreOptions.Files files = new StoreOptions.Files(Duration.ofDays(3), LARGEST);
     node =
-        TestNode.withStore(
+        HttpTestNode.withStore(
             StoreOptions.at(directory).withFiles(files),
-            TestNode.options(),
+            HttpTestNode.options(),
             new OperatorOptions(List.of(), null, null, null));
   }
 
@@ -88,7 +88,7 @@ class FileRecordsApiTest {
     ada.ops(chat, ada.create(chat, nonce, ChatKind.GROUP, "Crew"));
 
     assertThat(ada.announce(chat, ChatKind.GROUP, fileId(1), 1).status()).isEqualTo(202);
-    assertThat(new TestUser(node).announce(chat, ChatKind.GROUP, fileId(1), 1).code())
+    assertThat(new HttpTestUser(node).announce(chat, ChatKind.GROUP, fileId(1), 1).code())
         .isEqualTo("not_member");
   }
 

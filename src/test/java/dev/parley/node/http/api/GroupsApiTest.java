@@ -2,9 +2,9 @@ package dev.parley.node.http.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.http.TestNode;
-import dev.parley.node.http.TestUser;
-import dev.parley.node.http.TestUser.Reply;
+import dev.parley.node.http.HttpTestNode;
+import dev.parley.node.http.HttpTestUser;
+import dev.parley.node.http.HttpTestUser.Reply;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -28,16 +28,16 @@ class GroupsApiTest {
 
   private static final ChatKind GROUP = ChatKind.GROUP;
 
-  private static TestNode node;
+  private static HttpTestNode node;
 
-  private TestUser alice;
-  private TestUser bob;
+  private HttpTestUser alice;
+  private HttpTestUser bob;
   private Bytes nonce;
   private Hash chat;
 
   @BeforeAll
   static void start(@TempDir Path directory) {
-    node = TestNode.withStore(directory);
+    node = HttpTestNode.withStore(directory);
   }
 
   @AfterAll
@@ -47,8 +47,8 @@ class GroupsApiTest {
 
   @BeforeEach
   void meet() {
-    alice = new TestUser(node);
-    bob = new TestUser(node);
+    alice = new HttpTestUser(node);
+    bob = new HttpTestUser(node);
     byte[] random = new byte[16];
     new SecureRandom().nextBytes(random);
     nonce = Bytes.of(random);
@@ -57,7 +57,7 @@ class GroupsApiTest {
 
   @Test
   void one_request_creates_a_group_and_adds_members() {
-    TestUser carol = new TestUser(node);
+    HttpTestUser carol = new HttpTestUser(node);
     Reply made =
         alice.ops(
             chat,
@@ -131,7 +131,7 @@ class GroupsApiTest {
     assertThat(message.getString("kind")).isEqualTo("group");
     assertThat(message.containsKey("peer")).isFalse();
 
-    TestUser stranger = new TestUser(node);
+    HttpTestUser stranger = new HttpTestUser(node);
     refused(stranger.sendTo(chat, GROUP, "let me in"), 403, "not_member");
     refused(stranger.get("/groups/" + chat + "/messages"), 403, "not_member");
     refused(stranger.get("/groups/" + chat + "/members"), 403, "not_member");
@@ -184,7 +184,7 @@ class GroupsApiTest {
     assertThat(add.getString("target")).isEqualTo(bob.address().toString());
     assertThat(second.getJsonArray("heads")).containsExactly(add.getString("op_id"));
     assertThat(second.getString("next")).isNull();
-    refused(new TestUser(node).get(path), 403, "not_member");
+    refused(new HttpTestUser(node).get(path), 403, "not_member");
   }
 
   @Test
@@ -361,7 +361,7 @@ class GroupsApiTest {
     JsonObject[] ops = new JsonObject[101];
     ops[0] = alice.create(chat, nonce, GROUP, "");
     for (int i = 1; i < ops.length; i++) {
-      ops[i] = alice.add(chat, GROUP, new TestUser(node).address(), Role.MEMBER);
+      ops[i] = alice.add(chat, GROUP, new HttpTestUser(node).address(), Role.MEMBER);
     }
 
     assertThat(alice.ops(chat, ops).field()).isEqualTo("ops");

@@ -3,9 +3,9 @@ package dev.parley.node.http.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.bus.Preview;
-import dev.parley.node.http.TestNode;
-import dev.parley.node.http.TestUser;
-import dev.parley.node.http.TestUser.Reply;
+import dev.parley.node.http.HttpTestNode;
+import dev.parley.node.http.HttpTestUser;
+import dev.parley.node.http.HttpTestUser.Reply;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Ids;
@@ -29,20 +29,20 @@ import org.junit.jupiter.api.io.TempDir;
 
 class MessagesApiTest {
 
-  @AutoClose private static TestNode node;
+  @AutoClose private static HttpTestNode node;
 
-  private TestUser alice;
-  private TestUser bob;
+  private HttpTestUser alice;
+  private HttpTestUser bob;
 
   @BeforeAll
   static void start(@TempDir Path directory) {
-    node = TestNode.withStore(directory);
+    node = HttpTestNode.withStore(directory);
   }
 
   @BeforeEach
   void meet() {
-    alice = new TestUser(node);
-    bob = new TestUser(node);
+    alice = new HttpTestUser(node);
+    bob = new HttpTestUser(node);
   }
 
   @Test
@@ -155,9 +155,9 @@ class MessagesApiTest {
     String path = "/dialogs/" + bob.address() + "/control";
     Map<String, String> headers = alice.requestHeaders("POST", path, "", alice.ts);
 
-    assertThat(alice.post(path, TestUser.control(0, new byte[1]), headers).field())
+    assertThat(alice.post(path, HttpTestUser.control(0, new byte[1]), headers).field())
         .isEqualTo("msg_type");
-    assertThat(alice.post(path, TestUser.control(1, new byte[0]), headers).field())
+    assertThat(alice.post(path, HttpTestUser.control(1, new byte[0]), headers).field())
         .isEqualTo("control");
     assertThat(alice.post(path, "{\"control\":\"AA==\"}", headers).field()).isEqualTo("msg_type");
     assertThat(alice.post(path, "{\"msg_type\":1}", headers).field()).isEqualTo("control");
@@ -271,7 +271,7 @@ class MessagesApiTest {
     long position = Long.parseLong(alice.send(bob.address(), "hi").json().getString("hlc"));
     bob.mark(alice.address(), position);
 
-    TestUser stranger = new TestUser(node);
+    HttpTestUser stranger = new HttpTestUser(node);
     stranger.send(bob.address(), "what do you read?");
     assertThat(conversation(stranger).containsKey("peer_read")).isFalse();
     assertThat(read(stranger, bob.address(), "").json().containsKey("peer_read")).isFalse();
@@ -315,7 +315,7 @@ class MessagesApiTest {
     String text = "\1".repeat(Preview.TEXT_BYTES);
     int dialogs = UsersApi.FULL_INBOX_BYTES / (6 * Preview.TEXT_BYTES) + 2;
     for (int i = 0; i < dialogs; i++) {
-      alice.send(new TestUser(node).address(), text);
+      alice.send(new HttpTestUser(node).address(), text);
     }
 
     JsonArray lines = alice.get("/conversations?limit=500").json().getJsonArray("conversations");
@@ -329,7 +329,7 @@ class MessagesApiTest {
   @Test
   void an_inbox_is_read_in_pages() {
     for (int i = 0; i < 3; i++) {
-      alice.send(new TestUser(node).address(), "hi");
+      alice.send(new HttpTestUser(node).address(), "hi");
     }
 
     JsonObject first = alice.get("/conversations?limit=2").json();
@@ -354,7 +354,7 @@ class MessagesApiTest {
     assertThat(bob.get("/conversations?only=friends").code()).isEqualTo("validation");
   }
 
-  private static int listed(TestUser user, String only) {
+  private static int listed(HttpTestUser user, String only) {
     return user.get("/conversations?only=" + only).json().getJsonArray("conversations").size();
   }
 
@@ -375,7 +375,7 @@ class MessagesApiTest {
   void one_request_gets_the_identities_of_those_who_have_one() {
     alice.publish("one".getBytes(StandardCharsets.UTF_8));
     bob.publish("two".getBytes(StandardCharsets.UTF_8));
-    Address nobody = new TestUser(node).address();
+    Address nobody = new HttpTestUser(node).address();
 
     Reply reply = bob.identities(List.of(alice.address(), nobody, bob.address(), alice.address()));
 
@@ -437,15 +437,15 @@ class MessagesApiTest {
     assertThat(alice.get("/dialogs/" + upper + "/messages").status()).isEqualTo(200);
   }
 
-  private JsonObject conversation(TestUser user) {
+  private JsonObject conversation(HttpTestUser user) {
     return user.get("/conversations").json().getJsonArray("conversations").getJsonObject(0);
   }
 
-  private static Reply read(TestUser reader, Address peer, String query) {
+  private static Reply read(HttpTestUser reader, Address peer, String query) {
     return reader.get("/dialogs/" + peer + "/messages" + query);
   }
 
-  private static List<JsonObject> messages(TestUser reader, Address peer, String query) {
+  private static List<JsonObject> messages(HttpTestUser reader, Address peer, String query) {
     JsonArray messages = read(reader, peer, query).json().getJsonArray("messages");
     return messages.stream().map(JsonObject.class::cast).toList();
   }

@@ -8,14 +8,14 @@ import static dev.parley.node.http.FakeNetwork.peers;
 import static dev.parley.node.http.FakeNetwork.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.node.bus.network.NetworkState.DomainState;
 import dev.parley.node.bus.network.NetworkState.Peer;
 import dev.parley.node.http.FakeNetwork;
 import dev.parley.node.http.FaultyStore;
-import dev.parley.node.http.TestNode;
-import dev.parley.node.http.TestUser;
-import dev.parley.node.http.TestUser.Reply;
+import dev.parley.node.http.HttpTestNode;
+import dev.parley.node.http.HttpTestUser;
+import dev.parley.node.http.HttpTestUser.Reply;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -27,8 +27,9 @@ import org.junit.jupiter.api.Test;
 class NodeApiTest {
 
   @AutoClose
-  private final TestNode node =
-      TestNode.with(new FaultyStore(), Copy.with(TestNode.options(), "showPeers", true));
+  private final HttpTestNode node =
+      HttpTestNode.with(
+          new FaultyStore(), OptionsEditor.with(HttpTestNode.options(), "showPeers", true));
 
   @Test
   void a_node_without_the_p2p_role_has_no_peers() {
@@ -119,7 +120,7 @@ class NodeApiTest {
   @Test
   void many_clients_cause_one_network_query_per_second_and_instance() {
     FakeNetwork network = node.network().says(state(false));
-    TestUser anybody = new TestUser(node);
+    HttpTestUser anybody = new HttpTestUser(node);
     long start = System.nanoTime();
     for (int i = 0; i < 100; i++) {
       anybody.call("GET", "/node", null, Map.of());
@@ -129,7 +130,7 @@ class NodeApiTest {
   }
 
   private JsonObject get() {
-    Reply reply = new TestUser(node).call("GET", "/node", null, Map.of());
+    Reply reply = new HttpTestUser(node).call("GET", "/node", null, Map.of());
     assertThat(reply.status()).isEqualTo(200);
     return reply.json();
   }

@@ -3,14 +3,14 @@ package dev.parley.node.http.api;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.http.FaultyStore;
 import dev.parley.node.http.HttpOptions;
+import dev.parley.node.http.HttpTestNode;
+import dev.parley.node.http.HttpTestUser;
+import dev.parley.node.http.HttpTestUser.Reply;
 import dev.parley.node.http.RawConnection;
-import dev.parley.node.http.TestNode;
-import dev.parley.node.http.TestUser;
-import dev.parley.node.http.TestUser.Reply;
 import dev.parley.node.http.server.HttpLimits;
 import dev.parley.node.http.server.IdentitiesSize;
 import dev.parley.node.http.server.RateLimit;
@@ -43,8 +43,8 @@ class OverloadTest {
       value = Refusal.class,
       names = {"OVERLOADED", "UNAVAILABLE"})
   void an_overloaded_store_gives_503(Refusal fault) {
-    try (TestNode node = TestNode.with(store, TestNode.options())) {
-      TestUser alice = new TestUser(node);
+    try (HttpTestNode node = HttpTestNode.with(store, HttpTestNode.options())) {
+      HttpTestUser alice = new HttpTestUser(node);
       store.fault.set(fault);
 
       String code = fault.name().toLowerCase(Locale.ROOT);
@@ -64,8 +64,8 @@ class OverloadTest {
 
   @Test
   void ops_that_the_store_does_not_take_are_rejected_with_503() {
-    try (TestNode node = TestNode.with(store, TestNode.options())) {
-      TestUser alice = new TestUser(node);
+    try (HttpTestNode node = HttpTestNode.with(store, HttpTestNode.options())) {
+      HttpTestUser alice = new HttpTestUser(node);
       store.fault.set(Refusal.OVERLOADED);
       Bytes nonce = Bytes.of(new byte[16]);
       Hash chat = Ids.groupChat(alice.address(), ChatKind.GROUP, nonce);
@@ -81,16 +81,16 @@ class OverloadTest {
   @Test
   void requests_above_the_limit_in_flight_are_refused_until_others_are_answered() {
     HttpOptions options =
-        TestNode.options().withInstances(1).withLimits(HttpLimits.defaults().withInFlight(3));
-    try (TestNode node = TestNode.with(store, options)) {
-      TestUser alice = new TestUser(node);
+        HttpTestNode.options().withInstances(1).withLimits(HttpLimits.defaults().withInFlight(3));
+    try (HttpTestNode node = HttpTestNode.with(store, options)) {
+      HttpTestUser alice = new HttpTestUser(node);
       store.hold();
       List<CompletableFuture<Reply>> waiting =
           IntStream.range(0, 3)
               .mapToObj(
                   i ->
                       CompletableFuture.supplyAsync(
-                          () -> new TestUser(node).send(alice.address(), "hold")))
+                          () -> new HttpTestUser(node).send(alice.address(), "hold")))
               .toList();
       await().until(() -> store.taken.size() == 3);
 
@@ -106,9 +106,9 @@ class OverloadTest {
   @Test
   void a_client_that_disconnects_frees_its_slot() {
     HttpOptions options =
-        TestNode.options().withInstances(1).withLimits(HttpLimits.defaults().withInFlight(1));
-    try (TestNode node = TestNode.with(store, options)) {
-      TestUser alice = new TestUser(node);
+        HttpTestNode.options().withInstances(1).withLimits(HttpLimits.defaults().withInFlight(1));
+    try (HttpTestNode node = HttpTestNode.with(store, options)) {
+      HttpTestUser alice = new HttpTestUser(node);
       store.hold();
       try (RawConnection connection = new RawConnection(node.port())) {
         connection.write(rawIdentity(alice));
@@ -122,23 +122,24 @@ class OverloadTest {
 
   @Test
   void a_user_who_calls_too_often_is_rate_limited() {
-    HttpOptions options = TestNode.options().withRates(new RateLimit(1, 3), RateLimit.OFF);
-    try (TestNode node = TestNode.with(store, options)) {
-      TestUser alice = new TestUser(node);
+    HttpOptions options = HttpTestNode.options().withRates(new RateLimit(1, 3), RateLimit.OFF);
+    try (HttpTestNode node = HttpTestNode.with(store, options)) {
+      HttpTestUser alice = new HttpTestUser(node);
       for (int i = 0; i < 3; i++) {
         assertThat(alice.send(stranger(node), "hi").status()).isEqualTo(202);
       }
 
       limited(alice.send(stranger(node), "hi"));
-      assertThat(new TestUser(node).send(alice.address(), "other").status()).isEqualTo(202);
+      assertThat(new HttpTestUser(node).send(alice.address(), "other").status()).isEqualTo(202);
     }
   }
 
   @Test
   void answers_show_the_remaining_rate_limit() {
     RateLimit limit = new RateLimit(1, 3);
-    try (TestNode node = TestNode.with(store, TestNode.options().withRates(limit, limit))) {
-      TestUser alice = new TestUser(node);
+    try (HttpTestNode node =
+        HttpTestNode.with(store, HttpTestNode.options().withRates(limit, limit))) {
+      HttpTestUser alice = new HttpTestUser(node);
       Reply sent = alice.send(stranger(node), "hi");
 
       assertThat(sent.header("ratelimit-policy")).isEqualTo("\"address\";q=3;w=3");
@@ -149,9 +150,9 @@ class OverloadTest {
 
   @Test
   void an_unauthenticated_request_spends_no_tokens_of_the_user() {
-    HttpOptions options = TestNode.options().withRates(new RateLimit(1, 3), RateLimit.OFF);
-    try (TestNode node = TestNode.with(store, options)) {
-      TestUser alice = new TestUser(node);
+    HttpOptions options = HttpTestNode.options().withRates(new RateLimit(1, 3), RateLimit.OFF);
+    try (HttpTestNode node = HttpTestNode.with(store, options)) {
+      HttpTestUser alice = new HttpTestUser(node);
       Map<String, String> forged = alice.requestHeaders("GET", "/elsewhere", "", alice.ts);
       for (int i = 0; i < 10; i++) {
         assertThat(alice.call("GET", "/conversations", null, forged).status()).isEqualTo(401);
@@ -163,9 +164,9 @@ class OverloadTest {
 
   @Test
   void an_ip_address_that_calls_too_often_is_rate_limited_except_for_monitoring() {
-    HttpOptions options = TestNode.options().withRates(RateLimit.OFF, new RateLimit(1, 5));
-    try (TestNode node = TestNode.with(store, options)) {
-      TestUser alice = new TestUser(node);
+    HttpOptions options = HttpTestNode.options().withRates(RateLimit.OFF, new RateLimit(1, 5));
+    try (HttpTestNode node = HttpTestNode.with(store, options)) {
+      HttpTestUser alice = new HttpTestUser(node);
       List<Integer> statuses =
           IntStream.range(0, 6).mapToObj(i -> open(alice, "/nothing").status()).toList();
 
@@ -177,15 +178,15 @@ class OverloadTest {
 
   @Test
   void an_ip_address_pays_for_each_op_of_a_request() {
-    HttpOptions options = TestNode.options().withRates(RateLimit.OFF, new RateLimit(1, 100));
-    try (TestNode node = TestNode.with(store, options)) {
+    HttpOptions options = HttpTestNode.options().withRates(RateLimit.OFF, new RateLimit(1, 100));
+    try (HttpTestNode node = HttpTestNode.with(store, options)) {
       Hash chat = Hash.of(new byte[Hash.LENGTH]);
-      TestUser alice = new TestUser(node);
+      HttpTestUser alice = new HttpTestUser(node);
       JsonObject[] ops = new JsonObject[90];
       Arrays.fill(ops, alice.title(chat, ChatKind.GROUP, "Tea"));
       assertThat(alice.ops(chat, ops).status()).isEqualTo(202);
 
-      TestUser bob = new TestUser(node);
+      HttpTestUser bob = new HttpTestUser(node);
       Arrays.fill(ops, bob.title(chat, ChatKind.GROUP, "Tea"));
       assertThat(bob.ops(chat, ops).code()).isEqualTo("rate_limited");
     }
@@ -193,28 +194,29 @@ class OverloadTest {
 
   @Test
   void an_ip_address_pays_more_for_many_identities_than_for_one() {
-    HttpOptions options = TestNode.options().withRates(RateLimit.OFF, new RateLimit(1, 16));
-    try (TestNode node = TestNode.with(store, options)) {
+    HttpOptions options = HttpTestNode.options().withRates(RateLimit.OFF, new RateLimit(1, 16));
+    try (HttpTestNode node = HttpTestNode.with(store, options)) {
       List<String> addresses =
           IntStream.range(0, IdentitiesSize.MAX_USERS)
               .mapToObj(number -> String.format(Locale.ROOT, "0x%040x", number))
               .toList();
       String body = new JsonObject().put("addresses", addresses).encode();
 
-      assertThat(new TestUser(node).signed("POST", "/identities", body).status()).isEqualTo(200);
-      limited(new TestUser(node).signed("POST", "/identities", body));
+      assertThat(new HttpTestUser(node).signed("POST", "/identities", body).status())
+          .isEqualTo(200);
+      limited(new HttpTestUser(node).signed("POST", "/identities", body));
     }
   }
 
   @Test
   void behind_a_trusted_proxy_the_forwarded_address_counts() {
     HttpOptions options =
-        Copy.with(
-            TestNode.options().withRates(RateLimit.OFF, new RateLimit(1, 2)),
+        OptionsEditor.with(
+            HttpTestNode.options().withRates(RateLimit.OFF, new RateLimit(1, 2)),
             "trustForwardedFor",
             true);
-    try (TestNode node = TestNode.with(store, options)) {
-      TestUser alice = new TestUser(node);
+    try (HttpTestNode node = HttpTestNode.with(store, options)) {
+      HttpTestUser alice = new HttpTestUser(node);
       for (int i = 0; i < 2; i++) {
         assertThat(forwarded(alice, "9.9.9.9, 10.0.0.1").status()).isEqualTo(200);
       }
@@ -227,9 +229,11 @@ class OverloadTest {
   @Test
   void untrusted_forwarding_headers_change_nothing() {
     HttpOptions options =
-        TestNode.options().withAccess(Access.OPEN).withRates(RateLimit.OFF, new RateLimit(1, 3));
-    try (TestNode node = TestNode.with(store, options)) {
-      TestUser alice = new TestUser(node);
+        HttpTestNode.options()
+            .withAccess(Access.OPEN)
+            .withRates(RateLimit.OFF, new RateLimit(1, 3));
+    try (HttpTestNode node = HttpTestNode.with(store, options)) {
+      HttpTestUser alice = new HttpTestUser(node);
       List<Integer> statuses =
           IntStream.range(0, 4).mapToObj(i -> forwarded(alice, "10.0.0." + i).status()).toList();
 
@@ -237,19 +241,19 @@ class OverloadTest {
     }
   }
 
-  private static Reply forwarded(TestUser user, String value) {
+  private static Reply forwarded(HttpTestUser user, String value) {
     return user.call("GET", "/node", null, Map.of("X-Forwarded-For", value));
   }
 
-  private static Reply open(TestUser user, String path) {
+  private static Reply open(HttpTestUser user, String path) {
     return user.call("GET", path, null, Map.of());
   }
 
-  private static Address stranger(TestNode node) {
-    return new TestUser(node).address();
+  private static Address stranger(HttpTestNode node) {
+    return new HttpTestUser(node).address();
   }
 
-  private static String rawIdentity(TestUser user) {
+  private static String rawIdentity(HttpTestUser user) {
     String path = "/identity/" + user.address();
     StringBuilder request = new StringBuilder("GET " + path + " HTTP/1.1\r\nhost: localhost\r\n");
     user.requestHeaders("GET", path, "", user.ts)

@@ -7,9 +7,9 @@ import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.Submission;
 import dev.parley.node.bus.confirm.ConfirmRequest;
 import dev.parley.node.bus.confirm.ConfirmResult;
-import dev.parley.node.http.TestNode;
-import dev.parley.node.http.TestUser;
-import dev.parley.node.http.TestUser.Reply;
+import dev.parley.node.http.HttpTestNode;
+import dev.parley.node.http.HttpTestUser;
+import dev.parley.node.http.HttpTestUser.Reply;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
@@ -45,10 +45,10 @@ class WaitReplicatedTest {
   private static final Bytes NONCE = Bytes.of(new byte[Limits.NONCE_BYTES]);
   private static final ChatKind GROUP = ChatKind.GROUP;
 
-  private static TestNode node;
+  private static HttpTestNode node;
 
-  private final TestUser alice = new TestUser(node);
-  private final Address bob = new TestUser(node).address();
+  private final HttpTestUser alice = new HttpTestUser(node);
+  private final Address bob = new HttpTestUser(node).address();
   private final Hash group = Ids.groupChat(alice.address(), GROUP, NONCE);
   private final List<SignedRecord> asked = new CopyOnWriteArrayList<>();
   private volatile Predicate<SignedRecord> confirms = record -> true;
@@ -56,7 +56,7 @@ class WaitReplicatedTest {
 
   @BeforeAll
   static void start(@TempDir Path directory) {
-    node = TestNode.withStore(directory);
+    node = HttpTestNode.withStore(directory);
   }
 
   @AfterAll
@@ -162,7 +162,7 @@ class WaitReplicatedTest {
       FutureTask<Reply> reply = new FutureTask<>(() -> alice.send(bob, "hello"));
       new Thread(reply).start();
       await().until(() -> commit.isDone() && !asked.isEmpty());
-      assertThat(new TestUser(node).send(bob, "passes").status()).isEqualTo(202);
+      assertThat(new HttpTestUser(node).send(bob, "passes").status()).isEqualTo(202);
       assertThat(reply).isNotDone();
 
       commit.join().run();

@@ -2,9 +2,9 @@ package dev.parley.node.http.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.http.TestNode;
+import dev.parley.node.http.HttpTestNode;
+import dev.parley.node.http.HttpTestUser;
 import dev.parley.node.http.TestStream;
-import dev.parley.node.http.TestUser;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.Message;
@@ -24,16 +24,16 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class EphemeralMessagesTest {
 
-  @AutoClose private static TestNode node;
+  @AutoClose private static HttpTestNode node;
 
-  private final TestUser ada = new TestUser(node);
-  private final TestUser ben = new TestUser(node);
-  private final TestUser cem = new TestUser(node);
-  private final TestUser outsider = new TestUser(node);
+  private final HttpTestUser ada = new HttpTestUser(node);
+  private final HttpTestUser ben = new HttpTestUser(node);
+  private final HttpTestUser cem = new HttpTestUser(node);
+  private final HttpTestUser outsider = new HttpTestUser(node);
 
   @BeforeAll
   static void start(@TempDir Path directory) {
-    node = TestNode.withStore(directory);
+    node = HttpTestNode.withStore(directory);
   }
 
   @Test
@@ -59,15 +59,15 @@ class EphemeralMessagesTest {
     assertThat(ben.get("/conversations").body()).isEqualTo(inbox);
   }
 
-  private List<TestUser> told(Message ofBen) {
-    Map<TestUser, TestStream> streams = new LinkedHashMap<>();
+  private List<HttpTestUser> told(Message ofBen) {
+    Map<HttpTestUser, TestStream> streams = new LinkedHashMap<>();
     List.of(ada, ben, cem, outsider)
         .forEach(user -> streams.put(user, TestStream.open(user, null)));
     try {
       streams.values().forEach(stream -> assertThat(stream.next().kind()).isEqualTo("ready"));
       assertThat(ben.send(ofBen).status()).isEqualTo(202);
       // Each user gets an event for a new identity, so no stream stays silent.
-      for (TestUser user : streams.keySet()) {
+      for (HttpTestUser user : streams.keySet()) {
         user.publish(Long.toString(user.ts).getBytes(StandardCharsets.UTF_8));
       }
       return streams.keySet().stream()

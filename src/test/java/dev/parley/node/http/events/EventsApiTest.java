@@ -3,7 +3,7 @@ package dev.parley.node.http.events;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.events.EventPage.Resync;
 import dev.parley.node.bus.network.NetworkState;
@@ -12,12 +12,12 @@ import dev.parley.node.http.FakeFeed;
 import dev.parley.node.http.FakeNetwork;
 import dev.parley.node.http.FaultyStore;
 import dev.parley.node.http.HttpOptions;
+import dev.parley.node.http.HttpTestNode;
+import dev.parley.node.http.HttpTestUser;
+import dev.parley.node.http.HttpTestUser.Reply;
 import dev.parley.node.http.RawConnection;
-import dev.parley.node.http.TestNode;
 import dev.parley.node.http.TestStream;
 import dev.parley.node.http.TestStream.Block;
-import dev.parley.node.http.TestUser;
-import dev.parley.node.http.TestUser.Reply;
 import dev.parley.node.http.server.HttpLimits;
 import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.Message;
@@ -43,14 +43,14 @@ class EventsApiTest {
   private static final Duration HEARTBEAT = Duration.ofMillis(300);
 
   private static final HttpOptions OPTIONS =
-      Copy.with(
-          Copy.with(TestNode.options(), "corsOrigins", List.of("*"))
+      OptionsEditor.with(
+          OptionsEditor.with(HttpTestNode.options(), "corsOrigins", List.of("*"))
               .withLimits(
                   HttpLimits.defaults()
                       .withInFlight(2)
                       .withTimes(HEARTBEAT, Duration.ofSeconds(10))),
           "streams",
-          Copy.with(
+          OptionsEditor.with(
               EventStreamLimits.defaults(),
               "heartbeat",
               HEARTBEAT,
@@ -58,9 +58,9 @@ class EventsApiTest {
               Duration.ofSeconds(30)));
 
   private final RandomRecords random = new RandomRecords(1);
-  private final TestNode node = TestNode.with(new FaultyStore(), OPTIONS);
+  private final HttpTestNode node = HttpTestNode.with(new FaultyStore(), OPTIONS);
   private final FakeFeed feed = node.feed();
-  private final TestUser alice = new TestUser(node);
+  private final HttpTestUser alice = new HttpTestUser(node);
 
   @AfterEach
   void stop() {
@@ -288,7 +288,7 @@ class EventsApiTest {
   void streams_use_no_request_slots_and_no_request_memory() {
     List<TestStream> streams = List.of(live(), live(), live());
     try {
-      assertThat(alice.send(new TestUser(node).address(), "hi").status()).isEqualTo(202);
+      assertThat(alice.send(new HttpTestUser(node).address(), "hi").status()).isEqualTo(202);
       await().until(() -> node.meters.get("parley.http.in.flight").gauge().value() == 0);
       await().until(() -> node.meters.get("parley.http.memory").gauge().value() == 0);
       assertThat(node.meters.get("parley.http.streams").gauge().value()).isEqualTo(3);
@@ -388,9 +388,9 @@ class EventsApiTest {
 
   @Test
   void a_proxy_that_speaks_http_1_0_gets_the_bare_stream() {
-    TestNode stopping = TestNode.with(new FaultyStore(), OPTIONS);
+    HttpTestNode stopping = HttpTestNode.with(new FaultyStore(), OPTIONS);
     FakeFeed other = stopping.feed();
-    String request = TestStream.request(new TestUser(stopping), "/events", Map.of());
+    String request = TestStream.request(new HttpTestUser(stopping), "/events", Map.of());
     try (RawConnection proxy = new RawConnection(stopping.port())) {
       proxy.write(request.replace("HTTP/1.1", "HTTP/1.0"));
       await().until(() -> other.live() == 1);
@@ -424,9 +424,9 @@ class EventsApiTest {
 
   @Test
   void a_stopping_node_notifies_its_streams_and_does_not_wait_for_them() {
-    TestNode stopping = TestNode.with(new FaultyStore(), OPTIONS);
+    HttpTestNode stopping = HttpTestNode.with(new FaultyStore(), OPTIONS);
     stopping.feed();
-    try (TestStream stream = TestStream.open(new TestUser(stopping), null)) {
+    try (TestStream stream = TestStream.open(new HttpTestUser(stopping), null)) {
       String cursor = stream.next().id();
       stopping.close();
 

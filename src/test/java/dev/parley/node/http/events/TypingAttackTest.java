@@ -2,11 +2,11 @@ package dev.parley.node.http.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.http.TestNode;
+import dev.parley.node.http.HttpTestNode;
+import dev.parley.node.http.HttpTestUser;
+import dev.parley.node.http.HttpTestUser.Reply;
 import dev.parley.node.http.TestStream;
 import dev.parley.node.http.TestStream.Block;
-import dev.parley.node.http.TestUser;
-import dev.parley.node.http.TestUser.Reply;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -27,15 +27,15 @@ import org.junit.jupiter.api.io.TempDir;
 class TypingAttackTest {
 
   @TempDir private static Path directory;
-  private static TestNode node;
+  private static HttpTestNode node;
 
-  private final TestUser alice = new TestUser(node);
-  private final TestUser bob = new TestUser(node);
-  private final TestUser mallory = new TestUser(node);
+  private final HttpTestUser alice = new HttpTestUser(node);
+  private final HttpTestUser bob = new HttpTestUser(node);
+  private final HttpTestUser mallory = new HttpTestUser(node);
 
   @BeforeAll
   static void start() {
-    node = TestNode.withStore(directory);
+    node = HttpTestNode.withStore(directory);
   }
 
   @AfterAll
@@ -43,14 +43,14 @@ class TypingAttackTest {
     node.close();
   }
 
-  private static TestStream listen(TestUser user) {
+  private static TestStream listen(HttpTestUser user) {
     TestStream stream = TestStream.open(user, null);
     assertThat(stream.next().kind()).isEqualTo("ready");
     return stream;
   }
 
   /** Signals are sent at once, so one that does not come before a later message never comes. */
-  private void assertNoSignal(TestStream stream, TestUser user) {
+  private void assertNoSignal(TestStream stream, HttpTestUser user) {
     user.send(user.address(), "note");
     assertThat(stream.next().kind()).isEqualTo("message");
   }
@@ -60,7 +60,7 @@ class TypingAttackTest {
   }
 
   /** Alice is the admin. Bob has accepted it. */
-  private Hash create(ChatKind kind, TestUser... invited) {
+  private Hash create(ChatKind kind, HttpTestUser... invited) {
     Bytes nonce = Bytes.of(new byte[16]);
     Hash chat = Ids.groupChat(alice.address(), kind, nonce);
     alice.ops(chat, alice.create(chat, nonce, kind, "Tea"));
@@ -145,7 +145,7 @@ class TypingAttackTest {
     assertThat(
             List.of(
                 mallory.post(dialog + "/messages", "{\"text\":\"hi\"}", ofSignal),
-                mallory.post(dialog + "/control", TestUser.control(3, new byte[1]), ofSignal),
+                mallory.post(dialog + "/control", HttpTestUser.control(3, new byte[1]), ofSignal),
                 mallory.post(dialog + "/messages/read", "{\"position\":\"1\"}", ofSignal),
                 mallory.post(dialog + "/signal", "{}", ofMessage)))
         .extracting(Reply::code)

@@ -3,9 +3,9 @@ package dev.parley.node.http.files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.files.SampleFile;
-import dev.parley.node.http.TestNode;
-import dev.parley.node.http.TestUser;
-import dev.parley.node.http.TestUser.Reply;
+import dev.parley.node.http.HttpTestNode;
+import dev.parley.node.http.HttpTestUser;
+import dev.parley.node.http.HttpTestUser.Reply;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.records.FileRecord;
@@ -15,10 +15,10 @@ import java.net.http.HttpResponse;
 /** A user who uploads and downloads files. */
 final class FileUser {
 
-  final TestUser user;
+  final HttpTestUser user;
 
-  FileUser(TestNode node) {
-    user = new TestUser(node);
+  FileUser(HttpTestNode node) {
+    user = new HttpTestUser(node);
   }
 
   Address address() {

@@ -4,8 +4,8 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.files.SampleFile;
-import dev.parley.node.http.TestNode;
-import dev.parley.node.http.TestUser.Reply;
+import dev.parley.node.http.HttpTestNode;
+import dev.parley.node.http.HttpTestUser.Reply;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,14 +17,14 @@ import org.junit.jupiter.api.io.TempDir;
 /** Mallory knows the name and the bytes of a file that Ada has sent to Ben. */
 class ForeignFileAttackTest {
 
-  private static TestNode node;
+  private static HttpTestNode node;
 
   private final FileUser ada = new FileUser(node);
   private final FileUser ben = new FileUser(node);
 
   @BeforeAll
   static void start(@TempDir Path directory) {
-    node = TestNode.withStore(directory, TestNode.optionsWithMetrics());
+    node = HttpTestNode.withStore(directory, HttpTestNode.optionsWithMetrics());
   }
 
   @AfterAll

@@ -4,8 +4,8 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.files.SampleFile;
+import dev.parley.node.http.HttpTestNode;
 import dev.parley.node.http.RawConnection;
-import dev.parley.node.http.TestNode;
 import dev.parley.node.http.server.HttpLimits;
 import dev.parley.node.site.WebClientVerticle;
 import dev.parley.protocol.records.Pieces;
@@ -31,14 +31,14 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class PiecesApiTest {
 
-  private static TestNode node;
+  private static HttpTestNode node;
 
   private final FileUser ada = new FileUser(node);
   private final FileUser ben = new FileUser(node);
 
   @BeforeAll
   static void start(@TempDir Path directory) {
-    node = TestNode.withStore(directory, TestNode.optionsWithMetrics());
+    node = HttpTestNode.withStore(directory, HttpTestNode.optionsWithMetrics());
   }
 
   @AfterAll
@@ -157,7 +157,8 @@ class PiecesApiTest {
       throws InterruptedException {
     Duration limit = Duration.ofSeconds(2);
     HttpLimits limits = HttpLimits.defaults().withTimes(Duration.ofSeconds(30), limit);
-    try (TestNode strict = TestNode.withStore(data, TestNode.options().withLimits(limits));
+    try (HttpTestNode strict =
+            HttpTestNode.withStore(data, HttpTestNode.options().withLimits(limits));
         RawConnection slow = new RawConnection(strict.port())) {
       String part = "x".repeat(Pieces.PIECE_BYTES / 16);
       FileUser cleo = new FileUser(strict);

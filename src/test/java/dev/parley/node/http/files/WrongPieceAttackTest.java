@@ -3,8 +3,8 @@ package dev.parley.node.http.files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.files.SampleFile;
-import dev.parley.node.http.TestNode;
-import dev.parley.node.http.TestUser.Reply;
+import dev.parley.node.http.HttpTestNode;
+import dev.parley.node.http.HttpTestUser.Reply;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.records.Pieces;
 import java.io.IOException;
@@ -19,14 +19,14 @@ import org.junit.jupiter.api.io.TempDir;
 /** An author uploads other bytes than its record names. */
 class WrongPieceAttackTest {
 
-  private static TestNode node;
+  private static HttpTestNode node;
 
   private final FileUser ada = new FileUser(node);
   private final FileUser ben = new FileUser(node);
 
   @BeforeAll
   static void start(@TempDir Path directory) {
-    node = TestNode.withStore(directory, TestNode.optionsWithMetrics());
+    node = HttpTestNode.withStore(directory, HttpTestNode.optionsWithMetrics());
   }
 
   @AfterAll

@@ -1,20 +1,20 @@
 package dev.parley.node.http.membership;
 
 import static dev.parley.Wait.await;
-import static dev.parley.node.http.membership.PrivateNode.change;
-import static dev.parley.node.http.membership.PrivateNode.group;
-import static dev.parley.node.http.membership.PrivateNode.heads;
-import static dev.parley.node.http.membership.PrivateNode.join;
-import static dev.parley.node.http.membership.PrivateNode.op;
+import static dev.parley.node.http.membership.PrivateHttpNode.change;
+import static dev.parley.node.http.membership.PrivateHttpNode.group;
+import static dev.parley.node.http.membership.PrivateHttpNode.heads;
+import static dev.parley.node.http.membership.PrivateHttpNode.join;
+import static dev.parley.node.http.membership.PrivateHttpNode.op;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.http.HttpOptions;
-import dev.parley.node.http.TestNode;
+import dev.parley.node.http.HttpTestNode;
+import dev.parley.node.http.HttpTestUser;
+import dev.parley.node.http.HttpTestUser.Reply;
 import dev.parley.node.http.TestStream;
-import dev.parley.node.http.TestUser;
-import dev.parley.node.http.TestUser.Reply;
-import dev.parley.node.http.membership.PrivateNode.Chat;
-import dev.parley.node.http.membership.PrivateNode.Link;
+import dev.parley.node.http.membership.PrivateHttpNode.Chat;
+import dev.parley.node.http.membership.PrivateHttpNode.Link;
 import dev.parley.node.http.operator.OperatorOptions;
 import dev.parley.node.push.PushOptions;
 import dev.parley.node.store.db.StoreOptions;
@@ -42,12 +42,12 @@ import org.junit.jupiter.api.io.TempDir;
 class AccessControlTest {
 
   @TempDir private Path directory;
-  private PrivateNode network;
+  private PrivateHttpNode network;
 
   @BeforeEach
   void start() {
     PushOptions push = PushOptions.DEFAULT.withDirectory(directory);
-    network = new PrivateNode(directory.resolve("db"), push);
+    network = new PrivateHttpNode(directory.resolve("db"), push);
   }
 
   @AfterEach
@@ -61,7 +61,7 @@ class AccessControlTest {
 
   @Test
   void a_key_that_was_refused_gets_in_as_soon_as_it_is_added() {
-    TestUser mara = network.stranger();
+    HttpTestUser mara = network.stranger();
     assertThat(mara.send(network.admin.address(), "hello").code()).isEqualTo("not_invited");
 
     add(mara.address(), Role.MEMBER);
@@ -73,8 +73,8 @@ class AccessControlTest {
 
   @Test
   void a_removal_ends_the_streams_and_subscriptions_of_that_member_only() {
-    TestUser cem = network.member();
-    TestUser ben = network.member();
+    HttpTestUser cem = network.member();
+    HttpTestUser ben = network.member();
     subscribe(cem);
     subscribe(ben);
     try (TestStream removed = TestStream.open(cem, null);
@@ -95,18 +95,18 @@ class AccessControlTest {
 
   @Test
   void only_current_members_get_the_relay() {
-    TestUser cem = network.member();
+    HttpTestUser cem = network.member();
     assertThat(cem.get("/ice").status()).isEqualTo(200);
     assertThat(cem.get("/operator/ice").status()).isEqualTo(403);
 
     network.remove(cem);
-    PrivateNode.awaitRefusal(cem);
+    PrivateHttpNode.awaitRefusal(cem);
 
     assertThat(List.of(cem, network.stranger(), network.link(Terms.NONE).key(), network.operator))
         .allSatisfy(user -> assertThat(user.get("/ice").code()).isEqualTo("not_invited"));
   }
 
-  private static void subscribe(TestUser user) {
+  private static void subscribe(HttpTestUser user) {
     String body = "{\"endpoint\":\"https://fcm.googleapis.com/" + user.address() + "\"}";
     assertThat(user.signed("POST", "/push", body).status()).isEqualTo(200);
   }
@@ -128,7 +128,7 @@ class AccessControlTest {
         String.format(Locale.ROOT, line, network.stranger().address(), System.currentTimeMillis()));
     PushOptions options = PushOptions.DEFAULT.withDirectory(other);
 
-    try (PrivateNode started = new PrivateNode(other.resolve("db"), options)) {
+    try (PrivateHttpNode started = new PrivateHttpNode(other.resolve("db"), options)) {
       await()
           .until(() -> started.node.meters.get("parley.push.subscriptions").gauge().value() == 0);
     }
@@ -138,7 +138,7 @@ class AccessControlTest {
 
   @Test
   void a_member_can_leave_the_network() {
-    TestUser ben = network.member();
+    HttpTestUser ben = network.member();
     List<Hash> heads = heads(ben, network.roster);
 
     Reply left =
@@ -168,7 +168,7 @@ class AccessControlTest {
 
   @Test
   void a_removed_node_takes_only_changes_of_the_roster_until_it_is_added_again() {
-    TestUser admin = network.admin;
+    HttpTestUser admin = network.admin;
     Chat chat = group(admin);
     Link link = network.link(Terms.NONE);
     Address node = network.node.key.address();
@@ -194,9 +194,9 @@ class AccessControlTest {
   @Test
   void a_node_without_its_roster_lets_nobody_in(@TempDir Path other) {
     StoreOptions store = StoreOptions.at(other).withNetwork(network.roster.id());
-    HttpOptions options = TestNode.options().withAccess(Access.PRIVATE);
-    try (TestNode empty = TestNode.withStore(store, options, OperatorOptions.NONE)) {
-      TestUser admin = new TestUser(empty, network.admin.key);
+    HttpOptions options = HttpTestNode.options().withAccess(Access.PRIVATE);
+    try (HttpTestNode empty = HttpTestNode.withStore(store, options, OperatorOptions.NONE)) {
+      HttpTestUser admin = new HttpTestUser(empty, network.admin.key);
 
       assertThat(admin.send(admin.address(), "note").code()).isEqualTo("unavailable");
       assertThat(admin.call("GET", "/health/ready", null, Map.of()).status()).isEqualTo(503);

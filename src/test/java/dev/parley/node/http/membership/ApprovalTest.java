@@ -1,18 +1,18 @@
 package dev.parley.node.http.membership;
 
 import static dev.parley.Wait.await;
-import static dev.parley.node.http.membership.PrivateNode.change;
-import static dev.parley.node.http.membership.PrivateNode.join;
-import static dev.parley.node.http.membership.PrivateNode.op;
-import static dev.parley.node.http.membership.PrivateNode.signed;
+import static dev.parley.node.http.membership.PrivateHttpNode.change;
+import static dev.parley.node.http.membership.PrivateHttpNode.join;
+import static dev.parley.node.http.membership.PrivateHttpNode.op;
+import static dev.parley.node.http.membership.PrivateHttpNode.signed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.crypto.Consent;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.Submission;
 import dev.parley.node.bus.WriterClient;
-import dev.parley.node.http.TestUser;
-import dev.parley.node.http.membership.PrivateNode.Link;
+import dev.parley.node.http.HttpTestUser;
+import dev.parley.node.http.membership.PrivateHttpNode.Link;
 import dev.parley.node.store.rows.RosterRows;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
@@ -35,14 +35,14 @@ import org.junit.jupiter.api.io.TempDir;
 class ApprovalTest {
 
   @TempDir private Path directory;
-  private PrivateNode network;
-  private TestUser ada;
-  private TestUser mara;
+  private PrivateHttpNode network;
+  private HttpTestUser ada;
+  private HttpTestUser mara;
   private Link poster;
 
   @BeforeEach
   void start() {
-    network = new PrivateNode(directory);
+    network = new PrivateHttpNode(directory);
     ada = network.admin;
     mara = network.stranger();
     poster = network.link(Terms.NONE.with(Term.APPROVAL));
@@ -54,7 +54,7 @@ class ApprovalTest {
     network.close();
   }
 
-  private static String refusal(TestUser user) {
+  private static String refusal(HttpTestUser user) {
     return user.now().get("/conversations").json().getString("reason");
   }
 
@@ -77,7 +77,8 @@ class ApprovalTest {
     JsonObject before = ada.now().get("/network").json();
     assertThat(before.getJsonArray("waiting")).containsExactly(mara.address().toString());
     assertThat(before.getInteger("people")).isEqualTo(1);
-    assertThat(PrivateNode.members(ada, network.roster)).doesNotContain(mara.address().toString());
+    assertThat(PrivateHttpNode.members(ada, network.roster))
+        .doesNotContain(mara.address().toString());
 
     change(ada, network.roster, OpType.ADD, mara.address(), Role.MEMBER, Terms.NONE);
 
@@ -104,14 +105,15 @@ class ApprovalTest {
 
   @Test
   void a_link_to_a_group_alone_does_not() {
-    Link link = PrivateNode.link(ada, PrivateNode.group(ada), network.stranger(), Terms.NONE);
+    Link link =
+        PrivateHttpNode.link(ada, PrivateHttpNode.group(ada), network.stranger(), Terms.NONE);
 
     assertThat(join(mara, link).json().getString("reason")).isEqualTo("waiting");
   }
 
   @Test
   void a_successor_is_no_way_around_the_approval() {
-    TestUser next = network.stranger();
+    HttpTestUser next = network.stranger();
     Hash join =
         Hash.parse(
             ada
@@ -148,7 +150,7 @@ class ApprovalTest {
     for (int i = 1; i < RosterRows.MAX_WAITING; i++) {
       assertThat(join(network.stranger(), poster).status()).isEqualTo(202);
     }
-    TestUser late = network.stranger();
+    HttpTestUser late = network.stranger();
     assertThat(join(late, poster).json().getString("reason")).isEqualTo("too_many_waiting");
 
     change(ada, network.roster, OpType.ADD, mara.address(), Role.MEMBER, Terms.NONE);
@@ -158,7 +160,7 @@ class ApprovalTest {
 
   @Test
   void a_member_cannot_end_the_link_although_he_can_compute_its_key() {
-    TestUser key = poster.key();
+    HttpTestUser key = poster.key();
     MemberOp end =
         op(
             key,
@@ -174,7 +176,7 @@ class ApprovalTest {
                 network.node.vertx(), Addresses.of(network.node.id), Submission.Source.DEVICE, 1)
             .reupload(network.member().address(), List.of(stamped)));
 
-    TestUser.Reply reply = join(network.stranger(), poster);
+    HttpTestUser.Reply reply = join(network.stranger(), poster);
 
     assertThat(reply.status()).as(reply.body()).isEqualTo(202);
   }

@@ -1,13 +1,13 @@
 package dev.parley.node.http.membership;
 
-import static dev.parley.node.http.membership.PrivateNode.heads;
-import static dev.parley.node.http.membership.PrivateNode.op;
-import static dev.parley.node.http.membership.PrivateNode.signed;
+import static dev.parley.node.http.membership.PrivateHttpNode.heads;
+import static dev.parley.node.http.membership.PrivateHttpNode.op;
+import static dev.parley.node.http.membership.PrivateHttpNode.signed;
 
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.http.HttpLoad;
-import dev.parley.node.http.TestNode;
-import dev.parley.node.http.TestUser;
+import dev.parley.node.http.HttpTestNode;
+import dev.parley.node.http.HttpTestUser;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -40,10 +40,10 @@ final class EntranceBenchmark {
     int rounds = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 40;
     int sends = arguments.length > 2 ? Integer.parseInt(arguments[2]) : 4_000;
     Path directory = Files.createTempDirectory("entrance");
-    try (PrivateNode network = new PrivateNode(directory.resolve("private"));
-        TestNode open =
-            TestNode.withStore(
-                directory.resolve("open"), TestNode.options().withAccess(Access.OPEN))) {
+    try (PrivateHttpNode network = new PrivateHttpNode(directory.resolve("private"));
+        HttpTestNode open =
+            HttpTestNode.withStore(
+                directory.resolve("open"), HttpTestNode.options().withAccess(Access.OPEN))) {
       List<SigningKey> keys = Stream.generate(SigningKey::random).limit(members).toList();
       fill(network, keys);
       List<Double> ofOpen = new ArrayList<>();
@@ -66,7 +66,7 @@ final class EntranceBenchmark {
     }
   }
 
-  private static void fill(PrivateNode network, List<SigningKey> keys) {
+  private static void fill(PrivateHttpNode network, List<SigningKey> keys) {
     List<Hash> prev = heads(network.admin, network.roster);
     List<SignedRecord> batch = new ArrayList<>();
     for (int i = 0; i < keys.size(); i++) {
@@ -89,12 +89,12 @@ final class EntranceBenchmark {
   }
 
   /** The CPU time of one send in microseconds. All members take turns. */
-  private static double measure(TestNode node, List<SigningKey> keys, int round, int sends) {
+  private static double measure(HttpTestNode node, List<SigningKey> keys, int round, int sends) {
     List<List<byte[]>> signed =
         Stream.<List<byte[]>>generate(ArrayList::new).limit(CONNECTIONS).toList();
     for (int i = 0; i < sends; i++) {
       int number = round * sends + i;
-      TestUser user = new TestUser(node, keys.get(number % keys.size()));
+      HttpTestUser user = new HttpTestUser(node, keys.get(number % keys.size()));
       Address peer = keys.get((number + 1) % keys.size()).address();
       signed.get(i % CONNECTIONS).add(HttpLoad.request(user, peer, number));
     }

@@ -1,12 +1,12 @@
 package dev.parley.node.http.membership;
 
 import static dev.parley.Wait.await;
-import static dev.parley.node.http.membership.PrivateNode.change;
+import static dev.parley.node.http.membership.PrivateHttpNode.change;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.bus.Addresses;
-import dev.parley.node.http.TestUser;
-import dev.parley.node.http.TestUser.Reply;
+import dev.parley.node.http.HttpTestUser;
+import dev.parley.node.http.HttpTestUser.Reply;
 import dev.parley.node.pool.Pool;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Role;
@@ -27,11 +27,11 @@ import org.junit.jupiter.api.io.TempDir;
 class GuestAttackTest {
 
   @TempDir private static Path directory;
-  private static PrivateNode network;
+  private static PrivateHttpNode network;
 
   @BeforeAll
   static void start() {
-    network = new PrivateNode(directory);
+    network = new PrivateHttpNode(directory);
   }
 
   @AfterAll
@@ -39,24 +39,24 @@ class GuestAttackTest {
     network.close();
   }
 
-  private final TestUser ben = network.member();
-  private final TestUser meeting = network.stranger();
-  private final TestUser device = network.stranger();
+  private final HttpTestUser ben = network.member();
+  private final HttpTestUser meeting = network.stranger();
+  private final HttpTestUser device = network.stranger();
 
-  private void open(TestUser key) {
+  private void open(HttpTestUser key) {
     assertThat(ben.signed("POST", "/guests", "{\"address\":\"" + key.address() + "\"}").status())
         .isEqualTo(200);
   }
 
-  private static Reply send(TestUser from, TestUser to, int type, int bytes) {
+  private static Reply send(HttpTestUser from, HttpTestUser to, int type, int bytes) {
     Message message =
         Message.dialog(to.address(), type, "", Bytes.of(new byte[bytes]), from.unsigned(++from.ts));
-    JsonObject body = new JsonObject(TestUser.control(type, new byte[bytes])).put("text", "");
+    JsonObject body = new JsonObject(HttpTestUser.control(type, new byte[bytes])).put("text", "");
     return from.post(
         "/dialogs/" + to.address() + "/messages", body.encode(), from.headers(message));
   }
 
-  private static JsonArray read(TestUser user, TestUser peer) {
+  private static JsonArray read(HttpTestUser user, HttpTestUser peer) {
     return user.get("/dialogs/" + peer.address() + "/messages").json().getJsonArray("messages");
   }
 
@@ -106,7 +106,7 @@ class GuestAttackTest {
 
   @Test
   void a_mailbox_for_a_member_or_a_removed_one_opens_none_of_their_dialogs() {
-    TestUser cem = network.member();
+    HttpTestUser cem = network.member();
     ben.send(cem.address(), "secret");
     open(cem);
 

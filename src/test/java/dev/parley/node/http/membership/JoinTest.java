@@ -1,23 +1,23 @@
 package dev.parley.node.http.membership;
 
-import static dev.parley.node.http.membership.PrivateNode.change;
-import static dev.parley.node.http.membership.PrivateNode.group;
-import static dev.parley.node.http.membership.PrivateNode.heads;
-import static dev.parley.node.http.membership.PrivateNode.join;
-import static dev.parley.node.http.membership.PrivateNode.joinBody;
-import static dev.parley.node.http.membership.PrivateNode.link;
-import static dev.parley.node.http.membership.PrivateNode.members;
-import static dev.parley.node.http.membership.PrivateNode.op;
+import static dev.parley.node.http.membership.PrivateHttpNode.change;
+import static dev.parley.node.http.membership.PrivateHttpNode.group;
+import static dev.parley.node.http.membership.PrivateHttpNode.heads;
+import static dev.parley.node.http.membership.PrivateHttpNode.join;
+import static dev.parley.node.http.membership.PrivateHttpNode.joinBody;
+import static dev.parley.node.http.membership.PrivateHttpNode.link;
+import static dev.parley.node.http.membership.PrivateHttpNode.members;
+import static dev.parley.node.http.membership.PrivateHttpNode.op;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.confirm.ConfirmRequest;
 import dev.parley.node.bus.confirm.ConfirmResult;
-import dev.parley.node.http.TestNode;
-import dev.parley.node.http.TestUser;
-import dev.parley.node.http.TestUser.Reply;
-import dev.parley.node.http.membership.PrivateNode.Chat;
-import dev.parley.node.http.membership.PrivateNode.Link;
+import dev.parley.node.http.HttpTestNode;
+import dev.parley.node.http.HttpTestUser;
+import dev.parley.node.http.HttpTestUser.Reply;
+import dev.parley.node.http.membership.PrivateHttpNode.Chat;
+import dev.parley.node.http.membership.PrivateHttpNode.Link;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
@@ -48,11 +48,11 @@ import org.junit.jupiter.api.io.TempDir;
 class JoinTest {
 
   @TempDir private static Path directory;
-  private static PrivateNode network;
+  private static PrivateHttpNode network;
 
   @BeforeAll
   static void start() {
-    network = new PrivateNode(directory);
+    network = new PrivateHttpNode(directory);
   }
 
   @AfterAll
@@ -62,8 +62,8 @@ class JoinTest {
 
   private static final Terms ONCE = Terms.NONE.with(Term.USES, 1);
 
-  private final TestUser admin = network.admin;
-  private final TestUser mara = network.stranger();
+  private final HttpTestUser admin = network.admin;
+  private final HttpTestUser mara = network.stranger();
 
   /** The adds of one link in the roster and in a group. */
   private Link[] groupLink(Chat chat, Terms terms) {
@@ -95,7 +95,7 @@ class JoinTest {
     Link[] link = groupLink(chat, Terms.NONE);
 
     JsonObject offer = look(link[1]).json();
-    assertThat(offer.getJsonObject("network").getString("title")).isEqualTo(PrivateNode.NAME);
+    assertThat(offer.getJsonObject("network").getString("title")).isEqualTo(PrivateHttpNode.NAME);
     assertThat(offer.getJsonObject("group").getString("op_id")).isEqualTo(link[1].add().toHex());
     assertThat(offer.getJsonObject("inviter").getJsonObject("identity").getString("blob"))
         .isEqualTo("AQ==");
@@ -268,7 +268,7 @@ class JoinTest {
     List<Runnable> joins = new ArrayList<>();
     List<Integer> statuses = new CopyOnWriteArrayList<>();
     for (int i = 0; i < 110; i++) {
-      TestUser newcomer = network.stranger();
+      HttpTestUser newcomer = network.stranger();
       String body = joinBody(newcomer, link);
       joins.add(() -> statuses.add(newcomer.signed("POST", "/join", body).status()));
     }
@@ -284,20 +284,21 @@ class JoinTest {
 
   @Test
   void a_node_that_is_not_private_has_links_to_groups_and_no_network(@TempDir Path other) {
-    try (TestNode local = TestNode.withStore(other)) {
-      TestUser ada = new TestUser(local);
-      Link link = link(ada, group(ada), new TestUser(local), ONCE);
+    try (HttpTestNode local = HttpTestNode.withStore(other)) {
+      HttpTestUser ada = new HttpTestUser(local);
+      Link link = link(ada, group(ada), new HttpTestUser(local), ONCE);
 
       assertThat(look(link).json().getJsonObject("network")).isNull();
-      assertThat(join(new TestUser(local), link).status()).isEqualTo(202);
-      assertThat(join(new TestUser(local), link).json().getString("reason")).isEqualTo("used_up");
+      assertThat(join(new HttpTestUser(local), link).status()).isEqualTo(202);
+      assertThat(join(new HttpTestUser(local), link).json().getString("reason"))
+          .isEqualTo("used_up");
       assertThat(ada.get("/network").status()).isEqualTo(404);
     }
   }
 
   @Test
   void a_live_link_tells_whether_the_identity_of_a_member_has_a_suffix() {
-    TestUser ben = network.member();
+    HttpTestUser ben = network.member();
     Link link = network.link(ONCE);
     String path = "/invitation?identity_suffix=";
     String suffix = "ab".repeat(32);
@@ -309,7 +310,7 @@ class JoinTest {
     assertThat(link.key().get(path + "ab").field()).isEqualTo("identity_suffix");
     network.remove(ben);
     assertThat(link.key().get(path + suffix).json().getBoolean("suffix_found")).isFalse();
-    PrivateNode.join(mara, link);
+    PrivateHttpNode.join(mara, link);
     assertThat(link.key().get(path + suffix).code()).isEqualTo("invitation_ended");
   }
 }

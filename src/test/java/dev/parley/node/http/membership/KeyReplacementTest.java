@@ -1,15 +1,15 @@
 package dev.parley.node.http.membership;
 
 import static dev.parley.Wait.await;
-import static dev.parley.node.http.membership.PrivateNode.awaitRefusal;
-import static dev.parley.node.http.membership.PrivateNode.join;
-import static dev.parley.node.http.membership.PrivateNode.signed;
+import static dev.parley.node.http.membership.PrivateHttpNode.awaitRefusal;
+import static dev.parley.node.http.membership.PrivateHttpNode.join;
+import static dev.parley.node.http.membership.PrivateHttpNode.signed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.crypto.Consent;
+import dev.parley.node.http.HttpTestUser;
+import dev.parley.node.http.HttpTestUser.Reply;
 import dev.parley.node.http.TestStream;
-import dev.parley.node.http.TestUser;
-import dev.parley.node.http.TestUser.Reply;
 import dev.parley.node.push.PushOptions;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
@@ -33,13 +33,13 @@ import org.junit.jupiter.api.io.TempDir;
 class KeyReplacementTest {
 
   @TempDir private Path directory;
-  private PrivateNode network;
-  private TestUser dora;
+  private PrivateHttpNode network;
+  private HttpTestUser dora;
 
   @BeforeEach
   void start() {
     PushOptions push = PushOptions.DEFAULT.withDirectory(directory);
-    network = new PrivateNode(directory.resolve("db"), push);
+    network = new PrivateHttpNode(directory.resolve("db"), push);
     dora = network.member();
   }
 
@@ -48,11 +48,12 @@ class KeyReplacementTest {
     network.close();
   }
 
-  private Hash change(OpType type, TestUser target, Role role, Terms terms) {
-    return PrivateNode.change(network.admin, network.roster, type, target.address(), role, terms);
+  private Hash change(OpType type, HttpTestUser target, Role role, Terms terms) {
+    return PrivateHttpNode.change(
+        network.admin, network.roster, type, target.address(), role, terms);
   }
 
-  private static int status(TestUser user) {
+  private static int status(HttpTestUser user) {
     return user.now().get("/conversations").status();
   }
 
@@ -62,7 +63,7 @@ class KeyReplacementTest {
     try (TestStream stream = TestStream.open(dora, null)) {
       assertThat(stream.next().kind()).isEqualTo("ready");
 
-      TestUser next = network.changeKey(dora);
+      HttpTestUser next = network.changeKey(dora);
 
       assertThat(status(next)).isEqualTo(200);
       assertThat(dora.send(network.admin.address(), "hello").code()).isEqualTo("not_invited");
@@ -74,7 +75,7 @@ class KeyReplacementTest {
 
   @Test
   void the_list_has_two_leaves_of_a_key_at_most_and_comes_in_pages() {
-    TestUser ben = network.member();
+    HttpTestUser ben = network.member();
     List<MemberOp> leaves =
         Stream.generate(() -> signed(dora, network.leave(dora, network.stranger())))
             .limit(3)
@@ -93,18 +94,18 @@ class KeyReplacementTest {
 
   @Test
   void only_a_key_that_is_out_can_be_replaced_and_an_admin_can_add_it_again() {
-    Function<TestUser, Reply> replace =
+    Function<HttpTestUser, Reply> replace =
         old ->
             network.send(
                 network.admin,
-                PrivateNode.op(
+                PrivateHttpNode.op(
                     network.admin,
                     network.roster,
                     OpType.ADD,
                     network.stranger().address(),
                     Role.INVITATION,
                     Terms.NONE.with(Term.REPLACES, old.address()),
-                    PrivateNode.heads(network.admin, network.roster)));
+                    PrivateHttpNode.heads(network.admin, network.roster)));
     assertThat(replace.apply(dora).code()).isEqualTo("exists");
     assertThat(replace.apply(network.stranger()).code()).isEqualTo("not_found");
     network.remove(dora);
@@ -119,9 +120,9 @@ class KeyReplacementTest {
 
   @Test
   void a_lock_out_admits_nobody_and_the_named_key_joins_only_by_a_link_that_replaces_the_old_one() {
-    TestUser ben = network.member();
+    HttpTestUser ben = network.member();
     network.lockOut(ben);
-    TestUser next = network.lockOut(dora);
+    HttpTestUser next = network.lockOut(dora);
 
     assertThat(status(next)).isEqualTo(403);
     assertThat(join(next, network.link(Terms.NONE)).json().getString("reason"))
@@ -133,8 +134,8 @@ class KeyReplacementTest {
 
   @Test
   void a_join_by_a_replacement_link_needs_the_consent_and_no_other_term() {
-    TestUser next = network.lockOut(dora);
-    PrivateNode.Link link = network.linkReplacing(dora);
+    HttpTestUser next = network.lockOut(dora);
+    PrivateHttpNode.Link link = network.linkReplacing(dora);
     Hash roster = network.roster.id();
 
     for (Terms wrong :
@@ -150,7 +151,7 @@ class KeyReplacementTest {
 
   @Test
   void a_successor_can_lock_itself_out_at_once_and_may_name_any_key() {
-    TestUser next = network.changeKey(dora);
+    HttpTestUser next = network.changeKey(dora);
 
     assertThat(network.send(next, network.leave(next, network.member())).status()).isEqualTo(202);
 
@@ -159,7 +160,7 @@ class KeyReplacementTest {
 
   @Test
   void an_admin_can_replace_her_own_key_while_it_is_in() {
-    TestUser next = network.stranger();
+    HttpTestUser next = network.stranger();
 
     network.replace(network.admin, next);
 

@@ -1,10 +1,10 @@
 package dev.parley.node.http.membership;
 
 import static dev.parley.Wait.await;
-import static dev.parley.node.http.membership.PrivateNode.change;
-import static dev.parley.node.http.membership.PrivateNode.join;
-import static dev.parley.node.http.membership.PrivateNode.op;
-import static dev.parley.node.http.membership.PrivateNode.signed;
+import static dev.parley.node.http.membership.PrivateHttpNode.change;
+import static dev.parley.node.http.membership.PrivateHttpNode.join;
+import static dev.parley.node.http.membership.PrivateHttpNode.op;
+import static dev.parley.node.http.membership.PrivateHttpNode.signed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.crypto.ListedGroupOps;
@@ -17,11 +17,11 @@ import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.Submission;
 import dev.parley.node.bus.WriterClient;
-import dev.parley.node.http.TestNode;
-import dev.parley.node.http.TestUser;
-import dev.parley.node.http.TestUser.Reply;
-import dev.parley.node.http.membership.PrivateNode.Chat;
-import dev.parley.node.http.membership.PrivateNode.Link;
+import dev.parley.node.http.HttpTestNode;
+import dev.parley.node.http.HttpTestUser;
+import dev.parley.node.http.HttpTestUser.Reply;
+import dev.parley.node.http.membership.PrivateHttpNode.Chat;
+import dev.parley.node.http.membership.PrivateHttpNode.Link;
 import dev.parley.node.membership.LocalNode;
 import dev.parley.node.membership.Upkeep;
 import dev.parley.protocol.Address;
@@ -59,17 +59,17 @@ import org.junit.jupiter.api.io.TempDir;
 class ListedGroupsTest {
 
   @TempDir private static Path directory;
-  private static PrivateNode network;
+  private static PrivateHttpNode network;
   private static String upkeep;
 
   @BeforeAll
   static void start() {
-    network = new PrivateNode(directory);
+    network = new PrivateHttpNode(directory);
     startUpkeep();
   }
 
   private static void startUpkeep() {
-    TestNode node = network.node;
+    HttpTestNode node = network.node;
 
     upkeep =
         await(
@@ -86,12 +86,12 @@ class ListedGroupsTest {
     network.close();
   }
 
-  private final TestUser ada = network.admin;
-  private final TestUser ben = network.member();
-  private final TestUser mara = network.member();
+  private final HttpTestUser ada = network.admin;
+  private final HttpTestUser ben = network.member();
+  private final HttpTestUser mara = network.member();
   private final Chat juniors = created(ben, "Juniors");
 
-  private static Reply create(TestUser founder, String kind, String title, String nonce) {
+  private static Reply create(HttpTestUser founder, String kind, String title, String nonce) {
     JsonObject body = new JsonObject().put("kind", kind).put("title", title).put("nonce", nonce);
     return founder.now().signed("POST", "/network/groups", body.encode());
   }
@@ -100,13 +100,13 @@ class ListedGroupsTest {
     return UUID.randomUUID().toString().replace("-", "");
   }
 
-  private static Chat created(TestUser founder, String title) {
+  private static Chat created(HttpTestUser founder, String title) {
     Reply reply = create(founder, "group", title, nonce());
     assertThat(reply.status()).as(reply.body()).isEqualTo(200);
     return new Chat(Hash.parse(reply.json().getString("chat_id")), ChatKind.GROUP);
   }
 
-  private static List<JsonObject> listed(TestUser reader, int limit) {
+  private static List<JsonObject> listed(HttpTestUser reader, int limit) {
     List<JsonObject> all = new ArrayList<>();
     for (String after = ""; after != null; ) {
       JsonObject page = reader.now().get("/network/groups?limit=" + limit + after).json();
@@ -116,27 +116,27 @@ class ListedGroupsTest {
     return all;
   }
 
-  private JsonObject entry(TestUser reader) {
+  private JsonObject entry(HttpTestUser reader) {
     return listed(reader, 500).stream()
         .filter(one -> one.getString("chat_id").equals(juniors.id().toHex()))
         .findAny()
         .orElse(null);
   }
 
-  private String state(TestUser reader) {
+  private String state(HttpTestUser reader) {
     return entry(reader).getString("state");
   }
 
-  private Reply tryToEnter(TestUser user) {
+  private Reply tryToEnter(HttpTestUser user) {
     return user.now().signed("POST", "/network/groups/" + juniors.id() + "/join", "{}");
   }
 
-  private void enter(TestUser user) {
+  private void enter(HttpTestUser user) {
     Reply reply = tryToEnter(user);
     assertThat(reply.status()).as(reply.body()).isEqualTo(202);
   }
 
-  private void remove(TestUser author, TestUser user) {
+  private void remove(HttpTestUser author, HttpTestUser user) {
     change(author, juniors, OpType.REMOVE, user.address(), Role.MEMBER, Terms.NONE);
   }
 
@@ -152,7 +152,7 @@ class ListedGroupsTest {
   }
 
   /** Null for a non-member. */
-  private Role roleOf(TestUser user) {
+  private Role roleOf(HttpTestUser user) {
     return members().members().stream()
         .filter(one -> one.address().equals(user.address()))
         .map(MembersPage.Member::role)
@@ -160,7 +160,7 @@ class ListedGroupsTest {
         .orElse(null);
   }
 
-  private void awaitRole(TestUser user, Role role) {
+  private void awaitRole(HttpTestUser user, Role role) {
     await().until(() -> roleOf(user) == role);
   }
 
@@ -168,11 +168,12 @@ class ListedGroupsTest {
     Hash add =
         ask(reader -> reader.listedGroup(new Query.ListedGroupOf(ada.address(), juniors.id())))
             .link();
-    return new Link(new TestUser(network.node, ListedGroupOps.linkKey(juniors.id())), juniors, add);
+    return new Link(
+        new HttpTestUser(network.node, ListedGroupOps.linkKey(juniors.id())), juniors, add);
   }
 
   /** A join that no node has checked. */
-  private void smuggle(TestUser user) {
+  private void smuggle(HttpTestUser user) {
     Link link = openLink();
     network.receive(
         List.of(
@@ -188,15 +189,15 @@ class ListedGroupsTest {
                     List.of(link.add())))));
   }
 
-  private void undo(TestUser author, Address target, Role role, List<Hash> prev) {
+  private void undo(HttpTestUser author, Address target, Role role, List<Hash> prev) {
     MemberOp op = op(author, juniors, OpType.REMOVE, target, role, Terms.NONE, prev);
     String body = new JsonObject().put("ops", List.of(author.json(op))).put("undo", true).encode();
     Reply reply = author.now().signed("POST", "/groups/" + juniors.id() + "/ops", body);
     assertThat(reply.status()).as(reply.body()).isEqualTo(202);
   }
 
-  private List<Hash> ownAdds(TestUser admin) {
-    return PrivateNode.hashes(
+  private List<Hash> ownAdds(HttpTestUser admin) {
+    return PrivateHttpNode.hashes(
         admin
             .now()
             .get("/groups/" + juniors.id() + "/invitations")
@@ -204,7 +205,7 @@ class ListedGroupsTest {
             .getJsonArray("own_adds"));
   }
 
-  private void endLinkWithUndo(TestUser admin) {
+  private void endLinkWithUndo(HttpTestUser admin) {
     Link link = openLink();
     undo(
         admin,
@@ -214,9 +215,9 @@ class ListedGroupsTest {
   }
 
   /** An admin removes a key, and its owner comes back with a new one. */
-  private TestUser replace(TestUser old) {
+  private HttpTestUser replace(HttpTestUser old) {
     network.remove(old);
-    TestUser next = network.stranger();
+    HttpTestUser next = network.stranger();
     network.replace(old, next);
     return next;
   }
@@ -251,7 +252,7 @@ class ListedGroupsTest {
 
   @Test
   void the_list_has_pages_and_no_closed_group() {
-    Chat closed = PrivateNode.group(ben);
+    Chat closed = PrivateHttpNode.group(ben);
     change(ben, closed, OpType.ADD, network.node.key.address(), Role.ADMIN, Terms.NONE);
     created(ben, "Seniors");
 
@@ -348,7 +349,7 @@ class ListedGroupsTest {
     assertThat(state(ada)).isEqualTo("open");
   }
 
-  private Reply joinFor(TestUser caller, Object user) {
+  private Reply joinFor(HttpTestUser caller, Object user) {
     return caller
         .now()
         .signed(
@@ -412,7 +413,7 @@ class ListedGroupsTest {
 
   @Test
   void a_replaced_founder_manages_her_group_again() {
-    TestUser next = replace(ben);
+    HttpTestUser next = replace(ben);
     awaitRole(ben, null);
     assertThat(state(next)).isEqualTo("due");
 
@@ -424,7 +425,7 @@ class ListedGroupsTest {
   @Test
   void a_successor_is_due_where_the_old_key_was_and_had_not_left() {
     enter(mara);
-    TestUser next = network.changeKey(mara);
+    HttpTestUser next = network.changeKey(mara);
     assertThat(state(next)).isEqualTo("due");
     awaitRole(mara, null);
     enter(next);
@@ -454,7 +455,7 @@ class ListedGroupsTest {
     awaitRole(mara, null);
     assertThat(state(mara)).isEqualTo("banned");
 
-    TestUser next = network.changeKey(mara);
+    HttpTestUser next = network.changeKey(mara);
     assertThat(tryToEnter(next).json().getString("reason")).isEqualTo("removed");
     smuggle(next);
     awaitRole(next, null);
@@ -473,7 +474,7 @@ class ListedGroupsTest {
   @Test
   void the_key_of_the_open_link_is_of_no_use_to_clients() {
     Link link = openLink();
-    TestUser key = link.key();
+    HttpTestUser key = link.key();
     assertThat(key.now().get("/invitation?group=" + juniors.id()).code()).isEqualTo("not_invited");
     assertThat(join(mara, link).code()).isEqualTo("not_invited");
 
@@ -592,7 +593,7 @@ class ListedGroupsTest {
     network.remove(ben);
     awaitRole(ben, null);
 
-    TestUser accomplice = network.member();
+    HttpTestUser accomplice = network.member();
     network.receive(
         List.of(
             signed(
@@ -619,7 +620,7 @@ class ListedGroupsTest {
   }
 
   /** A join by the open link, whose key anybody can compute. */
-  private MemberOp forgedJoin(Link link, TestUser user) {
+  private MemberOp forgedJoin(Link link, HttpTestUser user) {
     return signed(
         link.key(),
         op(
@@ -636,7 +637,7 @@ class ListedGroupsTest {
     return op.withHlc(Hlc.of(System.currentTimeMillis() - agoMs, 0));
   }
 
-  private static void reupload(TestUser caller, List<MemberOp> ops) {
+  private static void reupload(HttpTestUser caller, List<MemberOp> ops) {
     await(
         new WriterClient(
                 network.node.vertx(), Addresses.of(network.node.id), Submission.Source.DEVICE, 1)
@@ -657,7 +658,7 @@ class ListedGroupsTest {
 
   @Test
   void an_admin_cannot_close_the_group_by_making_the_key_of_the_open_link_an_admin() {
-    TestUser key = openLink().key();
+    HttpTestUser key = openLink().key();
     change(ben, juniors, OpType.ADD, key.address(), Role.ADMIN, Terms.NONE);
 
     enter(ada);
@@ -706,7 +707,7 @@ class ListedGroupsTest {
   void a_member_cannot_put_others_into_a_group_with_the_key_of_the_open_link() {
     Link link = openLink();
     network.send(mara, network.leave(mara, link.key()));
-    TestUser victim = network.member();
+    HttpTestUser victim = network.member();
 
     network.send(link.key(), forgedJoin(link, victim));
 
@@ -761,7 +762,7 @@ class ListedGroupsTest {
     change(ada, juniors, OpType.ADD, ben.address(), Role.MEMBER, Terms.NONE);
     await().until(() -> ben.now().get("/conversations").status() == 200);
 
-    TestUser next = network.changeKey(ben);
+    HttpTestUser next = network.changeKey(ben);
     enter(next);
     awaitUpkeep();
 
@@ -770,7 +771,7 @@ class ListedGroupsTest {
 
   @Test
   void a_successor_is_an_admin_only_while_it_is_the_next_key() {
-    TestUser next = network.changeKey(ben);
+    HttpTestUser next = network.changeKey(ben);
     enter(next);
     awaitRole(next, Role.ADMIN);
 
@@ -785,7 +786,7 @@ class ListedGroupsTest {
     awaitRole(ada, Role.ADMIN);
     List<Hash> before = members().heads();
     change(ben, juniors, OpType.ADD, mara.address(), Role.ADMIN, Terms.NONE);
-    TestUser next = network.changeKey(mara);
+    HttpTestUser next = network.changeKey(mara);
     enter(next);
     awaitRole(next, Role.ADMIN);
 

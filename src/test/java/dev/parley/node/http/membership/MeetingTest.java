@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.NeedsLinux;
 import dev.parley.node.http.HttpOptions;
+import dev.parley.node.http.HttpTestNode;
+import dev.parley.node.http.HttpTestUser;
 import dev.parley.node.http.RawConnection;
-import dev.parley.node.http.TestNode;
 import dev.parley.node.http.TestStream;
-import dev.parley.node.http.TestUser;
 import dev.parley.node.http.server.HttpLimits;
 import dev.parley.node.http.tls.TestTls;
 import dev.parley.protocol.Address;
@@ -42,14 +42,14 @@ class MeetingTest {
   @TempDir Path directory;
 
   /** A person with a browser, which has connections of its own. */
-  private record Person(TestUser user, HttpClient browser) {}
+  private record Person(HttpTestUser user, HttpClient browser) {}
 
-  private PrivateNode start(int connections) {
+  private PrivateHttpNode start(int connections) {
     Duration never = Duration.ofHours(1);
     HttpOptions usual = HttpOptions.defaults();
     HttpLimits limits = usual.limits().withConnections(connections, 1_000).withTimes(never, never);
-    PrivateNode club =
-        new PrivateNode(
+    PrivateHttpNode club =
+        new PrivateHttpNode(
             directory,
             TestTls.options().withLimits(limits).withRates(usual.perAddress(), usual.perIp()));
     club.node.certificates().set(TestTls.FIRST);
@@ -59,9 +59,9 @@ class MeetingTest {
   @ParameterizedTest
   @EnumSource(HttpClient.Version.class)
   void two_hundred_people_load_the_page_join_and_chat(HttpClient.Version version) throws Exception {
-    try (PrivateNode club = start(CONNECTIONS)) {
-      TestNode node = club.node;
-      PrivateNode.Link link = club.link(Terms.NONE);
+    try (PrivateHttpNode club = start(CONNECTIONS)) {
+      HttpTestNode node = club.node;
+      PrivateHttpNode.Link link = club.link(Terms.NONE);
       String url = "https://127.0.0.1:" + node.httpsPort();
       HttpClient.Builder browsers =
           HttpClient.newBuilder().sslContext(TestTls.context()).version(version);
@@ -78,7 +78,7 @@ class MeetingTest {
       List<Stream<String>> events = new ArrayList<>();
       for (Person person : people) {
         node.servedAt(url, person.browser);
-        assertThat(PrivateNode.join(person.user, link).status()).isEqualTo(202);
+        assertThat(PrivateHttpNode.join(person.user, link).status()).isEqualTo(202);
         events.add(listen(url, person));
       }
       for (int i = 0; i < PEOPLE; i++) {
@@ -101,8 +101,8 @@ class MeetingTest {
 
   @Test
   void strangers_have_a_fifth_of_the_connections_and_displace_no_member() {
-    try (PrivateNode club = start(50)) {
-      TestUser ada = club.member();
+    try (PrivateHttpNode club = start(50)) {
+      HttpTestUser ada = club.member();
       List<RawConnection> ofAda = open(club.node, ada, 20);
 
       List<RawConnection> ofStranger = open(club.node, club.stranger().claiming(ada.address()), 11);
@@ -115,7 +115,7 @@ class MeetingTest {
 
   @Test
   void further_connections_of_a_member_count_for_the_ip_address() {
-    try (PrivateNode club = start(100)) {
+    try (PrivateHttpNode club = start(100)) {
       List<RawConnection> ofMallory = open(club.node, club.member(), 64 + 20 + 1);
 
       assertThat(ofMallory.get(64).readAnswer()).isEmpty();
@@ -126,8 +126,8 @@ class MeetingTest {
   @Test
   @NeedsLinux
   void busy_connections_from_many_addresses_do_not_keep_a_member_out() throws Exception {
-    try (PrivateNode club = start(50)) {
-      TestUser ada = club.member();
+    try (PrivateHttpNode club = start(50)) {
+      HttpTestUser ada = club.member();
       List<RawConnection> busy = new ArrayList<>();
       for (int i = 0; i < 50; i++) {
         InetAddress from = InetAddress.getByName("127.0.0." + (2 + i % 5));
@@ -158,7 +158,7 @@ class MeetingTest {
   }
 
   /** Connections that are idle after one request. */
-  private static List<RawConnection> open(TestNode node, TestUser user, int count) {
+  private static List<RawConnection> open(HttpTestNode node, HttpTestUser user, int count) {
     List<RawConnection> all = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       all.add(new RawConnection(node.port()));
@@ -167,13 +167,13 @@ class MeetingTest {
     return all;
   }
 
-  private static String ask(RawConnection connection, TestUser user) {
+  private static String ask(RawConnection connection, HttpTestUser user) {
     return connection
         .write(TestStream.request(user.now(), "/conversations", Map.of()))
         .readAnswer();
   }
 
-  private static double connections(TestNode node) {
+  private static double connections(HttpTestNode node) {
     return node.meters.get("parley.http.connections").gauge().value();
   }
 }

@@ -2,7 +2,7 @@ package dev.parley.node.http.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.http.TestUser;
+import dev.parley.node.http.HttpTestUser;
 import dev.parley.protocol.records.Identity;
 import dev.parley.protocol.records.NodeIdentity;
 import dev.parley.protocol.records.Signed;
@@ -19,11 +19,11 @@ import org.junit.jupiter.api.io.TempDir;
 class NetworkApiTest {
 
   @TempDir private static Path directory;
-  private static PrivateNode network;
+  private static PrivateHttpNode network;
 
   @BeforeAll
   static void start() {
-    network = new PrivateNode(directory);
+    network = new PrivateHttpNode(directory);
   }
 
   @AfterAll
@@ -31,14 +31,14 @@ class NetworkApiTest {
     network.close();
   }
 
-  private final TestUser ben = network.member();
+  private final HttpTestUser ben = network.member();
 
   @Test
   void describes_the_network_the_caller_and_the_nodes() {
     NodeIdentity said =
         new NodeIdentity(
             "Boathouse", "https://club.example", List.of("/dns4/club.example/tcp/4001"));
-    TestUser node = new TestUser(network.node, network.node.key);
+    HttpTestUser node = new HttpTestUser(network.node, network.node.key);
     Identity unsigned = Identity.of(said.encode(), node.unsigned(node.ts));
     Signed signed =
         new Signed(

@@ -3,10 +3,10 @@ package dev.parley.node.http.membership;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.node.Parley;
 import dev.parley.node.TestNetwork;
-import dev.parley.node.http.TestUser;
+import dev.parley.node.http.HttpTestUser;
 import io.vertx.core.Vertx;
 import java.net.http.HttpRequest;
 import java.nio.file.Path;
@@ -27,7 +27,8 @@ class NodeOriginsTest {
             directory,
             options ->
                 options.withHttp(
-                    Copy.with(options.http(), "corsOrigins", List.of("https://a.example"))))) {
+                    OptionsEditor.with(
+                        options.http(), "corsOrigins", List.of("https://a.example"))))) {
       String second = TestNetwork.url(network.addNode("second")).toString();
 
       await().until(() -> second.equals(allowed(network.first(), second)));
@@ -39,7 +40,7 @@ class NodeOriginsTest {
 
   private static String allowed(Parley node, String origin) {
     HttpRequest.Builder request = HttpRequest.newBuilder(TestNetwork.url(node).resolve("/node"));
-    return TestUser.exchange(request.header("Origin", origin).build())
+    return HttpTestUser.exchange(request.header("Origin", origin).build())
         .header("access-control-allow-origin");
   }
 }

@@ -2,8 +2,8 @@ package dev.parley.node.http.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.http.TestUser;
-import dev.parley.node.http.TestUser.Reply;
+import dev.parley.node.http.HttpTestUser;
+import dev.parley.node.http.HttpTestUser.Reply;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -19,11 +19,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class RecoveryApiTest {
   @TempDir private static Path directory;
-  private static PrivateNode network;
+  private static PrivateHttpNode network;
 
   @BeforeAll
   static void start() {
-    network = new PrivateNode(directory);
+    network = new PrivateHttpNode(directory);
   }
 
   @AfterAll
@@ -31,7 +31,7 @@ class RecoveryApiTest {
     network.close();
   }
 
-  private static String tokenOf(TestUser user) {
+  private static String tokenOf(HttpTestUser user) {
     byte[] bytes =
         user.key
             .sign(1, "parley/recovery-token/1".getBytes(StandardCharsets.US_ASCII))
@@ -49,7 +49,7 @@ class RecoveryApiTest {
 
   @Test
   void a_token_gives_the_identity_of_its_signer() {
-    TestUser ben = network.member();
+    HttpTestUser ben = network.member();
     assertThat(recover(tokenOf(ben)).code()).isEqualTo("not_found");
     ben.publish(new byte[10]);
     assertThat(recover(tokenOf(ben)).body())
@@ -58,12 +58,12 @@ class RecoveryApiTest {
 
   @Test
   void the_token_of_a_key_that_is_out_is_refused_with_the_reason() {
-    TestUser removed = network.member();
-    TestUser replaced = network.member();
+    HttpTestUser removed = network.member();
+    HttpTestUser replaced = network.member();
     network.remove(removed);
     network.changeKey(replaced);
-    PrivateNode.awaitRefusal(removed);
-    PrivateNode.awaitRefusal(replaced);
+    PrivateHttpNode.awaitRefusal(removed);
+    PrivateHttpNode.awaitRefusal(replaced);
 
     assertThat(recover(tokenOf(removed)).json().getString("reason")).isEqualTo("removed");
     assertThat(recover(tokenOf(replaced)).json().getString("reason")).isEqualTo("replaced");

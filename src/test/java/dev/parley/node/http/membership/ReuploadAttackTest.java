@@ -1,20 +1,20 @@
 package dev.parley.node.http.membership;
 
 import static dev.parley.Wait.await;
-import static dev.parley.node.http.membership.PrivateNode.change;
-import static dev.parley.node.http.membership.PrivateNode.heads;
-import static dev.parley.node.http.membership.PrivateNode.members;
+import static dev.parley.node.http.membership.PrivateHttpNode.change;
+import static dev.parley.node.http.membership.PrivateHttpNode.heads;
+import static dev.parley.node.http.membership.PrivateHttpNode.members;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Wait;
 import dev.parley.node.http.HandedBack;
-import dev.parley.node.http.TestNode;
-import dev.parley.node.http.TestUser;
-import dev.parley.node.http.TestUser.Reply;
-import dev.parley.node.http.membership.PrivateNode.Chat;
-import dev.parley.node.http.membership.PrivateNode.Link;
+import dev.parley.node.http.HttpTestNode;
+import dev.parley.node.http.HttpTestUser;
+import dev.parley.node.http.HttpTestUser.Reply;
+import dev.parley.node.http.membership.PrivateHttpNode.Chat;
+import dev.parley.node.http.membership.PrivateHttpNode.Link;
 import dev.parley.node.http.server.RateLimit;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -47,11 +47,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** Handing back gives Mallory, a member of Ada's group, nothing but a late message of her own. */
 class ReuploadAttackTest {
 
-  private static PrivateNode network;
+  private static PrivateHttpNode network;
 
-  private final TestUser ada = network.member();
-  private final TestUser mallory = network.member();
-  private final Chat group = PrivateNode.group(ada);
+  private final HttpTestUser ada = network.member();
+  private final HttpTestUser mallory = network.member();
+  private final Chat group = PrivateHttpNode.group(ada);
   private final Hash malloryAdded =
       change(ada, group, OpType.ADD, mallory.address(), Role.MEMBER, Terms.NONE);
 
@@ -60,7 +60,7 @@ class ReuploadAttackTest {
 
   @BeforeAll
   static void start(@TempDir Path directory) {
-    network = new PrivateNode(directory);
+    network = new PrivateHttpNode(directory);
   }
 
   @AfterAll
@@ -68,24 +68,24 @@ class ReuploadAttackTest {
     network.close();
   }
 
-  private <R extends SignedRecord> R sign(TestUser author, Function<Signed, R> make) {
+  private <R extends SignedRecord> R sign(HttpTestUser author, Function<Signed, R> make) {
     long hlc = Hlc.of(++ts, 0);
-    R unsigned = make.apply(new Signed(author.address(), ts, Records.node(1), 1, null, hlc));
+    R unsigned = make.apply(new Signed(author.address(), ts, RecordFactory.node(1), 1, null, hlc));
     return make.apply(
         new Signed(
             author.address(),
             ts,
-            Records.node(1),
+            RecordFactory.node(1),
             1,
             author.key.sign(1, SigningString.ofRecord(unsigned)),
             hlc));
   }
 
   private MemberOp op(
-      TestUser author,
+      HttpTestUser author,
       Chat chat,
       OpType type,
-      TestUser target,
+      HttpTestUser target,
       Role role,
       Terms terms,
       List<Hash> prev) {
@@ -106,52 +106,52 @@ class ReuploadAttackTest {
                 signed));
   }
 
-  private MemberOp add(TestUser author, Chat chat, TestUser target, Hash... prev) {
+  private MemberOp add(HttpTestUser author, Chat chat, HttpTestUser target, Hash... prev) {
     return op(author, chat, OpType.ADD, target, Role.MEMBER, Terms.NONE, List.of(prev));
   }
 
-  private MemberOp remove(TestUser author, TestUser target, Hash... prev) {
+  private MemberOp remove(HttpTestUser author, HttpTestUser target, Hash... prev) {
     return op(author, group, OpType.REMOVE, target, Role.MEMBER, Terms.NONE, List.of(prev));
   }
 
-  private MemberOp join(Link link, TestUser newcomer) {
+  private MemberOp join(Link link, HttpTestUser newcomer) {
     return add(link.key(), link.chat(), newcomer, link.add());
   }
 
-  private Message text(TestUser author, String text, Directive directive) {
+  private Message text(HttpTestUser author, String text, Directive directive) {
     return sign(
         author,
         signed -> Message.group(group.id(), group.kind(), 0, text, Bytes.EMPTY, directive, signed));
   }
 
-  private Message text(TestUser author) {
+  private Message text(HttpTestUser author) {
     return text(author, "late", Directive.NONE);
   }
 
-  private static Reply post(TestUser caller, JsonObject body) {
+  private static Reply post(HttpTestUser caller, JsonObject body) {
     return caller.now().signed("POST", "/records", body.encode());
   }
 
-  private static List<String> reupload(TestUser caller, SignedRecord... records) {
+  private static List<String> reupload(HttpTestUser caller, SignedRecord... records) {
     return reupload(caller, List.of(records));
   }
 
-  private static List<String> reupload(TestUser caller, List<? extends SignedRecord> records) {
+  private static List<String> reupload(HttpTestUser caller, List<? extends SignedRecord> records) {
     Reply reply = post(caller, HandedBack.request(records));
     assertThat(reply.status()).as(reply.body()).isEqualTo(200);
     return HandedBack.results(reply.json());
   }
 
-  private Hash makeAdmin(TestUser user) {
+  private Hash makeAdmin(HttpTestUser user) {
     return change(ada, group, OpType.ADD, user.address(), Role.ADMIN, Terms.NONE);
   }
 
   private Link link(Terms terms) {
-    return PrivateNode.link(ada, group, network.stranger(), terms);
+    return PrivateHttpNode.link(ada, group, network.stranger(), terms);
   }
 
   private static void purge(Term term, Bytes what) {
-    TestUser admin = network.admin;
+    HttpTestUser admin = network.admin;
     change(
         admin,
         network.roster,
@@ -209,12 +209,12 @@ class ReuploadAttackTest {
 
   @Test
   void no_erasure_of_another_which_only_an_admin_may_reupload() {
-    TestUser ben = network.member();
+    HttpTestUser ben = network.member();
     change(ada, group, OpType.ADD, ben.address(), Role.MEMBER, Terms.NONE);
     Directive erases = Directive.erases(List.of(malloryAdded));
     Message ofBen = text(ben, "", erases);
     JsonObject asked = JsonObject.of("messages", List.of(ofBen.key().toHex()));
-    Function<TestUser, List<?>> missingFor =
+    Function<HttpTestUser, List<?>> missingFor =
         user ->
             user.now()
                 .signed("POST", "/records/missing", asked.encode())
@@ -297,22 +297,22 @@ class ReuploadAttackTest {
   void no_join_by_an_old_link_whatever_she_sends_with_it() {
     Link expired = link(Terms.NONE.with(Term.EXPIRES, ts));
     Link usedUp = link(Terms.NONE.with(Term.USES, 1));
-    assertThat(PrivateNode.join(network.member(), usedUp).status()).isEqualTo(202);
+    assertThat(PrivateHttpNode.join(network.member(), usedUp).status()).isEqualTo(202);
     Link revoked = link(Terms.NONE);
     change(ada, group, OpType.REMOVE, revoked.key().address(), Role.INVITATION, Terms.NONE);
     Link toNetwork = network.link(Terms.NONE.with(Term.EXPIRES, ts));
-    Chat hers = PrivateNode.group(mallory);
-    TestUser friend = network.stranger();
+    Chat hers = PrivateHttpNode.group(mallory);
+    HttpTestUser friend = network.stranger();
 
     for (Link link : List.of(expired, usedUp, revoked, toNetwork)) {
       MemberOp join = join(link, friend);
-      TestUser admin = link == toNetwork ? network.admin : ada;
+      HttpTestUser admin = link == toNetwork ? network.admin : ada;
       Hash head = heads(admin, link.chat()).get(0);
       List<MemberOp> covers =
           List.of(
               add(mallory, link.chat(), friend, head, join.key()),
               add(mallory.claiming(admin.address()), link.chat(), friend, head, join.key()),
-              add(admin, link.chat(), friend, join.key(), Records.fileId(1)),
+              add(admin, link.chat(), friend, join.key(), RecordFactory.fileId(1)),
               add(mallory, hers, friend, heads(mallory, hers).get(0), join.key()));
       assertThat(reupload(mallory, join)).doesNotContain("accepted");
       for (MemberOp cover : covers) {
@@ -355,10 +355,10 @@ class ReuploadAttackTest {
 
   @Test
   void no_op_of_an_admin_who_was_removed_or_has_left_and_none_from_before_a_promotion() {
-    TestUser friend = network.stranger();
-    TestUser removed = network.member();
-    TestUser gone = network.member();
-    TestUser outside = network.member();
+    HttpTestUser friend = network.stranger();
+    HttpTestUser removed = network.member();
+    HttpTestUser gone = network.member();
+    HttpTestUser outside = network.member();
     List<MemberOp> ops = new ArrayList<>();
     Stream.of(removed, gone, outside)
         .forEach(admin -> ops.add(add(admin, group, friend, makeAdmin(admin))));
@@ -367,7 +367,7 @@ class ReuploadAttackTest {
     assertThat(reupload(mallory, remove(gone, gone, ops.get(1).prev().get(0))))
         .containsExactly("accepted");
     network.remove(outside);
-    TestUser promoted = network.member();
+    HttpTestUser promoted = network.member();
     makeAdmin(promoted);
     ops.add(add(promoted, group, friend, malloryAdded));
     ops.add(remove(removed, removed, ops.get(0).prev().get(0)));
@@ -412,7 +412,7 @@ class ReuploadAttackTest {
   void the_ops_of_another_use_up_her_own_allowance() {
     Terms picture = Terms.NONE.with(Term.PICTURE, Bytes.of(new byte[4_000]));
     // These pass the first checks, and so cost what an accepted op costs.
-    TestUser admin = network.member();
+    HttpTestUser admin = network.member();
     makeAdmin(admin);
     List<MemberOp> ops =
         Stream.generate(
@@ -445,16 +445,16 @@ class ReuploadAttackTest {
     Message longest = text(mallory, "\u0001".repeat(65_536), Directive.NONE);
     assertThat(reupload(mallory, longest)).containsExactly("accepted");
 
-    try (TestNode node =
-        TestNode.withStore(
-            directory, TestNode.options().withRates(new RateLimit(1, 299), RateLimit.OFF))) {
-      TestUser caller = new TestUser(node, mallory.key);
+    try (HttpTestNode node =
+        HttpTestNode.withStore(
+            directory, HttpTestNode.options().withRates(new RateLimit(1, 299), RateLimit.OFF))) {
+      HttpTestUser caller = new HttpTestUser(node, mallory.key);
       JsonObject full =
           HandedBack.request(Collections.nCopies(100, add(ada, group, mallory, malloryAdded)));
       assertThat(Stream.generate(() -> post(caller, full).status()).limit(4).toList())
           .startsWith(200, 200)
           .endsWith(429);
-      assertThat(new TestUser(node, ada.key).get("/conversations").header("ratelimit"))
+      assertThat(new HttpTestUser(node, ada.key).get("/conversations").header("ratelimit"))
           .contains("r=298");
     }
   }

@@ -2,9 +2,9 @@ package dev.parley.node.http.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.node.http.HttpTestUser;
 import dev.parley.node.http.TestStream;
-import dev.parley.node.http.TestUser;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.records.Identity;
 import dev.parley.protocol.records.Signed;
@@ -21,14 +21,14 @@ class RosterEventsTest {
   @Test
   void all_people_are_told_of_newcomers_and_of_the_identities_of_people_and_nodes(
       @TempDir Path directory) {
-    try (PrivateNode network = new PrivateNode(directory)) {
-      TestUser ada = network.member();
+    try (PrivateHttpNode network = new PrivateHttpNode(directory)) {
+      HttpTestUser ada = network.member();
       try (TestStream live = TestStream.open(ada, null)) {
         String before = live.next().id();
-        TestUser ben = network.member();
-        for (TestUser author :
-            List.of(network.stranger(), ben, new TestUser(network.node, network.node.key))) {
-          Signed signed = Records.signed(author.address(), System.currentTimeMillis());
+        HttpTestUser ben = network.member();
+        for (HttpTestUser author :
+            List.of(network.stranger(), ben, new HttpTestUser(network.node, network.node.key))) {
+          Signed signed = RecordFactory.signed(author.address(), System.currentTimeMillis());
           network.node.store(List.of(Identity.of(Bytes.of(new byte[] {1}), signed)));
         }
         ben.now().send(ada.address(), "hi");
@@ -49,10 +49,10 @@ class RosterEventsTest {
 
   @Test
   void only_admins_are_told_of_the_identity_of_a_waiting_key(@TempDir Path directory) {
-    try (PrivateNode network = new PrivateNode(directory)) {
-      TestUser ben = network.member();
-      TestUser waiting = network.stranger();
-      PrivateNode.join(waiting, network.link(Terms.NONE.with(Term.APPROVAL)));
+    try (PrivateHttpNode network = new PrivateHttpNode(directory)) {
+      HttpTestUser ben = network.member();
+      HttpTestUser waiting = network.stranger();
+      PrivateHttpNode.join(waiting, network.link(Terms.NONE.with(Term.APPROVAL)));
       try (TestStream ofMember = TestStream.open(ben, null);
           TestStream ofAdmin = TestStream.open(network.admin, null)) {
         String before = ofMember.next().id();

@@ -1,18 +1,18 @@
 package dev.parley.node.http.membership;
 
 import static dev.parley.Wait.await;
-import static dev.parley.node.http.membership.PrivateNode.awaitRefusal;
-import static dev.parley.node.http.membership.PrivateNode.join;
-import static dev.parley.node.http.membership.PrivateNode.signed;
+import static dev.parley.node.http.membership.PrivateHttpNode.awaitRefusal;
+import static dev.parley.node.http.membership.PrivateHttpNode.join;
+import static dev.parley.node.http.membership.PrivateHttpNode.signed;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.crypto.Consent;
 import dev.parley.node.http.HttpOptions;
-import dev.parley.node.http.TestNode;
-import dev.parley.node.http.TestUser;
-import dev.parley.node.http.TestUser.Reply;
-import dev.parley.node.http.membership.PrivateNode.Link;
+import dev.parley.node.http.HttpTestNode;
+import dev.parley.node.http.HttpTestUser;
+import dev.parley.node.http.HttpTestUser.Reply;
+import dev.parley.node.http.membership.PrivateHttpNode.Link;
 import dev.parley.node.http.server.RateLimit;
 import dev.parley.node.push.PushOptions;
 import dev.parley.protocol.Hash;
@@ -37,13 +37,13 @@ import org.junit.jupiter.api.io.TempDir;
 class StolenKeyAttackTest {
 
   @TempDir private Path directory;
-  private PrivateNode network;
-  private TestUser dora;
+  private PrivateHttpNode network;
+  private HttpTestUser dora;
 
   @BeforeEach
   void start() {
     PushOptions push = PushOptions.DEFAULT.withDirectory(directory);
-    network = new PrivateNode(directory.resolve("db"), push);
+    network = new PrivateHttpNode(directory.resolve("db"), push);
     dora = network.member();
   }
 
@@ -52,11 +52,12 @@ class StolenKeyAttackTest {
     network.close();
   }
 
-  private Hash change(OpType type, TestUser target, Role role, Terms terms) {
-    return PrivateNode.change(network.admin, network.roster, type, target.address(), role, terms);
+  private Hash change(OpType type, HttpTestUser target, Role role, Terms terms) {
+    return PrivateHttpNode.change(
+        network.admin, network.roster, type, target.address(), role, terms);
   }
 
-  private static int status(TestUser user) {
+  private static int status(HttpTestUser user) {
     return user.now().get("/conversations").status();
   }
 
@@ -69,21 +70,21 @@ class StolenKeyAttackTest {
     assertThat(join(dora, network.link(Terms.NONE)).json().getString("reason"))
         .isEqualTo("removed");
     MemberOp add =
-        PrivateNode.op(
+        PrivateHttpNode.op(
             network.admin,
             network.roster,
             OpType.ADD,
             dora.address(),
             Role.MEMBER,
             Terms.NONE,
-            PrivateNode.heads(network.admin, network.roster));
+            PrivateHttpNode.heads(network.admin, network.roster));
     assertThat(network.send(network.admin, add).code()).isEqualTo("validation");
   }
 
   /** The join that another node has taken before it heard of the lock-out. */
-  private void joinElsewhere(TestUser user, Link link) {
+  private void joinElsewhere(HttpTestUser user, Link link) {
     MemberOp add =
-        PrivateNode.op(
+        PrivateHttpNode.op(
             link.key(),
             network.roster,
             OpType.ADD,
@@ -102,7 +103,7 @@ class StolenKeyAttackTest {
     joinElsewhere(dora, known);
 
     assertThat(status(dora)).isEqualTo(403);
-    assertThat(PrivateNode.members(network.admin, network.roster))
+    assertThat(PrivateHttpNode.members(network.admin, network.roster))
         .doesNotContain(dora.address().toString());
   }
 
@@ -129,13 +130,13 @@ class StolenKeyAttackTest {
 
   @Test
   void a_junior_admin_retires_no_senior_one_and_an_undo_ends_what_he_retired() {
-    TestUser junior = network.stranger();
+    HttpTestUser junior = network.stranger();
     Hash promotion = change(OpType.ADD, junior, Role.ADMIN, Terms.NONE);
-    TestUser ben = network.stranger();
+    HttpTestUser ben = network.stranger();
     join(ben, network.link(Terms.NONE));
-    for (TestUser victim : List.of(network.admin, ben)) {
+    for (HttpTestUser victim : List.of(network.admin, ben)) {
       MemberOp replacing =
-          PrivateNode.op(
+          PrivateHttpNode.op(
               junior,
               network.roster,
               OpType.ADD,
@@ -149,7 +150,7 @@ class StolenKeyAttackTest {
     assertThat(status(network.admin)).isEqualTo(200);
 
     MemberOp undo =
-        PrivateNode.op(
+        PrivateHttpNode.op(
             network.admin,
             network.roster,
             OpType.REMOVE,
@@ -164,9 +165,9 @@ class StolenKeyAttackTest {
 
   @Test
   void the_links_of_the_old_key_end_also_in_its_groups() {
-    TestUser helper = network.member();
+    HttpTestUser helper = network.member();
     Link intoGroup =
-        PrivateNode.link(dora, PrivateNode.group(dora), network.stranger(), Terms.NONE);
+        PrivateHttpNode.link(dora, PrivateHttpNode.group(dora), network.stranger(), Terms.NONE);
 
     network.changeKey(dora);
 
@@ -175,8 +176,8 @@ class StolenKeyAttackTest {
 
   @Test
   void nobody_names_a_key_without_its_consent() {
-    TestUser future = network.stranger();
-    TestUser mallory = network.member();
+    HttpTestUser future = network.stranger();
+    HttpTestUser mallory = network.member();
     Terms forDora = Consent.leaveTerms(network.roster.id(), dora.address(), future.key);
     Terms bare = Terms.NONE.with(Term.SUCCESSOR, future.address());
 
@@ -188,8 +189,8 @@ class StolenKeyAttackTest {
 
   @Test
   void nobody_burns_the_future_key_of_somebody_else() {
-    TestUser future = network.stranger();
-    TestUser mallory = network.member();
+    HttpTestUser future = network.stranger();
+    HttpTestUser mallory = network.member();
     Terms bare = Terms.NONE.with(Term.SUCCESSOR, future.address());
     network.receive(List.of(signed(mallory, network.leave(mallory, bare))));
 
@@ -200,7 +201,7 @@ class StolenKeyAttackTest {
 
   @Test
   void a_removed_successor_does_not_come_in_again() {
-    TestUser next = network.changeKey(dora);
+    HttpTestUser next = network.changeKey(dora);
 
     network.remove(next);
 
@@ -210,11 +211,11 @@ class StolenKeyAttackTest {
 
   @Test
   void a_retired_key_is_no_operator_and_its_successor_is_none_either() {
-    TestUser operator = network.namedOperator;
+    HttpTestUser operator = network.namedOperator;
     assertThat(operator.now().get("/network/storage").status()).isEqualTo(200);
     change(OpType.ADD, operator, Role.MEMBER, Terms.NONE);
 
-    TestUser next = network.changeKey(operator);
+    HttpTestUser next = network.changeKey(operator);
 
     for (String path : List.of("/operator", "/network/storage", "/node")) {
       assertThat(operator.now().get(path).code()).isEqualTo("not_invited");
@@ -227,25 +228,25 @@ class StolenKeyAttackTest {
     change(OpType.CONFIGURE, network.admin, Role.MEMBER, Terms.NONE.with(Term.QUOTA, 50_000));
     assertThat(sendLarge(dora).status()).isEqualTo(202);
 
-    TestUser next = network.changeKey(dora);
+    HttpTestUser next = network.changeKey(dora);
 
     assertThat(sendLarge(next).code()).isEqualTo("quota_exceeded");
     assertThat(network.storedBy(next)).isGreaterThan(30_000);
   }
 
-  private Reply sendLarge(TestUser user) {
+  private Reply sendLarge(HttpTestUser user) {
     return user.now().control(network.admin.address(), 9, new byte[30_000]);
   }
 
   @Test
   void a_thief_elsewhere_does_not_use_up_the_rate_limit_of_the_owner() {
     HttpOptions options =
-        Copy.with(
-            TestNode.options().withRates(new RateLimit(1, 20), RateLimit.OFF),
+        OptionsEditor.with(
+            HttpTestNode.options().withRates(new RateLimit(1, 20), RateLimit.OFF),
             "trustForwardedFor",
             true);
-    try (PrivateNode limited = new PrivateNode(directory.resolve("limited"), options)) {
-      TestUser owner = limited.member();
+    try (PrivateHttpNode limited = new PrivateHttpNode(directory.resolve("limited"), options)) {
+      HttpTestUser owner = limited.member();
       Map<String, String> thief =
           owner.requestHeaders("GET", "/network", "", System.currentTimeMillis());
       thief.put("X-Forwarded-For", "203.0.113.7");
@@ -260,10 +261,10 @@ class StolenKeyAttackTest {
 
   @Test
   void an_admin_who_is_added_again_by_a_helper_is_still_undone() {
-    TestUser victim = network.member();
-    TestUser helper = network.stranger();
+    HttpTestUser victim = network.member();
+    HttpTestUser helper = network.stranger();
     Hash promotion = change(OpType.ADD, dora, Role.ADMIN, Terms.NONE);
-    PrivateNode.change(
+    PrivateHttpNode.change(
         dora, network.roster, OpType.REMOVE, victim.address(), Role.MEMBER, Terms.NONE);
     promote(dora, helper);
     promote(helper, dora);
@@ -273,26 +274,27 @@ class StolenKeyAttackTest {
 
   @Test
   void an_admin_who_leaves_after_many_adds_is_still_undone() {
-    TestUser victim = network.member();
+    HttpTestUser victim = network.member();
     Hash promotion = change(OpType.ADD, dora, Role.ADMIN, Terms.NONE);
-    PrivateNode.change(
+    PrivateHttpNode.change(
         dora, network.roster, OpType.REMOVE, victim.address(), Role.MEMBER, Terms.NONE);
     for (int i = 0; i < 70; i++) {
       promote(dora, dora);
     }
-    PrivateNode.change(
+    PrivateHttpNode.change(
         dora, network.roster, OpType.REMOVE, dora.address(), Role.MEMBER, Terms.NONE);
 
     assertUndone(promotion, victim);
   }
 
-  private void promote(TestUser admin, TestUser target) {
-    PrivateNode.change(admin, network.roster, OpType.ADD, target.address(), Role.ADMIN, Terms.NONE);
+  private void promote(HttpTestUser admin, HttpTestUser target) {
+    PrivateHttpNode.change(
+        admin, network.roster, OpType.ADD, target.address(), Role.ADMIN, Terms.NONE);
   }
 
-  private void assertUndone(Hash promotion, TestUser victim) {
+  private void assertUndone(Hash promotion, HttpTestUser victim) {
     MemberOp undo =
-        PrivateNode.op(
+        PrivateHttpNode.op(
             network.admin,
             network.roster,
             OpType.REMOVE,
@@ -305,7 +307,7 @@ class StolenKeyAttackTest {
     Reply reply = network.admin.now().ops(network.roster.id(), body.encode(), "");
 
     assertThat(reply.status()).as(reply.body()).isEqualTo(202);
-    assertThat(PrivateNode.members(network.admin, network.roster))
+    assertThat(PrivateHttpNode.members(network.admin, network.roster))
         .contains(victim.address().toString())
         .doesNotContain(dora.address().toString());
   }

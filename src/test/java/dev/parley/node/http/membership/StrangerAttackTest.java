@@ -1,20 +1,20 @@
 package dev.parley.node.http.membership;
 
 import static dev.parley.Wait.await;
-import static dev.parley.node.http.membership.PrivateNode.change;
-import static dev.parley.node.http.membership.PrivateNode.group;
-import static dev.parley.node.http.membership.PrivateNode.heads;
-import static dev.parley.node.http.membership.PrivateNode.op;
+import static dev.parley.node.http.membership.PrivateHttpNode.change;
+import static dev.parley.node.http.membership.PrivateHttpNode.group;
+import static dev.parley.node.http.membership.PrivateHttpNode.heads;
+import static dev.parley.node.http.membership.PrivateHttpNode.op;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.http.HttpOptions;
+import dev.parley.node.http.HttpTestNode;
+import dev.parley.node.http.HttpTestUser;
+import dev.parley.node.http.HttpTestUser.Reply;
 import dev.parley.node.http.RawConnection;
-import dev.parley.node.http.TestNode;
-import dev.parley.node.http.TestUser;
-import dev.parley.node.http.TestUser.Reply;
-import dev.parley.node.http.membership.PrivateNode.Chat;
-import dev.parley.node.http.membership.PrivateNode.Link;
+import dev.parley.node.http.membership.PrivateHttpNode.Chat;
+import dev.parley.node.http.membership.PrivateHttpNode.Link;
 import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.server.RateLimit;
 import dev.parley.node.site.WebClientVerticle;
@@ -47,11 +47,11 @@ import org.junit.jupiter.api.io.TempDir;
 class StrangerAttackTest {
 
   @TempDir private static Path directory;
-  private static PrivateNode network;
+  private static PrivateHttpNode network;
 
   @BeforeAll
   static void start() {
-    network = new PrivateNode(directory);
+    network = new PrivateHttpNode(directory);
   }
 
   @AfterAll
@@ -59,7 +59,7 @@ class StrangerAttackTest {
     network.close();
   }
 
-  private final TestUser stranger = network.stranger();
+  private final HttpTestUser stranger = network.stranger();
 
   private static List<Endpoint> signedEndpoints() {
     return Stream.of(Endpoint.values())
@@ -72,7 +72,7 @@ class StrangerAttackTest {
   }
 
   /** A well-formed request. A new endpoint that takes a record must be added here. */
-  private static Reply call(TestUser user, Endpoint endpoint, Chat chat) {
+  private static Reply call(HttpTestUser user, Endpoint endpoint, Chat chat) {
     Address peer = network.admin.address();
     byte[] large = new byte[60_000];
     if (endpoint.access() != Endpoint.Access.RECORD) {
@@ -92,7 +92,7 @@ class StrangerAttackTest {
       case CONTROL_GROUP ->
           user.post(
               "/groups/" + chat.id() + "/control",
-              TestUser.control(5, large),
+              HttpTestUser.control(5, large),
               user.headers(
                   Message.group(
                       chat.id(), chat.kind(), 5, "", Bytes.of(large), user.unsigned(++user.ts))));
@@ -142,7 +142,7 @@ class StrangerAttackTest {
     }
   }
 
-  private TestUser forger(Address claimed) {
+  private HttpTestUser forger(Address claimed) {
     return stranger.claiming(claimed);
   }
 
@@ -192,7 +192,7 @@ class StrangerAttackTest {
 
   @Test
   void a_removed_member_does_not_learn_whether_an_old_record_is_stored() {
-    TestUser former = network.member();
+    HttpTestUser former = network.member();
     Address peer = network.admin.address();
     Message message = Message.dialog(peer, 0, "hello", Bytes.EMPTY, former.unsigned(++former.ts));
     String path = "/dialogs/" + peer + "/messages";
@@ -211,7 +211,7 @@ class StrangerAttackTest {
 
   @Test
   void the_keys_of_nodes_and_links_are_no_members() {
-    assertThat(new TestUser(network.node, network.node.key).get("/network").code())
+    assertThat(new HttpTestUser(network.node, network.node.key).get("/network").code())
         .isEqualTo("not_invited");
     Link link = network.link(Terms.NONE);
     assertThat(link.key().get("/network").code()).isEqualTo("not_invited");
@@ -256,8 +256,8 @@ class StrangerAttackTest {
 
   @Test
   void after_large_bodies_his_ip_address_is_refused_before_the_next_is_read(@TempDir Path other) {
-    HttpOptions options = TestNode.options().withRates(RateLimit.OFF, new RateLimit(1, 200));
-    try (PrivateNode limited = new PrivateNode(other, options)) {
+    HttpOptions options = HttpTestNode.options().withRates(RateLimit.OFF, new RateLimit(1, 200));
+    try (PrivateHttpNode limited = new PrivateHttpNode(other, options)) {
       byte[] large = new byte[60_000];
       Address peer = limited.admin.address();
       for (int i = 0; i < 3; i++) {

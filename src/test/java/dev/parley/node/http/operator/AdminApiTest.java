@@ -14,9 +14,9 @@ import dev.parley.node.bus.network.PeerDifferences;
 import dev.parley.node.bus.network.PeerDifferences.DayCounts;
 import dev.parley.node.bus.network.PeerDifferences.DomainDifference;
 import dev.parley.node.bus.network.PeerDifferences.RecordDifference;
-import dev.parley.node.http.TestNode;
-import dev.parley.node.http.TestUser;
-import dev.parley.node.http.TestUser.Reply;
+import dev.parley.node.http.HttpTestNode;
+import dev.parley.node.http.HttpTestUser;
+import dev.parley.node.http.HttpTestUser.Reply;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.Domain;
 import io.vertx.core.json.JsonArray;
@@ -37,8 +37,8 @@ class AdminApiTest {
   private final SigningKey key = SigningKey.random();
   private final AtomicReference<String> level = new AtomicReference<>("info");
   @TempDir private Path directory;
-  private TestNode node;
-  private TestUser operator;
+  private HttpTestNode node;
+  private HttpTestUser operator;
 
   @BeforeEach
   void start() {
@@ -55,8 +55,8 @@ class AdminApiTest {
           }
         };
     OperatorOptions options = new OperatorOptions(List.of(key.address()), null, null, log);
-    node = TestNode.withStore(directory, TestNode.options(), options);
-    operator = new TestUser(node, key);
+    node = HttpTestNode.withStore(directory, HttpTestNode.options(), options);
+    operator = new HttpTestUser(node, key);
   }
 
   @AfterEach
@@ -66,7 +66,7 @@ class AdminApiTest {
 
   @Test
   void shows_a_healthy_node() {
-    new TestUser(node).send(operator.address(), "hello");
+    new HttpTestUser(node).send(operator.address(), "hello");
     JsonObject seen = overview();
     assertThat(seen.getString("state")).isEqualTo("well");
     assertThat(seen.getString("summary")).startsWith("Healthy. No peer is connected. ");
@@ -101,7 +101,7 @@ class AdminApiTest {
   @Test
   void get_node_shows_non_operators_only_the_sync_state_of_peers() {
     node.network().says(state(false, peer(id(1), true, List.of(), equalAt(1))));
-    JsonObject asStranger = firstPeer(new TestUser(node).get("/node"));
+    JsonObject asStranger = firstPeer(new HttpTestUser(node).get("/node"));
     assertThat(asStranger.fieldNames()).containsExactly("sync");
     assertThat(firstPeer(operator.get("/node")).getString("peer_id")).isEqualTo(id(1));
   }
@@ -198,7 +198,7 @@ class AdminApiTest {
 
   @Test
   void writes_an_anonymous_report() {
-    TestUser bob = new TestUser(node);
+    HttpTestUser bob = new HttpTestUser(node);
     bob.send(operator.address(), "a secret text");
     node.network().says(state(false, peer(id(1), true, List.of(), equalAt(1))));
     Reply report = operator.get("/operator/report");

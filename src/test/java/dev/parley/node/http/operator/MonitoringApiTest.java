@@ -11,9 +11,9 @@ import dev.parley.node.bus.Warning;
 import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.bus.network.NetworkState.DomainState;
 import dev.parley.node.http.FaultyStore;
-import dev.parley.node.http.TestNode;
-import dev.parley.node.http.TestUser;
-import dev.parley.node.http.TestUser.Reply;
+import dev.parley.node.http.HttpTestNode;
+import dev.parley.node.http.HttpTestUser;
+import dev.parley.node.http.HttpTestUser.Reply;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,7 +28,7 @@ class MonitoringApiTest {
 
   @Test
   void a_healthy_node_is_live_and_ready() {
-    try (TestNode node = TestNode.withStore(directory, TestNode.optionsWithMetrics())) {
+    try (HttpTestNode node = HttpTestNode.withStore(directory, HttpTestNode.optionsWithMetrics())) {
       assertThat(get(node, "/health/live").json().getString("status")).isEqualTo("UP");
       assertThat(get(node, "/health/ready").json().getString("status")).isEqualTo("UP");
     }
@@ -36,9 +36,9 @@ class MonitoringApiTest {
 
   @Test
   void metrics_count_requests_refusals_and_records() {
-    try (TestNode node = TestNode.withStore(directory, TestNode.optionsWithMetrics())) {
-      TestUser alice = new TestUser(node);
-      alice.send(new TestUser(node).address(), "hi");
+    try (HttpTestNode node = HttpTestNode.withStore(directory, HttpTestNode.optionsWithMetrics())) {
+      HttpTestUser alice = new HttpTestUser(node);
+      alice.send(new HttpTestUser(node).address(), "hi");
       get(node, "/nothing");
 
       Reply metrics = node.metrics();
@@ -58,7 +58,7 @@ class MonitoringApiTest {
 
   @Test
   void a_node_without_peers_is_ready_and_not_catching_up() {
-    try (TestNode node = TestNode.withStore(directory, TestNode.optionsWithMetrics())) {
+    try (HttpTestNode node = HttpTestNode.withStore(directory, HttpTestNode.optionsWithMetrics())) {
       Reply ready = get(node, "/health/ready");
       assertThat(ready.status()).isEqualTo(200);
       assertThat(ready.json().getBoolean("catching_up")).isFalse();
@@ -72,7 +72,7 @@ class MonitoringApiTest {
   void a_warning_of_the_store_is_shown_everywhere_and_the_node_stays_ready() {
     FaultyStore store = new FaultyStore();
     store.warns(new Warning(Warning.Code.RECORDS_MISSING, "run parley verify"));
-    try (TestNode node = TestNode.with(store, TestNode.optionsWithMetrics())) {
+    try (HttpTestNode node = HttpTestNode.with(store, HttpTestNode.optionsWithMetrics())) {
       Reply ready = get(node, "/health/ready");
       assertThat(ready.status()).isEqualTo(200);
       JsonObject warning =
@@ -95,7 +95,7 @@ class MonitoringApiTest {
             peer(id(1), true, List.of(COMMANDS), equalAt(minuteAgo)),
             peer(id(2), false, List.of(), behind),
             peer(id(3), false, List.of()));
-    try (TestNode node = TestNode.withStore(directory, TestNode.optionsWithMetrics())) {
+    try (HttpTestNode node = HttpTestNode.withStore(directory, HttpTestNode.optionsWithMetrics())) {
       node.network().says(state);
       String metrics = node.metrics().body();
       assertThat(metrics)
@@ -130,7 +130,7 @@ class MonitoringApiTest {
 
   @Test
   void the_listener_for_metrics_has_the_probes_too_and_no_api() {
-    try (TestNode node = TestNode.withStore(directory, TestNode.optionsWithMetrics())) {
+    try (HttpTestNode node = HttpTestNode.withStore(directory, HttpTestNode.optionsWithMetrics())) {
       assertThat(node.operationsPort()).isNotEqualTo(node.port());
       assertThat(get(node, "/health/ready").status()).isEqualTo(200);
       assertThat(operations(node, "/metrics").status()).isEqualTo(200);
@@ -139,11 +139,11 @@ class MonitoringApiTest {
     }
   }
 
-  private static Reply get(TestNode node, String path) {
-    return new TestUser(node).call("GET", path, null, Map.of());
+  private static Reply get(HttpTestNode node, String path) {
+    return new HttpTestUser(node).call("GET", path, null, Map.of());
   }
 
-  private static Reply operations(TestNode node, String path) {
-    return TestUser.exchange(node.operations(path).build());
+  private static Reply operations(HttpTestNode node, String path) {
+    return HttpTestUser.exchange(node.operations(path).build());
   }
 }

@@ -2,11 +2,11 @@ package dev.parley.node.http.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.node.http.FaultyStore;
-import dev.parley.node.http.TestNode;
-import dev.parley.node.http.TestUser;
-import dev.parley.node.http.TestUser.Reply;
+import dev.parley.node.http.HttpTestNode;
+import dev.parley.node.http.HttpTestUser;
+import dev.parley.node.http.HttpTestUser.Reply;
 import dev.parley.node.http.api.OtherNode;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
@@ -22,11 +22,11 @@ class CorsTest {
   private static final String PEER = "16Uiu2HAmQBvUdUdLK1otajx95jwuMdBa8GhFLtm8sf3nychNusBJ";
 
   @AutoClose
-  private static final TestNode node =
-      TestNode.with(
+  private static final HttpTestNode node =
+      HttpTestNode.with(
           new FaultyStore(),
-          Copy.with(
-              TestNode.options(),
+          OptionsEditor.with(
+              HttpTestNode.options(),
               "corsOrigins",
               List.of("https://chat.example"),
               "otherNodes",
@@ -50,7 +50,7 @@ class CorsTest {
     assertThat(preflight.status()).isEqualTo(204);
     assertThat(preflight.header("access-control-allow-headers")).contains("If-None-Match");
     Map<String, String> origin = Map.of("Origin", "https://chat.example");
-    Reply missing = new TestUser(node).call("GET", "/conversation", null, origin);
+    Reply missing = new HttpTestUser(node).call("GET", "/conversation", null, origin);
     assertThat(missing.status()).isEqualTo(404);
     assertThat(missing.header("access-control-allow-origin")).isEqualTo("https://chat.example");
     assertThat(missing.header("access-control-expose-headers")).contains("etag");
@@ -60,15 +60,15 @@ class CorsTest {
   void a_page_varies_by_origin_and_by_encoding() {
     Map<String, String> packed = Map.of("Accept-Encoding", "gzip");
 
-    assertThat(new TestUser(node).call("GET", "/openapi.json", null, packed).header("vary"))
+    assertThat(new HttpTestUser(node).call("GET", "/openapi.json", null, packed).header("vary"))
         .isEqualTo("accept-encoding, origin");
   }
 
   @Test
   void the_sandboxed_reference_can_read_the_description_whatever_origins_are_allowed() {
     Map<String, String> sandboxed = Map.of("Origin", "null");
-    Reply page = new TestUser(node).call("GET", "/api", null, Map.of());
-    Reply description = new TestUser(node).call("GET", "/openapi.json", null, sandboxed);
+    Reply page = new HttpTestUser(node).call("GET", "/api", null, Map.of());
+    Reply description = new HttpTestUser(node).call("GET", "/openapi.json", null, sandboxed);
 
     assertThat(page.header("content-security-policy")).contains("sandbox allow-scripts");
     assertThat(description.header("access-control-allow-origin")).isEqualTo("*");
@@ -77,7 +77,7 @@ class CorsTest {
   @Test
   void the_page_of_a_node_in_the_setting_is_allowed_and_clients_are_told_of_that_node() {
     Reply reply =
-        new TestUser(node).call("GET", "/node", null, Map.of("Origin", "https://b.example"));
+        new HttpTestUser(node).call("GET", "/node", null, Map.of("Origin", "https://b.example"));
 
     assertThat(reply.header("access-control-allow-origin")).isEqualTo("https://b.example");
     assertThat(new JsonObject(reply.body()).getJsonArray("other_nodes"))
@@ -94,7 +94,7 @@ class CorsTest {
   }
 
   private static Reply preflight(String origin, String path) {
-    return TestUser.exchange(
+    return HttpTestUser.exchange(
         HttpRequest.newBuilder(URI.create(node.url(path)))
             .method("OPTIONS", HttpRequest.BodyPublishers.noBody())
             .header("Origin", origin)

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.NeedsLinux;
 import dev.parley.node.http.HttpOptions;
+import dev.parley.node.http.HttpTestNode;
+import dev.parley.node.http.HttpTestUser;
 import dev.parley.node.http.RawConnection;
-import dev.parley.node.http.TestNode;
-import dev.parley.node.http.TestUser;
 import dev.parley.node.http.server.HttpLimits;
 import dev.parley.node.http.server.RateLimit;
 import java.io.IOException;
@@ -43,7 +43,7 @@ class HandshakeAttackTest {
           .withConnections(128, 128)
           .withTimes(Duration.ofMinutes(1), Duration.ofMinutes(1));
 
-  private static TestNode node;
+  private static HttpTestNode node;
 
   @BeforeAll
   static void start(@TempDir Path directory) {
@@ -58,7 +58,7 @@ class HandshakeAttackTest {
   @Test
   void a_connection_that_stops_at_any_stage_is_closed(@TempDir Path directory) throws IOException {
     HttpLimits hasty = LIMITS.withTimes(Duration.ofMinutes(1), Duration.ofSeconds(2));
-    try (TestNode own = TestTls.node(directory, TestTls.options().withLimits(hasty));
+    try (HttpTestNode own = TestTls.node(directory, TestTls.options().withLimits(hasty));
         Socket noPreface = TestTls.connect(own, "TLSv1.3", "h2");
         RawConnection halfRequest = new RawConnection(TestTls.connect(own, "TLSv1.3"));
         Socket silent = TestTls.plain(own, ATTACKER);
@@ -86,7 +86,7 @@ class HandshakeAttackTest {
   /** The node fails the test when it closes if an event loop was blocked. */
   @Test
   void a_flood_of_handshakes_is_computed_beside_the_event_loop() throws IOException {
-    TestUser user = new TestUser(node);
+    HttpTestUser user = new HttpTestUser(node);
     assertThat(user.get("/conversations").status()).isEqualTo(200);
 
     List<Socket> flood = flood(300, hello());
@@ -101,7 +101,7 @@ class HandshakeAttackTest {
   @Test
   void the_handshakes_of_one_address_have_a_rate_limit(@TempDir Path directory) throws IOException {
     HttpOptions twice = TestTls.options().withRates(RateLimit.OFF, new RateLimit(1, 40));
-    try (TestNode own = TestTls.node(directory, twice)) {
+    try (HttpTestNode own = TestTls.node(directory, twice)) {
       TestTls.secure(TestTls.plain(own, ATTACKER), "TLSv1.3").close();
       TestTls.secure(TestTls.plain(own, ATTACKER), "TLSv1.3").close();
 

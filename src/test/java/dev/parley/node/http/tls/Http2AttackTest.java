@@ -13,8 +13,8 @@ import static io.netty.handler.codec.http2.Http2FrameTypes.SETTINGS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.NeedsLinux;
-import dev.parley.node.http.TestNode;
-import dev.parley.node.http.TestUser;
+import dev.parley.node.http.HttpTestNode;
+import dev.parley.node.http.HttpTestUser;
 import dev.parley.node.http.server.HttpLimits;
 import io.netty.handler.codec.http2.Http2Error;
 import java.io.IOException;
@@ -41,9 +41,9 @@ class Http2AttackTest {
   private static final String ATTACKER = "127.0.0.2";
 
   /** No timeout ends an attack here before the limit that a test is about. */
-  private static TestNode patient;
+  private static HttpTestNode patient;
 
-  private static TestNode hasty;
+  private static HttpTestNode hasty;
 
   @BeforeAll
   static void start(@TempDir Path directory) {
@@ -65,7 +65,7 @@ class Http2AttackTest {
   @AfterEach
   void requireRecovery() {
     await().until(() -> memory(patient) == 0 && memory(hasty) == 0);
-    assertThat(new TestUser(patient).get("/conversations").status()).isEqualTo(200);
+    assertThat(new HttpTestUser(patient).get("/conversations").status()).isEqualTo(200);
   }
 
   @Test
@@ -197,7 +197,7 @@ class Http2AttackTest {
 
   @Test
   void pings_keep_no_connection_open_but_an_event_stream_does() throws IOException {
-    TestUser user = new TestUser(hasty);
+    HttpTestUser user = new HttpTestUser(hasty);
     try (RawHttp2 listener = new RawHttp2(hasty)) {
       Map<String, String> signed = user.requestHeaders("GET", "/events", "", user.ts);
       listener.request("GET", "/events", signed, END_HEADERS | END_STREAM);
@@ -223,7 +223,7 @@ class Http2AttackTest {
   @Test
   void long_bodies_that_wait_for_memory_are_limited(@TempDir Path directory) throws IOException {
     HttpLimits small = HttpLimits.defaults().withMemoryBytes(512 * 1024);
-    try (TestNode node = node(directory, small);
+    try (HttpTestNode node = node(directory, small);
         RawHttp2 attacker = new RawHttp2(node)) {
       // The first one takes the memory, and the windows of three more are a quarter of it.
       for (int i = 0; i < 4; i++) {
@@ -246,7 +246,7 @@ class Http2AttackTest {
     for (int i = 0; i < 200; i++) {
       tiny.put("a" + i, "b");
     }
-    try (TestNode node = node(directory, small);
+    try (HttpTestNode node = node(directory, small);
         RawHttp2 attacker = new RawHttp2(node, ATTACKER, 0);
         RawHttp2 user = new RawHttp2(node)) {
       // Together they are far above the limit, but each is freed in time.
@@ -269,7 +269,7 @@ class Http2AttackTest {
   void http1_requests_cannot_pile_up_instead(@TempDir Path directory) throws IOException {
     Duration minute = Duration.ofMinutes(1);
     HttpLimits small = HttpLimits.defaults().withMemoryBytes(512 * 1024).withTimes(minute, minute);
-    try (TestNode node = node(directory, small);
+    try (HttpTestNode node = node(directory, small);
         RawHttp2 holder = new RawHttp2(node);
         Socket attacker = TestTls.secure(TestTls.plain(node, ATTACKER), "TLSv1.3", "http/1.1")) {
       beginPost(node, holder, 200_000);
@@ -290,8 +290,8 @@ class Http2AttackTest {
     }
   }
 
-  private static int beginPost(TestNode node, RawHttp2 client, int length) {
-    TestUser user = new TestUser(node);
+  private static int beginPost(HttpTestNode node, RawHttp2 client, int length) {
+    HttpTestUser user = new HttpTestUser(node);
     Map<String, String> headers =
         new HashMap<>(user.requestHeaders("POST", "/identities", "", user.ts));
     headers.put("content-type", "application/json");
@@ -299,11 +299,11 @@ class Http2AttackTest {
     return client.request("POST", "/identities", headers, END_HEADERS);
   }
 
-  private static TestNode node(Path directory, HttpLimits limits) {
+  private static HttpTestNode node(Path directory, HttpLimits limits) {
     return TestTls.node(directory, TestTls.options().withLimits(limits));
   }
 
-  private static double memory(TestNode node) {
+  private static double memory(HttpTestNode node) {
     return node.meters.get("parley.http.memory").gauge().value();
   }
 }

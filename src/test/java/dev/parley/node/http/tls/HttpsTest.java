@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.crypto.SigningKey;
+import dev.parley.node.http.HttpTestNode;
+import dev.parley.node.http.HttpTestUser;
 import dev.parley.node.http.RawConnection;
-import dev.parley.node.http.TestNode;
-import dev.parley.node.http.TestUser;
 import dev.parley.node.http.operator.OperatorOptions;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
@@ -43,12 +43,12 @@ class HttpsTest {
 
   private static final SigningKey OPERATOR = SigningKey.random();
 
-  private static TestNode node;
+  private static HttpTestNode node;
 
   @BeforeAll
   static void start(@TempDir Path directory) {
     OperatorOptions operators = new OperatorOptions(List.of(OPERATOR.address()), null, null, null);
-    node = TestNode.withStore(directory, TestTls.options().withInstances(2), operators);
+    node = HttpTestNode.withStore(directory, TestTls.options().withInstances(2), operators);
   }
 
   @AfterAll
@@ -65,15 +65,15 @@ class HttpsTest {
   @EnumSource(Version.class)
   void long_messages_are_sent_and_read(Version version) {
     TestTls.use(node, version);
-    TestUser alice = new TestUser(node);
-    TestUser bob = new TestUser(node);
+    HttpTestUser alice = new HttpTestUser(node);
+    HttpTestUser bob = new HttpTestUser(node);
 
     for (int i = 0; i < 3; i++) {
-      TestUser.Reply sent = alice.control(bob.address(), 200, new byte[60_000]);
+      HttpTestUser.Reply sent = alice.control(bob.address(), 200, new byte[60_000]);
       assertThat(sent.status()).as(sent.body()).isBetween(200, 202);
     }
     alice.send(bob.address(), "the last one", "?wait=committed");
-    TestUser.Reply read = bob.get("/dialogs/" + alice.address() + "/messages");
+    HttpTestUser.Reply read = bob.get("/dialogs/" + alice.address() + "/messages");
 
     assertThat(read.response().version()).isEqualTo(version);
     assertThat(read.body()).hasSizeGreaterThan(3 * 60_000).contains("the last one");
@@ -83,8 +83,8 @@ class HttpsTest {
   @EnumSource(Version.class)
   void an_event_stream_gets_live_events_beside_other_requests(Version version) throws Exception {
     HttpClient client = TestTls.use(node, version);
-    TestUser alice = new TestUser(node);
-    TestUser bob = new TestUser(node);
+    HttpTestUser alice = new HttpTestUser(node);
+    HttpTestUser bob = new HttpTestUser(node);
     HttpRequest.Builder events = HttpRequest.newBuilder(URI.create(node.url("/events")));
     bob.requestHeaders("GET", "/events", "", bob.ts).forEach(events::header);
 
@@ -105,7 +105,7 @@ class HttpsTest {
   @EnumSource(Version.class)
   void limits_and_errors_are_the_same_as_without_tls(Version version) {
     TestTls.use(node, version);
-    TestUser user = new TestUser(node);
+    HttpTestUser user = new HttpTestUser(node);
 
     assertThat(user.call("GET", "/metrics", null, Map.of()).status()).isEqualTo(404);
     assertThat(user.call("HEAD", "/node", null, Map.of()).status()).isEqualTo(200);
@@ -122,7 +122,7 @@ class HttpsTest {
     TestTls.use(node, Version.HTTP_2);
 
     JsonObject shown =
-        new TestUser(node, OPERATOR).get("/operator").json().getJsonObject("certificate");
+        new HttpTestUser(node, OPERATOR).get("/operator").json().getJsonObject("certificate");
 
     assertThat(shown.getString("issuer")).isEqualTo("test");
     assertThat(shown.getLong("expires"))
@@ -158,7 +158,7 @@ class HttpsTest {
 
   @Test
   void handshakes_fail_until_there_is_a_certificate(@TempDir Path directory) throws IOException {
-    try (TestNode fresh = TestNode.withStore(directory, TestTls.options().withoutPort())) {
+    try (HttpTestNode fresh = HttpTestNode.withStore(directory, TestTls.options().withoutPort())) {
       assertThat(fresh.port()).isEqualTo(-1);
       assertThatThrownBy(() -> TestTls.connect(fresh, "TLSv1.3", "h2"))
           .isInstanceOf(SSLHandshakeException.class);

@@ -1,6 +1,6 @@
 package dev.parley.node.http.tls;
 
-import dev.parley.node.http.TestNode;
+import dev.parley.node.http.HttpTestNode;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -46,14 +46,14 @@ final class RawHttp2 implements AutoCloseable {
   private final DefaultHttp2HeadersDecoder decoder = new DefaultHttp2HeadersDecoder();
   private int stream = -1;
 
-  RawHttp2(TestNode node) throws IOException {
+  RawHttp2(HttpTestNode node) throws IOException {
     this(node, "127.0.0.1", 65_535);
   }
 
   /**
    * @param window how much of each response the node may send
    */
-  RawHttp2(TestNode node, String from, int window) throws IOException {
+  RawHttp2(HttpTestNode node, String from, int window) throws IOException {
     this(
         TestTls.plain(node, from),
         ByteBuffer.allocate(6).putShort((short) 4).putInt(window).array());

@@ -2,7 +2,7 @@ package dev.parley.node.http.tls;
 
 import dev.parley.crypto.SelfSigned;
 import dev.parley.node.http.HttpOptions;
-import dev.parley.node.http.TestNode;
+import dev.parley.node.http.HttpTestNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
@@ -30,30 +30,31 @@ public final class TestTls {
 
   public static HttpOptions options() {
     HttpsOptions https = HttpsOptions.OFF.withDomain("127.0.0.1").withPorts("127.0.0.1", 0, 0);
-    return TestNode.options().withInstances(1).withHttps(https);
+    return HttpTestNode.options().withInstances(1).withHttps(https);
   }
 
   /** A node with a certificate, whose users call it by HTTP/2. */
-  static TestNode node(Path directory, HttpOptions options) {
-    TestNode node = TestNode.withStore(directory, options);
+  static HttpTestNode node(Path directory, HttpOptions options) {
+    HttpTestNode node = HttpTestNode.withStore(directory, options);
     node.certificates().set(FIRST);
     use(node, HttpClient.Version.HTTP_2);
     return node;
   }
 
-  static HttpClient use(TestNode node, HttpClient.Version version) {
+  static HttpClient use(HttpTestNode node, HttpClient.Version version) {
     HttpClient client = HttpClient.newBuilder().sslContext(context()).version(version).build();
     node.servedAt("https://127.0.0.1:" + node.httpsPort(), client);
     return client;
   }
 
   /** A connection whose handshake is done. */
-  static SSLSocket connect(TestNode node, String version, String... protocols) throws IOException {
+  static SSLSocket connect(HttpTestNode node, String version, String... protocols)
+      throws IOException {
     return secure(plain(node, "127.0.0.1"), version, protocols);
   }
 
   /** A connection from an address of the loopback network that has sent nothing. */
-  static Socket plain(TestNode node, String from) throws IOException {
+  static Socket plain(HttpTestNode node, String from) throws IOException {
     return plain(node.httpsPort(), from);
   }
 

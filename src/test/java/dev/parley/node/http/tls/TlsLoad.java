@@ -3,8 +3,8 @@ package dev.parley.node.http.tls;
 import static dev.parley.Wait.await;
 
 import com.sun.management.OperatingSystemMXBean;
-import dev.parley.node.http.TestNode;
-import dev.parley.node.http.TestUser;
+import dev.parley.node.http.HttpTestNode;
+import dev.parley.node.http.HttpTestUser;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.records.Message;
@@ -46,11 +46,11 @@ public final class TlsLoad {
 
   private record Send(RequestOptions head, String body) {}
 
-  private final TestNode node;
+  private final HttpTestNode node;
   private final Vertx clients = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
   private final Context loop = clients.getOrCreateContext();
 
-  private TlsLoad(TestNode node) {
+  private TlsLoad(HttpTestNode node) {
     this.node = node;
   }
 
@@ -128,8 +128,8 @@ public final class TlsLoad {
   }
 
   private List<Send> signed(int count) {
-    TestUser user = new TestUser(node);
-    Address peer = new TestUser(node).address();
+    HttpTestUser user = new HttpTestUser(node);
+    Address peer = new HttpTestUser(node).address();
     List<Send> sends = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       String text = "x".repeat(246) + String.format(Locale.ROOT, "%010d", i);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Heap;
 import dev.parley.OwnJvm;
-import dev.parley.node.http.TestNode;
+import dev.parley.node.http.HttpTestNode;
 import dev.parley.node.http.server.HttpLimits;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ class UnknownSettingsAttackTest {
   void unknown_settings_take_no_memory(@TempDir Path directory) throws IOException {
     Duration never = Duration.ofHours(1);
     HttpLimits patient = HttpLimits.defaults().withTimes(never, never);
-    try (TestNode node = TestTls.node(directory, TestTls.options().withLimits(patient));
+    try (HttpTestNode node = TestTls.node(directory, TestTls.options().withLimits(patient));
         HeavyConnections stranger = new HeavyConnections()) {
       bytesOfEach(node, stranger, 0); // The first ones load classes.
       long plain = bytesOfEach(node, stranger, 0);
@@ -35,7 +35,7 @@ class UnknownSettingsAttackTest {
     }
   }
 
-  private static long bytesOfEach(TestNode node, HeavyConnections stranger, int settings)
+  private static long bytesOfEach(HttpTestNode node, HeavyConnections stranger, int settings)
       throws IOException {
     long before = Heap.used();
     for (int i = 0; i < CONNECTIONS; i++) {

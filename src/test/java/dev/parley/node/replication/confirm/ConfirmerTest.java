@@ -9,7 +9,7 @@ import static dev.parley.node.replication.confirm.Siblings.ROUND_TRIP_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.libp2p.Stream;
-import dev.parley.node.Author;
+import dev.parley.node.RecordSigner;
 import dev.parley.node.bus.confirm.ConfirmRequest;
 import dev.parley.node.bus.confirm.ConfirmResult;
 import dev.parley.node.peers.PeerNetwork;
@@ -158,7 +158,7 @@ class ConfirmerTest {
   void the_longest_records_are_confirmed_and_their_memory_is_bounded() {
     siblings.add();
     Message longest =
-        Author.stamped(
+        RecordSigner.stamped(
             siblings
                 .origin
                 .author(1)
@@ -192,15 +192,15 @@ class ConfirmerTest {
   @Test
   void a_groups_message_and_op_are_confirmed_only_when_the_sibling_has_the_ops_before_them() {
     Peer sibling = siblings.add();
-    Author admin = siblings.origin.author(1);
+    RecordSigner admin = siblings.origin.author(1);
     long now = network.nowMs();
-    MemberOp create = Author.stamped(admin.create("Lunch", now));
+    MemberOp create = RecordSigner.stamped(admin.create("Lunch", now));
     MemberOp add =
-        Author.stamped(
+        RecordSigner.stamped(
             admin.add(
                 admin.group(), siblings.origin.author(2).address(), Role.MEMBER, now + 1, create));
     Message message =
-        Author.stamped(
+        RecordSigner.stamped(
             admin.sign(
                 now + 2,
                 signed ->

@@ -6,7 +6,7 @@ import dev.parley.libp2p.Host;
 import dev.parley.libp2p.StreamLimits;
 import dev.parley.libp2p.request.RequestOptions;
 import dev.parley.libp2p.request.Requests;
-import dev.parley.node.Author;
+import dev.parley.node.RecordSigner;
 import dev.parley.node.bus.confirm.ConfirmResult;
 import dev.parley.node.peers.PeerNetwork;
 import dev.parley.node.peers.PeerNetwork.Peer;
@@ -114,7 +114,7 @@ class FalseConfirmationAttackTest {
     Peer sibling = siblings.add();
     Host from = siblings.origin.host();
     byte[] good = ConfirmProtocol.encode(siblings.message("hi"));
-    byte[] forged = ConfirmProtocol.encode(Author.forged(siblings.message("hi")));
+    byte[] forged = ConfirmProtocol.encode(RecordSigner.forged(siblings.message("hi")));
     byte[] ofLaterDomain = {(byte) 200, 0, 0, 0, 0};
     byte[] tooMany = new byte[ofLaterDomain.length * (ConfirmProtocol.MAX_RECORDS + 1)];
     for (int at = 0; at < tooMany.length; at += ofLaterDomain.length) {

@@ -1,7 +1,7 @@
 package dev.parley.node.replication.confirm;
 
 import dev.parley.libp2p.keys.PeerId;
-import dev.parley.node.Author;
+import dev.parley.node.RecordSigner;
 import dev.parley.node.bus.confirm.ConfirmRequest;
 import dev.parley.node.bus.confirm.ConfirmResult;
 import dev.parley.node.peers.PeerNetwork;
@@ -66,8 +66,8 @@ final class Siblings {
 
   /** A stamped message that no node has, so that neither gossip nor sync can bring it. */
   Message message(String text) {
-    Author author = origin.author(1);
-    return Author.stamped(
+    RecordSigner author = origin.author(1);
+    return RecordSigner.stamped(
         author.message(origin.author(2).address(), text + messages++, network.nowMs()));
   }
 

@@ -3,7 +3,7 @@ package dev.parley.node.replication.files;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.client.Recipient;
 import dev.parley.client.content.Attachment;
 import dev.parley.client.content.Content;
@@ -123,7 +123,7 @@ class FileReplicationTest {
     List<Multiaddr> bootstrap =
         second.node().peerAddresses().stream().map(Multiaddr::parse).toList();
     return options.withNetwork(
-        Copy.with(options.network().withRules(rules), "bootstrap", bootstrap));
+        OptionsEditor.with(options.network().withRules(rules), "bootstrap", bootstrap));
   }
 
   @Test

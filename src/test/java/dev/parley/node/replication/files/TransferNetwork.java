@@ -2,8 +2,8 @@ package dev.parley.node.replication.files;
 
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.keys.KeyType;
-import dev.parley.libp2p.sim.Cluster;
 import dev.parley.libp2p.sim.SimOptions;
+import dev.parley.libp2p.sim.SimSwarm;
 import dev.parley.node.bus.LiveFile;
 import dev.parley.node.replication.verification.PeerByteLimit;
 import dev.parley.protocol.Address;
@@ -31,7 +31,7 @@ final class TransferNetwork {
     }
   }
 
-  final Cluster cluster;
+  final SimSwarm cluster;
   private final List<Node> nodes = new ArrayList<>();
   private final List<LiveFile> records = new ArrayList<>();
 
@@ -40,7 +40,7 @@ final class TransferNetwork {
   }
 
   TransferNetwork(SimOptions options) {
-    cluster = new Cluster(1, options).withKeys(KeyType.SECP256K1);
+    cluster = new SimSwarm(1, options).withKeys(KeyType.SECP256K1);
   }
 
   Node start() {

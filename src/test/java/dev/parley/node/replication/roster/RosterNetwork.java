@@ -10,7 +10,7 @@ import dev.parley.libp2p.gossipsub.GossipOptions;
 import dev.parley.libp2p.kad.Kademlia;
 import dev.parley.libp2p.kad.KademliaMode;
 import dev.parley.libp2p.kad.KademliaOptions;
-import dev.parley.libp2p.sim.Cluster;
+import dev.parley.libp2p.sim.SimSwarm;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.RosterStatus;
@@ -62,7 +62,7 @@ final class RosterNetwork implements AutoCloseable {
 
   static final String KADEMLIA = "/p2p-mes/kad/1.0.0";
 
-  final Cluster cluster;
+  final SimSwarm cluster;
   final SigningKey root;
   final Hash id;
   final Node first;
@@ -72,10 +72,10 @@ final class RosterNetwork implements AutoCloseable {
 
   /** Founds a network with one node. */
   RosterNetwork(Path directory) {
-    this(directory, new Cluster(1));
+    this(directory, new SimSwarm(1));
   }
 
-  RosterNetwork(Path directory, Cluster cluster) {
+  RosterNetwork(Path directory, SimSwarm cluster) {
     this.directory = directory;
     this.cluster = cluster;
     root = key();
@@ -130,7 +130,7 @@ final class RosterNetwork implements AutoCloseable {
     return machine().host();
   }
 
-  private Cluster.Node machine() {
+  private SimSwarm.Node machine() {
     return cluster.start(1).node(cluster.size() - 1);
   }
 
@@ -161,7 +161,7 @@ final class RosterNetwork implements AutoCloseable {
   /** One node, which keeps its store when it is switched off. */
   final class Node implements RecordStore, RosterStore {
 
-    final Cluster.Node machine;
+    final SimSwarm.Node machine;
     final InlineStore store;
     private final RosterTracker tracker;
     private final long offsetMs;
@@ -175,7 +175,7 @@ final class RosterNetwork implements AutoCloseable {
     PrivatePeers gate;
     RecordVerifier verifier;
 
-    private Node(Cluster.Node machine, Node... introducers) {
+    private Node(SimSwarm.Node machine, Node... introducers) {
       this.machine = machine;
       this.introducers = Stream.of(introducers).map(node -> node.machine.address()).toList();
       offsetMs = machine.host().loop().wallClock() - cluster.time().now();

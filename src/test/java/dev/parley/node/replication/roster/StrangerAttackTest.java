@@ -8,7 +8,7 @@ import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.gossipsub.GossipOptions;
-import dev.parley.libp2p.sim.Cluster;
+import dev.parley.libp2p.sim.SimSwarm;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.peers.SimulatedPeers;
 import dev.parley.node.replication.roster.RosterNetwork.Node;
@@ -131,8 +131,8 @@ class StrangerAttackTest {
 
   @Test
   void a_hostile_node_cannot_make_a_public_node_dial_its_neighbours(@TempDir Path directory) {
-    Cluster cluster =
-        new Cluster(2).withAddresses(index -> index == 2 ? "10.0.0.5" : "20.0." + index + ".1");
+    SimSwarm cluster =
+        new SimSwarm(2).withAddresses(index -> index == 2 ? "10.0.0.5" : "20.0." + index + ".1");
     try (RosterNetwork aimed = new RosterNetwork(directory, cluster)) {
       Node hostile = aimed.node();
       Host neighbour = aimed.stranger();

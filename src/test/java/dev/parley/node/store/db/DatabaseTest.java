@@ -1,14 +1,14 @@
 package dev.parley.node.store.db;
 
-import static dev.parley.node.store.Records.NOW;
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.NOW;
+import static dev.parley.node.store.RecordFactory.user;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.NeedsLinux;
 import dev.parley.OwnJvm;
 import dev.parley.node.bus.Submission.Source;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.Store;
 import dev.parley.node.store.TestStore;
 import dev.parley.node.store.rows.Column;
@@ -44,7 +44,7 @@ class DatabaseTest {
     Map<String, String> rows;
     List<Bytes> roots;
     try (TestStore store = new TestStore(directory)) {
-      store.apply(Records.random(1, 200), Source.REPLICA);
+      store.apply(RecordFactory.random(1, 200), Source.REPLICA);
       rows = store.dump();
       roots = store.roots(store.trees);
     }
@@ -59,7 +59,7 @@ class DatabaseTest {
   void the_clock_of_a_reopened_store_continues_after_its_newest_timestamp() {
     long newest = Hlc.of(NOW + 5_000, 3);
     try (TestStore store = new TestStore(directory)) {
-      store.replica(Records.dialog(user(1), user(2), "hi", NOW).withHlc(newest));
+      store.replica(RecordFactory.dialog(user(1), user(2), "hi", NOW).withHlc(newest));
     }
     try (Store store = Store.open(StoreOptions.at(directory), () -> Instant.ofEpochMilli(NOW))) {
       assertThat(store.clock().tick()).isEqualTo(newest + 1);
@@ -71,7 +71,8 @@ class DatabaseTest {
     long newest = Hlc.of(NOW + 5_000, 3);
     try (TestStore store = new TestStore(directory)) {
       store.replica(
-          ReadMark.of(Records.group(user(1), 1), 1, Records.signed(user(1), NOW)).withHlc(newest));
+          ReadMark.of(RecordFactory.group(user(1), 1), 1, RecordFactory.signed(user(1), NOW))
+              .withHlc(newest));
     }
     try (Store store = Store.open(StoreOptions.at(directory), () -> Instant.ofEpochMilli(NOW))) {
       assertThat(store.clock().tick()).isEqualTo(newest + 1);
@@ -159,7 +160,7 @@ class DatabaseTest {
   @Test
   void a_damaged_log_is_refused_or_read_up_to_the_damage() throws IOException {
     try (TestStore store = new TestStore(directory)) {
-      store.apply(Records.random(1, 50), Source.REPLICA);
+      store.apply(RecordFactory.random(1, 50), Source.REPLICA);
     }
     try (java.util.stream.Stream<Path> files = Files.list(directory)) {
       for (Path log : files.filter(file -> file.toString().endsWith(".log")).toList()) {

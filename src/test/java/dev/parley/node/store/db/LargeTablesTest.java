@@ -2,7 +2,7 @@ package dev.parley.node.store.db;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.node.store.inbox.DialogRows;
 import dev.parley.node.store.rows.Column;
 import dev.parley.node.store.rows.MessageKeys;
@@ -50,7 +50,7 @@ class LargeTablesTest {
       filled.write(rows, 0);
       filled.compact();
     }
-    database = Database.open(Copy.with(options, "cacheBytes", 16_384L), Column.LAYOUT);
+    database = Database.open(OptionsEditor.with(options, "cacheBytes", 16_384L), Column.LAYOUT);
   }
 
   @AfterAll

@@ -1,16 +1,16 @@
 package dev.parley.node.store.db;
 
-import static dev.parley.node.store.Records.NOW;
+import static dev.parley.node.store.RecordFactory.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.Copy;
 import dev.parley.ExpectedErrors;
+import dev.parley.OptionsEditor;
 import dev.parley.OwnJvm;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.store.DamagedFiles;
 import dev.parley.node.store.InlineStore;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.Store;
 import dev.parley.node.store.integrity.Verifier;
 import dev.parley.protocol.records.Domain;
@@ -44,10 +44,10 @@ class RepairTest {
   void fill() {
     directory = data.resolve("db");
     try (InlineStore store = open().inline()) {
-      store.apply(Records.random(5, RECORDS / 2), Source.REPLICA);
+      store.apply(RecordFactory.random(5, RECORDS / 2), Source.REPLICA);
     }
     try (InlineStore store = open().inline()) {
-      store.apply(Records.random(6, RECORDS / 2), Source.REPLICA);
+      store.apply(RecordFactory.random(6, RECORDS / 2), Source.REPLICA);
     }
     held = held();
   }
@@ -135,7 +135,8 @@ class RepairTest {
       for (int i = 0; i < 300; i++) {
         store.apply(
             List.of(
-                Records.dialog(Records.user(90), Records.user(91), "late " + i, NOW + i)
+                RecordFactory.dialog(
+                        RecordFactory.user(90), RecordFactory.user(91), "late " + i, NOW + i)
                     .withHlc(dev.parley.protocol.clock.Hlc.of(NOW + i, 0))),
             Source.REPLICA);
       }
@@ -187,7 +188,7 @@ class RepairTest {
   void too_little_space_is_reported_before_anything_is_written() {
     DamagedFiles.delete(directory, "CURRENT");
     StoreOptions defaults = StoreOptions.at(directory);
-    StoreOptions greedy = Copy.with(defaults, "minFreeDiskBytes", 1L << 60);
+    StoreOptions greedy = OptionsEditor.with(defaults, "minFreeDiskBytes", 1L << 60);
     assertThatThrownBy(() -> Store.repair(greedy, false, told::add))
         .hasMessageContaining("MiB are free");
     assertThat(DamagedFiles.files(data, "db.*")).hasSize(1);

@@ -1,14 +1,14 @@
 package dev.parley.node.store.events;
 
-import static dev.parley.node.store.Records.NOW;
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.NOW;
+import static dev.parley.node.store.RecordFactory.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.bus.events.Event;
 import dev.parley.node.bus.events.EventPage.Resync;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.TestStore;
 import dev.parley.node.store.rows.Arrival;
 import dev.parley.node.store.rows.ArrivalLog;
@@ -58,7 +58,7 @@ class EventFeedTest {
   }
 
   private Message send(Address from, Address to, int number) {
-    Message message = Records.dialog(from, to, "m" + number, NOW + number);
+    Message message = RecordFactory.dialog(from, to, "m" + number, NOW + number);
     return send(message);
   }
 
@@ -102,7 +102,7 @@ class EventFeedTest {
     for (boolean killed : new boolean[] {false, true}) {
       TestStream before = feed.open(bob);
       Message told = send(alice, bob, killed ? 1 : 2);
-      Message missed = Records.dialog(alice, bob, "missed " + killed, NOW);
+      Message missed = RecordFactory.dialog(alice, bob, "missed " + killed, NOW);
       store.local(missed);
       store.writes.close();
       if (killed) {
@@ -130,7 +130,7 @@ class EventFeedTest {
   void
       a_known_record_causes_a_second_event_only_with_a_lower_timestamp_and_then_no_push_or_export() {
     TestStream stream = feed.open(bob);
-    Message message = Records.dialog(alice, bob, "hi", NOW);
+    Message message = RecordFactory.dialog(alice, bob, "hi", NOW);
     store.replica(message.withHlc(Hlc.of(NOW, 5)));
     feed.advance();
     String exported = ArrivalLog.last(store.database).cursor();
@@ -151,7 +151,7 @@ class EventFeedTest {
   @Test
   void late_records_are_delivered_in_arrival_order() {
     TestStream stream = feed.open(bob);
-    Message late = Records.dialog(alice, bob, "old", NOW - 9_000);
+    Message late = RecordFactory.dialog(alice, bob, "old", NOW - 9_000);
     Message newer = send(alice, bob, 1);
     store.replica(late.withHlc(Hlc.of(NOW - 9_000, 0)));
     feed.advance();
@@ -164,7 +164,8 @@ class EventFeedTest {
     Message message = send(alice, bob, 1);
     TestStream author = feed.open(alice);
     TestStream reader = feed.open(bob);
-    ReadMark mark = send(ReadMark.of(message.chat(), Hlc.of(NOW, 1), Records.signed(bob, NOW)));
+    ReadMark mark =
+        send(ReadMark.of(message.chat(), Hlc.of(NOW, 1), RecordFactory.signed(bob, NOW)));
     for (TestStream stream : List.of(author, reader, feed.open(alice, cursorOf(1)))) {
       assertThat(stream.events)
           .singleElement()
@@ -178,7 +179,7 @@ class EventFeedTest {
   void a_resumed_stream_gets_only_the_last_read_position() {
     Message message = send(alice, bob, 1);
     for (int i = 1; i <= 3; i++) {
-      send(ReadMark.of(message.chat(), Hlc.of(NOW, i), Records.signed(bob, NOW + i)));
+      send(ReadMark.of(message.chat(), Hlc.of(NOW, i), RecordFactory.signed(bob, NOW + i)));
     }
     assertThat(feed.open(alice, cursorOf(1)).events)
         .singleElement()
@@ -193,7 +194,8 @@ class EventFeedTest {
     TestStream self = feed.open(alice);
     TestStream friend = feed.open(carol);
     TestStream notYet = feed.open(bob);
-    Identity identity = send(Identity.of(Bytes.of(new byte[] {1}), Records.signed(alice, NOW)));
+    Identity identity =
+        send(Identity.of(Bytes.of(new byte[] {1}), RecordFactory.signed(alice, NOW)));
     assertThat(self.keys()).containsExactly(identity.key());
     assertThat(friend.keys()).containsExactly(identity.key());
     // To him she is a stranger until he answers: otherwise anybody could tell him things.
@@ -239,7 +241,7 @@ class EventFeedTest {
     String cursor = feed.open(bob).cursor;
     ArrivalLog arrivals = new ArrivalLog(store.database);
     try (WriteBatch batch = new WriteBatch()) {
-      Hash message = Records.dialog(alice, bob, "gone", NOW).key();
+      Hash message = RecordFactory.dialog(alice, bob, "gone", NOW).key();
       for (int i = 0; i <= MissedEvents.MAX_MISSED; i++) {
         arrivals.add(batch, Domain.MESSAGES, message, 0, Tag.user(alice), Tag.user(bob));
       }
@@ -285,7 +287,7 @@ class EventFeedTest {
     TestStream stream = feed.open(bob);
     List<Message> messages = new ArrayList<>();
     for (int i = 0; i < 2_500; i++) {
-      messages.add(Records.dialog(alice, bob, "m" + i, NOW));
+      messages.add(RecordFactory.dialog(alice, bob, "m" + i, NOW));
     }
     store.apply(messages, Source.LOCAL);
     feed.advance();

@@ -1,15 +1,15 @@
 package dev.parley.node.store.events;
 
 import static dev.parley.Wait.await;
-import static dev.parley.node.store.Records.NOW;
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.NOW;
+import static dev.parley.node.store.RecordFactory.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Wait;
 import dev.parley.node.bus.events.EventPage;
 import dev.parley.node.bus.events.EventQuery;
 import dev.parley.node.bus.events.LiveEvents;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.RunningStore;
 import dev.parley.node.store.TestStore;
 import dev.parley.protocol.Address;
@@ -74,7 +74,7 @@ class EventVerticleTest {
   void a_live_stream_gets_what_the_writer_stores() throws Exception {
     EventPage page = await(ask(new EventQuery.Read("listener", 7, bob, null, 0, 1_000)));
     assertThat(page.live()).isTrue();
-    Message message = Records.dialog(alice, bob, "hi", NOW);
+    Message message = RecordFactory.dialog(alice, bob, "hi", NOW);
     await(running.local(message));
     assertThat(next().deliveries())
         .singleElement()

@@ -1,14 +1,14 @@
 package dev.parley.node.store.events;
 
-import static dev.parley.node.store.Records.NOW;
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.NOW;
+import static dev.parley.node.store.RecordFactory.user;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.bus.events.Event;
 import dev.parley.node.bus.events.LiveEvents;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.TestStore;
 import dev.parley.node.store.rows.ArrivalLog;
 import dev.parley.protocol.Address;
@@ -45,7 +45,7 @@ class GroupEventsTest {
   private final Address alice = user(1);
   private final Address bob = user(2);
   private final Address carol = user(3);
-  private final Hash group = Records.group(alice, 1);
+  private final Hash group = RecordFactory.group(alice, 1);
   private TestStore store;
   private TestFeed feed;
   private MemberOp create;
@@ -55,7 +55,7 @@ class GroupEventsTest {
   void found() {
     store = new TestStore(directory.resolve("store"), NOW + 10_000);
     feed = new TestFeed(store);
-    create = take(Records.create(alice, 1, ChatKind.GROUP, "tea", ts));
+    create = take(RecordFactory.create(alice, 1, ChatKind.GROUP, "tea", ts));
   }
 
   @AfterEach
@@ -75,7 +75,7 @@ class GroupEventsTest {
 
   private MemberOp op(Address author, OpType type, Address target, Role role, MemberOp... prev) {
     Hash[] named = List.of(prev).stream().map(MemberOp::key).toArray(Hash[]::new);
-    return Records.op(author, group, type, target, role, ChatKind.GROUP, ++ts, named);
+    return RecordFactory.op(author, group, type, target, role, ChatKind.GROUP, ++ts, named);
   }
 
   private MemberOp add(Address author, Address target, Role role, MemberOp... prev) {
@@ -87,7 +87,7 @@ class GroupEventsTest {
   }
 
   private Message message(Address author) {
-    return Records.toGroup(author, group, ChatKind.GROUP, "m" + ++ts, ts);
+    return RecordFactory.toGroup(author, group, ChatKind.GROUP, "m" + ++ts, ts);
   }
 
   private String cursor() {
@@ -156,16 +156,16 @@ class GroupEventsTest {
     take(message(bob));
     for (ChatKind kind : List.of(ChatKind.GROUP, ChatKind.CHANNEL)) {
       Address member = kind == ChatKind.GROUP ? bob : dave;
-      MemberOp other = take(Records.create(alice, 2, kind, "more", ++ts));
+      MemberOp other = take(RecordFactory.create(alice, 2, kind, "more", ++ts));
       take(
-          Records.op(
+          RecordFactory.op(
               alice, other.chat(), OpType.ADD, member, Role.MEMBER, kind, ++ts, other.key()));
-      take(ReadMark.of(other.chat(), 1, Records.signed(member, ++ts)));
+      take(ReadMark.of(other.chat(), 1, RecordFactory.signed(member, ++ts)));
     }
     String before = cursor();
     List<TestStream> live = Stream.of(bob, carol, dave).map(feed::open).toList();
 
-    take(Identity.of(Bytes.of(new byte[] {1}), Records.signed(alice, ++ts)));
+    take(Identity.of(Bytes.of(new byte[] {1}), RecordFactory.signed(alice, ++ts)));
 
     // Carol has not accepted the group, and Dave shares only a channel.
     assertThat(live).extracting(stream -> stream.events.size()).containsExactly(1, 0, 0);
@@ -218,10 +218,10 @@ class GroupEventsTest {
 
   @Test
   void a_message_that_arrives_before_its_group_is_delivered_with_the_group() {
-    Hash other = Records.group(alice, 2);
+    Hash other = RecordFactory.group(alice, 2);
     TestStream live = feed.open(alice);
-    Message early = take(Records.toGroup(alice, other, ChatKind.GROUP, "hi", NOW + 1));
-    MemberOp founded = take(Records.create(alice, 2, ChatKind.GROUP, "late", NOW));
+    Message early = take(RecordFactory.toGroup(alice, other, ChatKind.GROUP, "hi", NOW + 1));
+    MemberOp founded = take(RecordFactory.create(alice, 2, ChatKind.GROUP, "late", NOW));
     assertThat(live.keys()).containsExactly(founded.key(), early.key());
   }
 
@@ -237,14 +237,14 @@ class GroupEventsTest {
 
   @Test
   void in_a_channel_only_messages_of_admins_cause_events() {
-    Hash channel = Records.group(alice, 3, ChatKind.CHANNEL);
-    MemberOp founded = take(Records.create(alice, 3, ChatKind.CHANNEL, "news", ++ts));
+    Hash channel = RecordFactory.group(alice, 3, ChatKind.CHANNEL);
+    MemberOp founded = take(RecordFactory.create(alice, 3, ChatKind.CHANNEL, "news", ++ts));
     take(
-        Records.op(
+        RecordFactory.op(
             alice, channel, OpType.ADD, bob, Role.MEMBER, ChatKind.CHANNEL, ++ts, founded.key()));
     TestStream reader = feed.open(bob);
-    take(Records.toGroup(bob, channel, ChatKind.CHANNEL, "me too", ++ts));
-    Message news = take(Records.toGroup(alice, channel, ChatKind.CHANNEL, "news", ++ts));
+    take(RecordFactory.toGroup(bob, channel, ChatKind.CHANNEL, "me too", ++ts));
+    Message news = take(RecordFactory.toGroup(alice, channel, ChatKind.CHANNEL, "news", ++ts));
     assertThat(reader.keys()).containsExactly(news.key());
   }
 
@@ -259,7 +259,7 @@ class GroupEventsTest {
   }
 
   private ReadMark read(Address reader, Message message) {
-    return take(ReadMark.of(group, message.hlc(), Records.signed(reader, ++ts)));
+    return take(ReadMark.of(group, message.hlc(), RecordFactory.signed(reader, ++ts)));
   }
 
   @Test
@@ -306,17 +306,18 @@ class GroupEventsTest {
     others.forEach(member -> read(member, text));
     assertThat(takeCount()).as("a text that all read").isEqualTo(3 * size - 2);
 
-    feed.feed.relay(Signal.group(group, Records.signed(alice, ++ts)));
+    feed.feed.relay(Signal.group(group, RecordFactory.signed(alice, ++ts)));
     assertThat(takeCount()).as("one who types").isEqualTo(size - 1);
 
     feed.nowMs += Signal.INTERVAL_MS;
-    others.forEach(member -> feed.feed.relay(Signal.group(group, Records.signed(member, ts))));
+    others.forEach(
+        member -> feed.feed.relay(Signal.group(group, RecordFactory.signed(member, ts))));
     assertThat(takeCount()).as("all type at once").isEqualTo(EventFeed.SIGNAL_BURST * (size - 1));
 
-    take(Identity.of(Bytes.of(new byte[] {1}), Records.signed(alice, ++ts)));
+    take(Identity.of(Bytes.of(new byte[] {1}), RecordFactory.signed(alice, ++ts)));
     assertThat(takeCount()).as("an identity").isEqualTo(size);
 
-    take(Records.addressed(alice, group, ChatKind.GROUP, ++ts, others.get(0), others.get(1)));
+    take(RecordFactory.addressed(alice, group, ChatKind.GROUP, ++ts, others.get(0), others.get(1)));
     assertThat(takeCount()).as("a key request to two members").isEqualTo(2);
 
     take(add(alice, bob, Role.MEMBER, last));

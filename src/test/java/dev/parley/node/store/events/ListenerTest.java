@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.node.bus.events.Event;
 import dev.parley.node.bus.events.LiveEvents;
 import dev.parley.node.bus.events.LiveEvents.Delivery;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.rows.Tag;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /** Event loops that answer late, or not at all. */
 class ListenerTest {
 
-  private final Address alice = Records.user(1);
+  private final Address alice = RecordFactory.user(1);
   private final Queue<LiveEvents> sent = new ArrayDeque<>();
   private final ArrayDeque<Promise<Void>> unanswered = new ArrayDeque<>();
   private final SubscriberRegistry audience =
@@ -32,7 +32,7 @@ class ListenerTest {
   private final Event large =
       new Event(
           "1-00000000",
-          Records.dialog(alice, alice, "x".repeat(Limits.TEXT_BYTES), Records.NOW),
+          RecordFactory.dialog(alice, alice, "x".repeat(Limits.TEXT_BYTES), RecordFactory.NOW),
           ChatKind.DM,
           null,
           null);
@@ -65,7 +65,7 @@ class ListenerTest {
   }
 
   private Message message(String text) {
-    return Records.dialog(alice, alice, text, Records.NOW);
+    return RecordFactory.dialog(alice, alice, text, RecordFactory.NOW);
   }
 
   @Test

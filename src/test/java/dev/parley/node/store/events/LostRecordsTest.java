@@ -1,14 +1,14 @@
 package dev.parley.node.store.events;
 
-import static dev.parley.node.store.Records.NOW;
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.NOW;
+import static dev.parley.node.store.RecordFactory.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.ExpectedErrors;
 import dev.parley.OwnJvm;
 import dev.parley.node.bus.events.EventPage.Resync;
 import dev.parley.node.store.DamagedFiles;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.Store;
 import dev.parley.node.store.TestStore;
 import dev.parley.node.store.db.StoreOptions;
@@ -90,6 +90,7 @@ class LostRecordsTest {
   }
 
   private static void write(TestStore store, int number) {
-    store.replica(Records.dialog(user(1), user(2), "m" + number, NOW).withHlc(Hlc.of(NOW, number)));
+    store.replica(
+        RecordFactory.dialog(user(1), user(2), "m" + number, NOW).withHlc(Hlc.of(NOW, number)));
   }
 }

@@ -1,13 +1,13 @@
 package dev.parley.node.store.events;
 
-import static dev.parley.node.store.Records.NOW;
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.NOW;
+import static dev.parley.node.store.RecordFactory.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.bus.events.Event;
 import dev.parley.node.bus.events.EventPage.Resync;
 import dev.parley.node.bus.events.EventQuery;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.TestStore;
 import dev.parley.node.store.rows.ArrivalLog;
 import dev.parley.protocol.Address;
@@ -128,7 +128,7 @@ class SiblingCursorsTest {
   private SignedRecord store(TestStore... stores) {
     int number = ++messages;
     SignedRecord message =
-        Records.dialog(user(2), alice, "m" + number, NOW).withHlc(Hlc.of(NOW, number));
+        RecordFactory.dialog(user(2), alice, "m" + number, NOW).withHlc(Hlc.of(NOW, number));
     for (TestStore store : stores) {
       store.replica(message);
     }

@@ -2,7 +2,7 @@ package dev.parley.node.store.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.rows.Tag;
 import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
@@ -19,7 +19,7 @@ class TagCollisionAttackTest {
   private final Hash second = id(2);
   private final long tag = Tag.group(first);
   private final Subscriber member =
-      new Subscriber(Records.user(1), new HashSet<>(Set.of(first, second)));
+      new Subscriber(RecordFactory.user(1), new HashSet<>(Set.of(first, second)));
   private final SubscriberRegistry registry =
       new SubscriberRegistry(
           (address, events) -> Future.succeededFuture(),

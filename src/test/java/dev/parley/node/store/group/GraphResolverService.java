@@ -1,6 +1,6 @@
 package dev.parley.node.store.group;
 
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.TestStore;
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.protocol.Address;
@@ -107,7 +107,8 @@ public final class GraphResolverService {
             .sorted()
             .toList(),
         json.containsKey("terms") ? Terms.NONE.with(Term.LISTED) : Terms.NONE,
-        Records.signed(author, json.getLong("ts")).withHlc(Long.parseLong(json.getString("hlc"))));
+        RecordFactory.signed(author, json.getLong("ts"))
+            .withHlc(Long.parseLong(json.getString("hlc"))));
   }
 
   private static <E extends Enum<E>> E constant(Class<E> type, String name) {

@@ -1,7 +1,7 @@
 package dev.parley.node.store.group;
 
-import static dev.parley.node.store.Records.NOW;
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.NOW;
+import static dev.parley.node.store.RecordFactory.user;
 import static dev.parley.protocol.Role.ADMIN;
 import static dev.parley.protocol.Role.INVITATION;
 import static dev.parley.protocol.Role.MEMBER;
@@ -19,7 +19,7 @@ import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.RosterQuery;
 import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.bus.RosterSummary;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.TestStore;
 import dev.parley.node.store.db.StoreOptions;
 import dev.parley.node.store.rows.RosterRows;
@@ -69,10 +69,10 @@ class InvitationsTest {
 
   @BeforeEach
   void open() {
-    MemberOp create = Records.create(root, 1, ChatKind.NETWORK, "Club", NOW);
+    MemberOp create = RecordFactory.create(root, 1, ChatKind.NETWORK, "Club", NOW);
     store = new TestStore(StoreOptions.at(directory).withNetwork(create.chat()), NOW);
     roster = new ScriptedGroup(store, create);
-    group = new ScriptedGroup(store, Records.create(ada, 1, ChatKind.GROUP, "Crew", NOW));
+    group = new ScriptedGroup(store, RecordFactory.create(ada, 1, ChatKind.GROUP, "Crew", NOW));
     roster.accepted(roster.add(root, ada, ADMIN, NONE));
   }
 

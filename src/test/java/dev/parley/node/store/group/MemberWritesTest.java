@@ -1,7 +1,7 @@
 package dev.parley.node.store.group;
 
-import static dev.parley.node.store.Records.NOW;
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.NOW;
+import static dev.parley.node.store.RecordFactory.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.bus.OptionalReply;
@@ -10,7 +10,7 @@ import dev.parley.node.bus.Outcome.Status;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.Submission.Source;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.TestStore;
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.protocol.Address;
@@ -41,7 +41,7 @@ class MemberWritesTest {
   private final Address alice = user(1);
   private final Address bob = user(2);
   private final Address carol = user(3);
-  private final Hash group = Records.group(alice, 1);
+  private final Hash group = RecordFactory.group(alice, 1);
   private TestStore store;
 
   @BeforeEach
@@ -135,7 +135,7 @@ class MemberWritesTest {
     store.apply(List.of(create("title"), add(alice, bob)), Source.LOCAL);
     store.nowMs += 10_000;
     MemberOp promotion =
-        Records.op(alice, group, OpType.ADD, bob, Role.ADMIN, ChatKind.GROUP, store.nowMs);
+        RecordFactory.op(alice, group, OpType.ADD, bob, Role.ADMIN, ChatKind.GROUP, store.nowMs);
     store.local(promotion);
     assertThat(store.members(alice, group)).containsEntry(bob, Role.ADMIN);
     assertThat(store.inbox(bob)).hasSize(1);
@@ -195,7 +195,7 @@ class MemberWritesTest {
 
   @Test
   void late_ops_of_several_groups_in_one_batch_all_take_effect() {
-    MemberOp other = Records.create(bob, 2, ChatKind.CHANNEL, "other", NOW);
+    MemberOp other = RecordFactory.create(bob, 2, ChatKind.CHANNEL, "other", NOW);
     MemberOp create = create("title");
     MemberOp add = add(alice, bob, create);
     store.apply(
@@ -269,7 +269,7 @@ class MemberWritesTest {
   @Test
   void ops_do_not_expire_but_future_ones_are_refused() {
     long aged = NOW - 2 * Limits.RETENTION.toMillis();
-    MemberOp create = Records.create(alice, 1, ChatKind.GROUP, "title", aged);
+    MemberOp create = RecordFactory.create(alice, 1, ChatKind.GROUP, "title", aged);
     assertThat(store.replica(create.withHlc(Hlc.of(NOW, 0))).refusal()).isEqualTo(Refusal.INVALID);
     assertThat(store.replica(create("t").withHlc(Hlc.of(NOW + 10_001, 0))).refusal())
         .isEqualTo(Refusal.INVALID);
@@ -281,7 +281,7 @@ class MemberWritesTest {
     store.apply(List.of(create("title"), add(alice, bob), remove(alice, bob)), Source.LOCAL);
     store.nowMs += 10_000;
     MemberOp again =
-        Records.op(alice, group, OpType.ADD, bob, Role.MEMBER, ChatKind.GROUP, store.nowMs);
+        RecordFactory.op(alice, group, OpType.ADD, bob, Role.MEMBER, ChatKind.GROUP, store.nowMs);
     store.local(again);
     assertThat(store.members(alice, group)).containsOnlyKeys(alice, bob);
     assertThat(store.inbox(bob)).hasSize(1);
@@ -298,7 +298,7 @@ class MemberWritesTest {
   }
 
   private MemberOp create(String title) {
-    return Records.create(alice, 1, ChatKind.GROUP, title, NOW);
+    return RecordFactory.create(alice, 1, ChatKind.GROUP, title, NOW);
   }
 
   /** An op that is in the store, as a replica has it. */
@@ -325,9 +325,9 @@ class MemberWritesTest {
       Address author, OpType type, Address target, Role role, int after, MemberOp... prev) {
     Hash[] named =
         prev.length == 0
-            ? new Hash[] {Records.HEADS}
+            ? new Hash[] {RecordFactory.HEADS}
             : Stream.of(prev).map(MemberOp::key).toArray(Hash[]::new);
-    return Records.op(author, group, type, target, role, ChatKind.GROUP, NOW + after, named);
+    return RecordFactory.op(author, group, type, target, role, ChatKind.GROUP, NOW + after, named);
   }
 
   private MemberOp title(Address author, String title, MemberOp... prev) {

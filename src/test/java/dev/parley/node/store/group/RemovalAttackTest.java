@@ -3,7 +3,7 @@ package dev.parley.node.store.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.bus.Refusal;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.TestStore;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
@@ -23,8 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** A removed user tries to return by links, and with chosen timestamps. */
 class RemovalAttackTest {
 
-  private final Address ada = Records.user(1);
-  private final Address dora = Records.user(2);
+  private final Address ada = RecordFactory.user(1);
+  private final Address dora = RecordFactory.user(2);
   private TestStore store;
   private ScriptedGroup group;
   private MemberOp link;
@@ -33,7 +33,9 @@ class RemovalAttackTest {
   @BeforeEach
   void open(@TempDir Path directory) {
     store = new TestStore(directory);
-    group = new ScriptedGroup(store, Records.create(ada, 1, ChatKind.GROUP, "Crew", Records.NOW));
+    group =
+        new ScriptedGroup(
+            store, RecordFactory.create(ada, 1, ChatKind.GROUP, "Crew", RecordFactory.NOW));
     link = group.accepted(newLink(3));
     join = group.accepted(group.join(link, dora));
   }
@@ -45,7 +47,7 @@ class RemovalAttackTest {
   }
 
   private MemberOp newLink(int key) {
-    return group.add(ada, Records.user(key), Role.INVITATION, Terms.NONE);
+    return group.add(ada, RecordFactory.user(key), Role.INVITATION, Terms.NONE);
   }
 
   private MemberOp removal() {
@@ -90,7 +92,7 @@ class RemovalAttackTest {
   @Test
   void an_op_does_not_inherit_the_future_timestamp_of_an_ancestor() {
     MemberOp removal = removal();
-    MemberOp future = link.withHlc(Hlc.of(Records.NOW + 730 * Hlc.DAY_MS, 0));
+    MemberOp future = link.withHlc(Hlc.of(RecordFactory.NOW + 730 * Hlc.DAY_MS, 0));
 
     GroupState state = GroupState.of(List.of(group.create, future, join, removal));
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.RosterStatus;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.TestStore;
 import dev.parley.node.store.db.StoreOptions;
 import dev.parley.node.store.rows.RosterRows;
@@ -23,17 +23,17 @@ import org.junit.jupiter.api.io.TempDir;
 /** A key of the roster is a person, a link or a node, and never two of these. */
 class RoleConfusionAttackTest {
 
-  private final Address ada = Records.user(1);
-  private final Address mallory = Records.user(2);
-  private final Address node = Records.user(3);
+  private final Address ada = RecordFactory.user(1);
+  private final Address mallory = RecordFactory.user(2);
+  private final Address node = RecordFactory.user(3);
   private TestStore store;
   private ScriptedGroup roster;
   private MemberOp poster;
 
   @BeforeEach
   void open(@TempDir Path directory) {
-    MemberOp create = Records.create(ada, 1, ChatKind.NETWORK, "Club", Records.NOW);
-    store = new TestStore(StoreOptions.at(directory).withNetwork(create.chat()), Records.NOW);
+    MemberOp create = RecordFactory.create(ada, 1, ChatKind.NETWORK, "Club", RecordFactory.NOW);
+    store = new TestStore(StoreOptions.at(directory).withNetwork(create.chat()), RecordFactory.NOW);
     roster = new ScriptedGroup(store, create);
     roster.accepted(roster.add(ada, mallory, Role.MEMBER, Terms.NONE));
     roster.accepted(roster.add(ada, node, Role.NODE, Terms.NONE));
@@ -69,7 +69,7 @@ class RoleConfusionAttackTest {
   }
 
   private MemberOp link(int key, Terms terms) {
-    return roster.accepted(roster.add(ada, Records.user(key), Role.INVITATION, terms));
+    return roster.accepted(roster.add(ada, RecordFactory.user(key), Role.INVITATION, terms));
   }
 
   private void assertRefused(MemberOp op) {

@@ -4,7 +4,7 @@ import dev.parley.node.bus.Invitation;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Submission.Source;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.TestStore;
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.protocol.Address;
@@ -35,7 +35,7 @@ public final class ScriptedGroup {
 
   public MemberOp op(
       Address author, OpType type, Address target, Role role, Terms terms, List<Hash> prev) {
-    Signed signed = Records.signed(author, ++store.nowMs).withHlc(Hlc.of(store.nowMs, 0));
+    Signed signed = RecordFactory.signed(author, ++store.nowMs).withHlc(Hlc.of(store.nowMs, 0));
     return MemberOp.of(
         id,
         target,

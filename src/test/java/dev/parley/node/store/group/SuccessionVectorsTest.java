@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.parley.client.network.KeyChanges;
 import dev.parley.crypto.Consent;
 import dev.parley.crypto.SigningKey;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.TestStore;
 import dev.parley.node.store.db.StoreOptions;
 import dev.parley.node.store.rows.RetiredKeys;
@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SuccessionVectorsTest {
 
   private static final JsonNode VECTORS = read();
-  private static final long START_MS = Records.NOW - Hlc.HOUR_MS;
+  private static final long START_MS = RecordFactory.NOW - Hlc.HOUR_MS;
   private static final Map<String, SigningKey> KEYS = keys();
 
   @TempDir Path directory;
@@ -57,7 +57,8 @@ class SuccessionVectorsTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("rosters")
   void a_roster_has_the_same_next_keys_in_any_order(JsonNode roster) {
-    MemberOp create = Records.create(KEYS.get("root").address(), 1, ChatKind.NETWORK, "", START_MS);
+    MemberOp create =
+        RecordFactory.create(KEYS.get("root").address(), 1, ChatKind.NETWORK, "", START_MS);
     ops.add(create.withHlc(Hlc.of(START_MS, 0)));
     VECTORS.get("founding").forEach(this::append);
     roster.get("ops").forEach(this::append);
@@ -73,7 +74,7 @@ class SuccessionVectorsTest {
     for (int seed = 0; seed < 2; seed++) {
       StoreOptions options =
           StoreOptions.at(directory.resolve("s" + seed)).withNetwork(create.chat());
-      try (TestStore store = new TestStore(options, Records.NOW)) {
+      try (TestStore store = new TestStore(options, RecordFactory.NOW)) {
         ops.forEach(store::replica);
         assertThat(new RetiredKeys(store.database).people().successors()).isEqualTo(next);
         assertThat(store.verify()).isEmpty();
@@ -97,7 +98,7 @@ class SuccessionVectorsTest {
             "",
             List.of(vector.has("prev") ? ids.get(vector.get("prev").asText()) : last.key()),
             terms(vector, last.chat()),
-            Records.signed(address(vector.get("by")), ts).withHlc(Hlc.of(ts, 0)));
+            RecordFactory.signed(address(vector.get("by")), ts).withHlc(Hlc.of(ts, 0)));
     ops.add(op);
     ids.put(vector.path("id").asText(), op.key());
   }

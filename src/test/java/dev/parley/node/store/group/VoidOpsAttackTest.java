@@ -1,7 +1,7 @@
 package dev.parley.node.store.group;
 
-import static dev.parley.node.store.Records.NOW;
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.NOW;
+import static dev.parley.node.store.RecordFactory.user;
 import static dev.parley.protocol.Role.ADMIN;
 import static dev.parley.protocol.Role.INVITATION;
 import static dev.parley.protocol.Role.MEMBER;
@@ -9,11 +9,11 @@ import static dev.parley.protocol.records.Terms.NONE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.node.bus.Outcome.Status;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.Submission.Source;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.TestStore;
 import dev.parley.node.store.db.StoreOptions;
 import dev.parley.protocol.Address;
@@ -60,8 +60,8 @@ class VoidOpsAttackTest {
   void open() {
     store =
         new TestStore(
-            Copy.with(StoreOptions.at(directory), "maxReplayBytes", MAX_OPS * 1_800), NOW);
-    group = new ScriptedGroup(store, Records.create(ada, 1, ChatKind.GROUP, "Crew", NOW));
+            OptionsEditor.with(StoreOptions.at(directory), "maxReplayBytes", MAX_OPS * 1_800), NOW);
+    group = new ScriptedGroup(store, RecordFactory.create(ada, 1, ChatKind.GROUP, "Crew", NOW));
     group.accepted(group.add(ada, ben, MEMBER, NONE));
   }
 

@@ -1,13 +1,13 @@
 package dev.parley.node.store.inbox;
 
-import static dev.parley.node.store.Records.NOW;
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.NOW;
+import static dev.parley.node.store.RecordFactory.user;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.bus.events.EventPage.Resync;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.TestStore;
 import dev.parley.node.store.db.RefusedQuery;
 import dev.parley.node.store.events.TestFeed;
@@ -55,7 +55,7 @@ class EventAttackTest {
   @Test
   void made_up_cursors_are_unknown_and_reveal_nothing() {
     for (int i = 0; i < 10; i++) {
-      store.local(Records.dialog(alice, mallory, "m" + i, NOW + i));
+      store.local(RecordFactory.dialog(alice, mallory, "m" + i, NOW + i));
     }
     feed.advance();
     String other = feed.cursorAt(ArrivalLog.at(store.database, 3)).substring(1);
@@ -83,13 +83,13 @@ class EventAttackTest {
 
   @Test
   void a_cursor_of_another_node_is_unknown() {
-    Message message = Records.dialog(alice, bob, "hi", NOW);
+    Message message = RecordFactory.dialog(alice, bob, "hi", NOW);
     store.local(message);
     feed.advance();
     String cursor = feed.open(bob).cursor;
     String empty = feed.cursorAt(ArrivalLog.at(store.database, 0));
     try (TestStore other = new TestStore(directory.resolve("other"))) {
-      other.local(Records.dialog(alice, bob, "another", NOW));
+      other.local(RecordFactory.dialog(alice, bob, "another", NOW));
       TestFeed its = new TestFeed(other);
       assertThat(its.open(bob, cursor).resyncs).containsExactly(Resync.UNKNOWN_CURSOR);
       assertThat(its.open(bob, empty).resyncs).containsExactly(Resync.UNKNOWN_CURSOR);
@@ -98,39 +98,40 @@ class EventAttackTest {
 
   @Test
   void a_removed_member_gets_no_events_even_after_reconnecting() {
-    Hash group = Records.group(alice, 1);
-    store.local(Records.create(alice, 1, ChatKind.GROUP, "title", NOW));
+    Hash group = RecordFactory.group(alice, 1);
+    store.local(RecordFactory.create(alice, 1, ChatKind.GROUP, "title", NOW));
     store.local(op(group, OpType.ADD, NOW + 1));
     TestStream live = feed.open(mallory);
     MemberOp removal = op(group, OpType.REMOVE, NOW + 2);
     // All is written before the feed tells any of it.
     store.local(removal);
-    store.local(Records.toGroup(alice, group, ChatKind.GROUP, "he is gone", NOW + 3));
+    store.local(RecordFactory.toGroup(alice, group, ChatKind.GROUP, "he is gone", NOW + 3));
     feed.advance();
     assertThat(live.events).hasSize(1);
     for (long number = 0; number <= ArrivalLog.last(store.database).number(); number++) {
       TestStream again = feed.open(mallory, feed.cursorAt(ArrivalLog.at(store.database, number)));
       assertThat(again.events).noneMatch(event -> event.record() instanceof Message);
     }
-    store.local(Records.toGroup(alice, group, ChatKind.GROUP, "still", NOW + 4));
+    store.local(RecordFactory.toGroup(alice, group, ChatKind.GROUP, "still", NOW + 4));
     feed.advance();
     assertThat(live.events).hasSize(1);
   }
 
   private MemberOp op(Hash group, OpType type, long ts) {
-    return Records.op(alice, group, type, mallory, Role.MEMBER, ChatKind.GROUP, ts);
+    return RecordFactory.op(alice, group, type, mallory, Role.MEMBER, ChatKind.GROUP, ts);
   }
 
   @Test
   void read_positions_of_a_non_member_cause_no_events() {
-    Message message = Records.dialog(alice, bob, "hi", NOW);
-    Hash group = Records.group(alice, 1);
+    Message message = RecordFactory.dialog(alice, bob, "hi", NOW);
+    Hash group = RecordFactory.group(alice, 1);
     store.local(message);
-    store.local(Records.create(alice, 1, ChatKind.GROUP, "title", NOW));
+    store.local(RecordFactory.create(alice, 1, ChatKind.GROUP, "title", NOW));
     TestStream stream = feed.open(alice);
     String before = stream.cursor;
     for (Hash chat : List.of(message.chat(), group)) {
-      store.replica(ReadMark.of(chat, 1, Records.signed(mallory, NOW)).withHlc(Hlc.of(NOW, 0)));
+      store.replica(
+          ReadMark.of(chat, 1, RecordFactory.signed(mallory, NOW)).withHlc(Hlc.of(NOW, 0)));
     }
     feed.advance();
     assertThat(stream.events).isEmpty();
@@ -139,21 +140,24 @@ class EventAttackTest {
 
   @Test
   void a_group_behind_a_flood_of_requests_has_events_once_it_is_read() {
-    Hash group = Records.group(alice, 1);
-    store.local(Records.create(alice, 1, ChatKind.GROUP, "title", NOW));
-    store.local(Records.op(alice, group, OpType.ADD, bob, Role.MEMBER, ChatKind.GROUP, NOW + 1));
+    Hash group = RecordFactory.group(alice, 1);
+    store.local(RecordFactory.create(alice, 1, ChatKind.GROUP, "title", NOW));
+    store.local(
+        RecordFactory.op(alice, group, OpType.ADD, bob, Role.MEMBER, ChatKind.GROUP, NOW + 1));
     store.jump(600_000);
     long later = NOW + 600_000;
     store.apply(
         IntStream.range(0, InboxChats.MAX_DIALOGS)
             .mapToObj(
-                i -> Records.dialog(user(1_000 + i), bob, "spam", later).withHlc(Hlc.of(later, i)))
+                i ->
+                    RecordFactory.dialog(user(1_000 + i), bob, "spam", later)
+                        .withHlc(Hlc.of(later, i)))
             .toList(),
         Source.REPLICA);
     TestStream stream = feed.open(bob);
 
-    store.replica(ReadMark.of(group, 1, Records.signed(bob, NOW)).withHlc(Hlc.of(NOW, 0)));
-    Message welcome = Records.toGroup(alice, group, ChatKind.GROUP, "welcome", later);
+    store.replica(ReadMark.of(group, 1, RecordFactory.signed(bob, NOW)).withHlc(Hlc.of(NOW, 0)));
+    Message welcome = RecordFactory.toGroup(alice, group, ChatKind.GROUP, "welcome", later);
     store.local(welcome);
     feed.advance();
 
@@ -162,7 +166,7 @@ class EventAttackTest {
 
   private void createGroups(Address creator, int from, int to) {
     for (int i = from; i < to; i++) {
-      store.local(Records.create(creator, i, ChatKind.GROUP, "title", NOW + i));
+      store.local(RecordFactory.create(creator, i, ChatKind.GROUP, "title", NOW + i));
     }
   }
 
@@ -178,7 +182,7 @@ class EventAttackTest {
     assertThat(greedy.live).isFalse();
     assertThatThrownBy(() -> feed.open(mallory)).isInstanceOf(RefusedQuery.class);
     Message message =
-        Records.toGroup(alice, Records.group(alice, 1), ChatKind.GROUP, "hi", NOW + 20);
+        RecordFactory.toGroup(alice, RecordFactory.group(alice, 1), ChatKind.GROUP, "hi", NOW + 20);
     store.local(message);
     feed.advance();
     assertThat(honest.keys()).containsExactly(message.key());

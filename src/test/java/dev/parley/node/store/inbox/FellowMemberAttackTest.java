@@ -1,11 +1,11 @@
 package dev.parley.node.store.inbox;
 
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.user;
 import static dev.parley.node.store.inbox.Inboxes.invitation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.bus.Notification;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
@@ -112,7 +112,7 @@ class FellowMemberAttackTest {
     inboxes.store.nowMs += 1_000;
     inboxes.remove(alice, group, alice);
     MemberOp add =
-        Records.op(
+        RecordFactory.op(
             mallory, group, OpType.ADD, alice, Role.MEMBER, ChatKind.GROUP, beforeLeaving, heads);
     inboxes.store.replica(add.withHlc(beforeLeaving << 16));
 

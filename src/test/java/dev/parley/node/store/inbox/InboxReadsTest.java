@@ -1,7 +1,7 @@
 package dev.parley.node.store.inbox;
 
-import static dev.parley.node.store.Records.NOW;
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.NOW;
+import static dev.parley.node.store.RecordFactory.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.bus.Conversation;
@@ -10,7 +10,7 @@ import dev.parley.node.bus.Preview;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.store.History;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.TestStore;
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.protocol.Address;
@@ -106,7 +106,7 @@ class InboxReadsTest {
 
   @Test
   void a_dialog_with_oneself_is_one_conversation() {
-    store.local(Records.dialog(alice, alice, "note", NOW));
+    store.local(RecordFactory.dialog(alice, alice, "note", NOW));
     assertThat(store.inbox(alice))
         .singleElement()
         .returns(alice, Conversation::peer)
@@ -117,7 +117,7 @@ class InboxReadsTest {
   void requests_that_are_minutes_apart_are_sorted_within_their_page() {
     for (int number = 3; number < 20; number++) {
       store.nowMs += 10_000;
-      store.local(Records.dialog(user(number), alice, "hi", store.nowMs));
+      store.local(RecordFactory.dialog(user(number), alice, "hi", store.nowMs));
     }
     assertThat(store.inbox(alice)).extracting(line -> -line.last().hlc()).isSorted().hasSize(17);
   }
@@ -126,13 +126,13 @@ class InboxReadsTest {
   void a_thousand_unread_messages_are_counted_and_one_more_is_capped() {
     send(bob, alice, 1_000);
     assertUnread(alice, 1_000, false);
-    store.local(Records.dialog(bob, alice, "one more", NOW));
+    store.local(RecordFactory.dialog(bob, alice, "one more", NOW));
     assertUnread(alice, 1_000, true);
   }
 
   @Test
   void own_messages_never_count_as_unread() {
-    store.local(Records.dialog(bob, alice, "hello?", NOW));
+    store.local(RecordFactory.dialog(bob, alice, "hello?", NOW));
     send(alice, bob, 5_000);
     assertThat(store.inbox(alice)).singleElement().returns(1, Conversation::unread);
     // It stopped counting after some thousand rows, so it cannot promise that this is all.
@@ -141,16 +141,18 @@ class InboxReadsTest {
 
   @Test
   void a_thousand_responses_leave_the_line_of_a_channel_as_it_is() {
-    Hash channel = Records.group(bob, 1, ChatKind.CHANNEL);
-    store.local(Records.createWithResponses(bob, 1, NOW));
+    Hash channel = RecordFactory.group(bob, 1, ChatKind.CHANNEL);
+    store.local(RecordFactory.createWithResponses(bob, 1, NOW));
     for (Address member : List.of(alice, user(3))) {
-      store.local(Records.op(bob, channel, OpType.ADD, member, Role.MEMBER, ChatKind.CHANNEL, NOW));
+      store.local(
+          RecordFactory.op(bob, channel, OpType.ADD, member, Role.MEMBER, ChatKind.CHANNEL, NOW));
     }
-    store.local(Records.toGroup(bob, channel, ChatKind.CHANNEL, "news", NOW));
+    store.local(RecordFactory.toGroup(bob, channel, ChatKind.CHANNEL, "news", NOW));
     Line before = line(store.inbox(alice).get(0), alice);
     List<Message> responses = new ArrayList<>();
     for (int i = 0; i < 1_000; i++) {
-      responses.add(Records.toGroup(user(3), channel, ChatKind.CHANNEL, "x".repeat(500) + i, NOW));
+      responses.add(
+          RecordFactory.toGroup(user(3), channel, ChatKind.CHANNEL, "x".repeat(500) + i, NOW));
     }
 
     assertThat(store.apply(responses, Source.LOCAL)).allMatch(one -> one.refusal() == null);
@@ -161,13 +163,13 @@ class InboxReadsTest {
 
   @Test
   void messages_from_before_a_user_joined_are_not_unread() {
-    Hash group = Records.group(bob, 1);
-    store.local(Records.create(bob, 1, ChatKind.GROUP, "Crew", NOW));
-    store.local(Records.toGroup(bob, group, ChatKind.GROUP, "before", NOW));
-    store.local(Records.op(bob, group, OpType.ADD, alice, Role.MEMBER, ChatKind.GROUP, NOW));
+    Hash group = RecordFactory.group(bob, 1);
+    store.local(RecordFactory.create(bob, 1, ChatKind.GROUP, "Crew", NOW));
+    store.local(RecordFactory.toGroup(bob, group, ChatKind.GROUP, "before", NOW));
+    store.local(RecordFactory.op(bob, group, OpType.ADD, alice, Role.MEMBER, ChatKind.GROUP, NOW));
     assertUnread(alice, 0, false);
 
-    store.local(Records.toGroup(bob, group, ChatKind.GROUP, "welcome", NOW));
+    store.local(RecordFactory.toGroup(bob, group, ChatKind.GROUP, "welcome", NOW));
     assertUnread(alice, 1, false);
   }
 
@@ -183,7 +185,7 @@ class InboxReadsTest {
   private void send(Address from, Address to, int count) {
     List<Message> messages = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      messages.add(Records.dialog(from, to, "message " + i, NOW));
+      messages.add(RecordFactory.dialog(from, to, "message " + i, NOW));
     }
     store.apply(messages, Source.LOCAL);
   }

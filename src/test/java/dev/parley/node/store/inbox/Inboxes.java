@@ -2,7 +2,7 @@ package dev.parley.node.store.inbox;
 
 import dev.parley.node.bus.Notification;
 import dev.parley.node.bus.Query;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.TestStore;
 import dev.parley.node.store.db.StoreOptions;
 import dev.parley.protocol.Address;
@@ -33,7 +33,7 @@ final class Inboxes implements AutoCloseable {
   /** The store of a private node. The first group that {@code root} creates is its roster. */
   Inboxes(Path directory, Address root) {
     Hash network = Ids.groupChat(root, ChatKind.NETWORK, Bytes.of(new byte[16]));
-    store = new TestStore(StoreOptions.at(directory).withNetwork(network), Records.NOW);
+    store = new TestStore(StoreOptions.at(directory).withNetwork(network), RecordFactory.NOW);
   }
 
   Hash group(Address creator, Address... members) {
@@ -43,20 +43,23 @@ final class Inboxes implements AutoCloseable {
   Hash create(ChatKind kind, Address creator, Address... members) {
     Bytes nonce = Bytes.of(ByteBuffer.allocate(16).putInt(groups++).array());
     Hash chat = Ids.groupChat(creator, kind, nonce);
-    store.local(MemberOp.create(kind, nonce, "Crew", Records.signed(creator, store.nowMs)));
+    store.local(MemberOp.create(kind, nonce, "Crew", RecordFactory.signed(creator, store.nowMs)));
     for (Address member : members) {
-      store.local(Records.op(creator, chat, OpType.ADD, member, Role.MEMBER, kind, store.nowMs));
+      store.local(
+          RecordFactory.op(creator, chat, OpType.ADD, member, Role.MEMBER, kind, store.nowMs));
     }
     return chat;
   }
 
   void add(Address author, Hash group, Address member, Role role) {
-    store.local(Records.op(author, group, OpType.ADD, member, role, ChatKind.GROUP, store.nowMs));
+    store.local(
+        RecordFactory.op(author, group, OpType.ADD, member, role, ChatKind.GROUP, store.nowMs));
   }
 
   /** Marks everything up to this millisecond as read. */
   void reads(Address user, Hash chat) {
-    store.local(ReadMark.of(chat, store.nowMs << 16 | 0xffff, Records.signed(user, store.nowMs)));
+    store.local(
+        ReadMark.of(chat, store.nowMs << 16 | 0xffff, RecordFactory.signed(user, store.nowMs)));
   }
 
   /** Whether the user's only conversation is accepted. */
@@ -67,15 +70,16 @@ final class Inboxes implements AutoCloseable {
 
   void remove(Address author, Hash group, Address member) {
     store.local(
-        Records.op(author, group, OpType.REMOVE, member, Role.MEMBER, ChatKind.GROUP, store.nowMs));
+        RecordFactory.op(
+            author, group, OpType.REMOVE, member, Role.MEMBER, ChatKind.GROUP, store.nowMs));
   }
 
   Notification writes(Address from, Address to) {
-    return stored(Records.dialog(from, to, "hi", store.nowMs));
+    return stored(RecordFactory.dialog(from, to, "hi", store.nowMs));
   }
 
   Notification writesIn(Address from, Hash group) {
-    return stored(Records.toGroup(from, group, ChatKind.GROUP, "hi", store.nowMs));
+    return stored(RecordFactory.toGroup(from, group, ChatKind.GROUP, "hi", store.nowMs));
   }
 
   private Notification stored(Message message) {

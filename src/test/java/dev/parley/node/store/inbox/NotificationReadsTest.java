@@ -1,11 +1,11 @@
 package dev.parley.node.store.inbox;
 
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.user;
 import static dev.parley.node.store.inbox.Inboxes.invitation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.bus.Notification;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -40,7 +40,8 @@ class NotificationReadsTest {
     inboxes.store.nowMs++;
     Notification second = inboxes.writes(bob, alice);
 
-    inboxes.store.local(ReadMark.of(first.chat(), first.hlc(), Records.signed(alice, Records.NOW)));
+    inboxes.store.local(
+        ReadMark.of(first.chat(), first.hlc(), RecordFactory.signed(alice, RecordFactory.NOW)));
 
     assertThat(inboxes.notifies(alice, first)).isFalse();
     assertThat(inboxes.notifies(alice, second)).isTrue();
@@ -55,7 +56,8 @@ class NotificationReadsTest {
     assertThat(inboxes.notifies(alice, notification)).isTrue();
 
     long last = inboxes.store.inbox(alice).get(0).last().hlc();
-    inboxes.store.local(ReadMark.of(notification.chat(), last, Records.signed(alice, Records.NOW)));
+    inboxes.store.local(
+        ReadMark.of(notification.chat(), last, RecordFactory.signed(alice, RecordFactory.NOW)));
     assertThat(inboxes.notifies(alice, notification)).isFalse();
   }
 
@@ -74,7 +76,7 @@ class NotificationReadsTest {
     Address root = user(4);
     try (Inboxes club = new Inboxes(directory, root)) {
       club.create(ChatKind.NETWORK, root, alice, bob);
-      Message fromOutside = Records.dialog(carol, alice, "hi", club.store.nowMs);
+      Message fromOutside = RecordFactory.dialog(carol, alice, "hi", club.store.nowMs);
       club.store.replica(fromOutside);
 
       assertThat(club.notifies(alice, club.writes(bob, alice))).isTrue();

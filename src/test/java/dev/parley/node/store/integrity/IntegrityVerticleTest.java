@@ -1,7 +1,7 @@
 package dev.parley.node.store.integrity;
 
 import static dev.parley.Wait.await;
-import static dev.parley.node.store.Records.NOW;
+import static dev.parley.node.store.RecordFactory.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.ExpectedErrors;
@@ -14,7 +14,7 @@ import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.bus.network.NetworkState.DomainState;
 import dev.parley.node.bus.network.NetworkState.Peer;
 import dev.parley.node.store.DamagedFiles;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.TestStore;
 import dev.parley.node.store.db.Database;
 import dev.parley.protocol.records.Domain;
@@ -38,12 +38,12 @@ class IntegrityVerticleTest {
 
   @TempDir Path directory;
 
-  private final Addresses addresses = Addresses.of(Records.node(0));
+  private final Addresses addresses = Addresses.of(RecordFactory.node(0));
 
   @BeforeEach
   void fill() {
     try (TestStore store = new TestStore(directory)) {
-      store.apply(Records.random(3, 1_000), Source.REPLICA);
+      store.apply(RecordFactory.random(3, 1_000), Source.REPLICA);
     }
   }
 

@@ -1,11 +1,11 @@
 package dev.parley.node.store.integrity;
 
-import static dev.parley.node.store.Records.NOW;
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.NOW;
+import static dev.parley.node.store.RecordFactory.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.bus.Submission.Source;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.TestStore;
 import dev.parley.node.store.rows.Arrival;
 import dev.parley.node.store.rows.Column;
@@ -48,8 +48,8 @@ class VerifierTest {
   @BeforeEach
   void open() {
     store = new TestStore(directory);
-    store.apply(Records.random(7, 150), Source.REPLICA);
-    store.apply(Records.colliding(user(1), user(2), Hlc.of(NOW, 0)), Source.REPLICA);
+    store.apply(RecordFactory.random(7, 150), Source.REPLICA);
+    store.apply(RecordFactory.colliding(user(1), user(2), Hlc.of(NOW, 0)), Source.REPLICA);
   }
 
   @AfterEach

@@ -12,7 +12,7 @@ import dev.parley.crypto.Consent;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.Submission.Source;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.rows.AuthorBytes;
 import dev.parley.node.store.rows.RosterRows;
 import dev.parley.protocol.Address;
@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 class AccountDeletionTest {
 
   private static final Terms ERASE = Terms.NONE.with(Term.ERASE);
-  private static final Address LINK = Records.user(200);
+  private static final Address LINK = RecordFactory.user(200);
 
   @TempDir Path directory;
   private final SigningKey next = SigningKey.random();
@@ -57,7 +57,7 @@ class AccountDeletionTest {
   }
 
   private Message write(Address author) {
-    return club.receive(Records.dialog(author, CLEO, "hello", club.tick()));
+    return club.receive(RecordFactory.dialog(author, CLEO, "hello", club.tick()));
   }
 
   private <R extends SignedRecord> R apply(R record) {
@@ -109,14 +109,14 @@ class AccountDeletionTest {
     club.nowMs = end;
 
     assertThat(club.served(before)).isEmpty();
-    assertThat(club.offer(Records.dialog(BEN, CLEO, "late", end)).refusal())
+    assertThat(club.offer(RecordFactory.dialog(BEN, CLEO, "late", end)).refusal())
         .isEqualTo(Refusal.PURGED);
     assertThat(club.served(write(BEN))).hasSize(1);
   }
 
   @Test
   void a_deletion_spares_erasures_for_the_devices_that_were_offline() {
-    Message erasure = club.receive(Records.erasing(List.of(write(BEN)), club.tick()));
+    Message erasure = club.receive(RecordFactory.erasing(List.of(write(BEN)), club.tick()));
 
     leave(BEN, ERASE);
 
@@ -220,7 +220,7 @@ class AccountDeletionTest {
 
     club.store.apply(
         IntStream.range(0, 3 * RosterRows.MAX_DELETIONS)
-            .mapToObj(i -> joinAndDelete(link, Records.user(1_000 + i)))
+            .mapToObj(i -> joinAndDelete(link, RecordFactory.user(1_000 + i)))
             .flatMap(List::stream)
             .map(PrivateStore::stamped)
             .toList(),

@@ -1,6 +1,6 @@
 package dev.parley.node.store.purge;
 
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.bus.Outcome;
@@ -8,7 +8,7 @@ import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.bus.SyncQuery;
 import dev.parley.node.store.InlineStore;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.Store;
 import dev.parley.node.store.db.StoreOptions;
 import dev.parley.node.store.integrity.Verifier;
@@ -37,13 +37,13 @@ final class PrivateStore implements AutoCloseable {
   static final Address BEN = user(102);
   static final Address CLEO = user(103);
   static final Address STRANGER = user(104);
-  static final Hash ID = Records.group(ROOT, 0, ChatKind.NETWORK);
+  static final Hash ID = RecordFactory.group(ROOT, 0, ChatKind.NETWORK);
 
   final StoreOptions options;
   final Path undo;
   final MemberOp adaAdded;
   InlineStore store;
-  long nowMs = Records.NOW;
+  long nowMs = RecordFactory.NOW;
   long spareBytes = Long.MAX_VALUE;
   Predicate<SignedRecord> signatures = record -> true;
 
@@ -51,7 +51,7 @@ final class PrivateStore implements AutoCloseable {
     options = StoreOptions.at(directory.resolve("db")).withNetwork(ID);
     undo = directory.resolve("purged");
     open();
-    receive(Records.create(ROOT, 0, ChatKind.NETWORK, "Club", tick()));
+    receive(RecordFactory.create(ROOT, 0, ChatKind.NETWORK, "Club", tick()));
     adaAdded = receive(op(ROOT, OpType.ADD, ADA, Role.ADMIN, Terms.NONE));
     add(BEN);
     add(CLEO);
@@ -94,7 +94,7 @@ final class PrivateStore implements AutoCloseable {
         "",
         prev,
         terms,
-        Records.signed(author, tick()));
+        RecordFactory.signed(author, tick()));
   }
 
   void add(Address member) {

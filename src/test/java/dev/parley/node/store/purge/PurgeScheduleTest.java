@@ -2,15 +2,15 @@ package dev.parley.node.store.purge;
 
 import static dev.parley.Wait.await;
 import static dev.parley.Wait.failure;
-import static dev.parley.node.store.Records.dialog;
-import static dev.parley.node.store.Records.signed;
+import static dev.parley.node.store.RecordFactory.dialog;
+import static dev.parley.node.store.RecordFactory.signed;
 import static dev.parley.node.store.purge.PrivateStore.BEN;
 import static dev.parley.node.store.purge.PrivateStore.CLEO;
 import static dev.parley.node.store.purge.PrivateStore.STRANGER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
 import dev.parley.ExpectedErrors;
+import dev.parley.OptionsEditor;
 import dev.parley.base.DiskSpace;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.BusCodec;
@@ -18,7 +18,7 @@ import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.Submission;
 import dev.parley.node.bus.Submission.Source;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.Store;
 import dev.parley.node.store.db.StoreOptions;
 import dev.parley.protocol.Bytes;
@@ -47,7 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ExpectedErrors("the disk is nearly full")
 class PurgeScheduleTest {
 
-  private final Addresses addresses = Addresses.of(Records.node(0));
+  private final Addresses addresses = Addresses.of(RecordFactory.node(0));
   private final Random random = new Random(1);
 
   @TempDir Path directory;
@@ -118,7 +118,7 @@ class PurgeScheduleTest {
     String inLog = secret();
     String title = secret();
     club.receive(withControl(inTable));
-    MemberOp group = Records.create(CLEO, 1, ChatKind.GROUP, title, club.tick());
+    MemberOp group = RecordFactory.create(CLEO, 1, ChatKind.GROUP, title, club.tick());
     Message late = withControl(inLog);
     MemberOp purge =
         club.purgeOp(Terms.NONE.with(Term.AUTHORS, BEN).with(Term.CHATS, group.chat()));
@@ -147,7 +147,7 @@ class PurgeScheduleTest {
     Message text = dialog(BEN, CLEO, "hello", club.tick());
     MemberOp purge = club.purgeOp(Terms.NONE.with(Term.STRANGERS));
     long free = DiskSpace.free(directory).orElseThrow();
-    deploy(Copy.with(club.options, "minFreeDiskBytes", free / 2 * 3));
+    deploy(OptionsEditor.with(club.options, "minFreeDiskBytes", free / 2 * 3));
 
     assertThat(Refusal.of(failure(submit(text)))).isEqualTo(Refusal.DISK_FULL);
     await(submit(purge));

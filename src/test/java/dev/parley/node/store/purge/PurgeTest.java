@@ -1,9 +1,9 @@
 package dev.parley.node.store.purge;
 
-import static dev.parley.node.store.Records.dialog;
-import static dev.parley.node.store.Records.signed;
-import static dev.parley.node.store.Records.toGroup;
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.dialog;
+import static dev.parley.node.store.RecordFactory.signed;
+import static dev.parley.node.store.RecordFactory.toGroup;
+import static dev.parley.node.store.RecordFactory.user;
 import static dev.parley.node.store.purge.PrivateStore.ADA;
 import static dev.parley.node.store.purge.PrivateStore.BEN;
 import static dev.parley.node.store.purge.PrivateStore.CLEO;
@@ -18,7 +18,7 @@ import dev.parley.node.bus.OptionalReply;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.Submission.Source;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.Store;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -75,11 +75,11 @@ class PurgeTest {
   }
 
   private MemberOp create(Address creator) {
-    return Records.create(creator, 1, ChatKind.GROUP, "Boats", club.tick());
+    return RecordFactory.create(creator, 1, ChatKind.GROUP, "Boats", club.tick());
   }
 
   private MemberOp op(Address author, OpType type, Address target, Role role, MemberOp prev) {
-    return Records.op(
+    return RecordFactory.op(
         author, prev.chat(), type, target, role, ChatKind.GROUP, club.tick(), prev.key());
   }
 
@@ -240,7 +240,8 @@ class PurgeTest {
     Message message = say(CLEO, ADA);
     Terms terms = Terms.NONE.with(Term.AUTHORS, CLEO);
     club.receive(club.op(BEN, OpType.PURGE, BEN, Role.MEMBER, terms));
-    MemberOp own = club.receive(Records.create(BEN, 1, ChatKind.NETWORK, "Mine", club.tick()));
+    MemberOp own =
+        club.receive(RecordFactory.create(BEN, 1, ChatKind.NETWORK, "Mine", club.tick()));
     club.receive(
         MemberOp.of(
             own.chat(),

@@ -1,7 +1,7 @@
 package dev.parley.node.store.purge;
 
-import static dev.parley.node.store.Records.dialog;
-import static dev.parley.node.store.Records.signed;
+import static dev.parley.node.store.RecordFactory.dialog;
+import static dev.parley.node.store.RecordFactory.signed;
 import static dev.parley.node.store.purge.PrivateStore.BEN;
 import static dev.parley.node.store.purge.PrivateStore.CLEO;
 import static dev.parley.node.store.purge.PrivateStore.ROOT;
@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.Submission.Source;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Role;
@@ -66,8 +66,8 @@ class PurgeUndoTest {
   void an_undo_brings_back_addressed_and_erasing_messages_but_keeps_no_erased_one() {
     Message text = dialog(BEN, CLEO, "deleted later", club.tick());
     Message early = dialog(BEN, CLEO, "deleted early", club.tick());
-    Message grant = Records.with(text, Directive.to(List.of(CLEO)));
-    Message eraser = Records.erasing(List.of(early), club.tick());
+    Message grant = RecordFactory.with(text, Directive.to(List.of(CLEO)));
+    Message eraser = RecordFactory.erasing(List.of(early), club.tick());
     List.of(text, early, eraser).forEach(club::receive);
     long before = club.bytesOf(BEN);
     club.receive(grant);
@@ -76,7 +76,7 @@ class PurgeUndoTest {
     assertThat(club.bytesOf(BEN)).isZero();
 
     club.undoAda();
-    club.receive(Records.erasing(List.of(text), club.tick()));
+    club.receive(RecordFactory.erasing(List.of(text), club.tick()));
     club.finish();
 
     assertThat(club.served(text, early, grant, eraser)).containsExactly(grant, eraser);
@@ -87,7 +87,8 @@ class PurgeUndoTest {
   @Test
   void a_senior_undoes_the_purge_of_a_stolen_key() {
     SignedRecord[] messages = write(100);
-    MemberOp group = club.receive(Records.create(CLEO, 1, ChatKind.GROUP, "Boats", club.tick()));
+    MemberOp group =
+        club.receive(RecordFactory.create(CLEO, 1, ChatKind.GROUP, "Boats", club.tick()));
     Identity identity = club.receive(Identity.of(Bytes.EMPTY, signed(BEN, club.tick())));
     club.purge(OF_BEN.with(Term.CHATS, group.chat()));
     assertThat(club.bytesOf(BEN) + club.bytesOf(CLEO)).isZero();

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.node.bus.LiveFile;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Refusal;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Ids;
 import dev.parley.protocol.records.FileRecord;
@@ -34,7 +34,8 @@ class PurgedFileRecordsTest {
   static Stream<Arguments> purges() {
     return Stream.of(
         Arguments.of(
-            BEN, Terms.NONE.with(Term.RECORDS, new FileRef(BEN, Records.fileId(1)).purgeId())),
+            BEN,
+            Terms.NONE.with(Term.RECORDS, new FileRef(BEN, RecordFactory.fileId(1)).purgeId())),
         Arguments.of(BEN, Terms.NONE.with(Term.CHATS, List.of(Ids.dmChat(BEN, CLEO)))),
         Arguments.of(BEN, Terms.NONE.with(Term.AUTHORS, BEN)),
         Arguments.of(STRANGER, Terms.NONE.with(Term.STRANGERS)));
@@ -44,9 +45,9 @@ class PurgedFileRecordsTest {
   @MethodSource("purges")
   void a_purged_file_is_not_live_until_the_purge_is_undone(Address author, Terms terms) {
     try (PrivateStore club = new PrivateStore(directory)) {
-      FileRecord file = club.receive(Records.file(author, CLEO, 1, 5_000, club.tick()));
-      club.receive(Records.file(author, CLEO, 1, 5_000, club.tick()));
-      FileRecord kept = club.receive(Records.file(CLEO, ADA, 1, 5_000, club.tick()));
+      FileRecord file = club.receive(RecordFactory.file(author, CLEO, 1, 5_000, club.tick()));
+      club.receive(RecordFactory.file(author, CLEO, 1, 5_000, club.tick()));
+      FileRecord kept = club.receive(RecordFactory.file(CLEO, ADA, 1, 5_000, club.tick()));
       assertThat(kept.fileId()).as("the same id by another author").isEqualTo(file.fileId());
       long bytes = club.bytesOf(author);
       Set<FileRef> changed = new HashSet<>();

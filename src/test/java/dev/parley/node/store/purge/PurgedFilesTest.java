@@ -8,7 +8,7 @@ import dev.parley.node.files.FileDirectory;
 import dev.parley.node.files.FileStore;
 import dev.parley.node.files.SampleFile;
 import dev.parley.node.files.StoreLiveness;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.Store;
 import dev.parley.node.store.db.Durability;
 import dev.parley.node.store.db.Repair;
@@ -51,7 +51,7 @@ class PurgedFilesTest {
   }
 
   private FileRecord record(long size) {
-    return FileRecord.dialog(CLEO, file.id(), size, Records.signed(BEN, club.tick()));
+    return FileRecord.dialog(CLEO, file.id(), size, RecordFactory.signed(BEN, club.tick()));
   }
 
   @Test
@@ -87,7 +87,7 @@ class PurgedFilesTest {
   @Test
   void a_withdrawn_file_is_deleted_although_other_records_are_kept_for_an_undo()
       throws IOException {
-    club.receive(Records.dialog(CLEO, BEN, "spam", club.tick()));
+    club.receive(RecordFactory.dialog(CLEO, BEN, "spam", club.tick()));
     club.purge(Terms.NONE.with(Term.AUTHORS, CLEO));
     assertThat(club.undoFiles()).hasSize(1);
 

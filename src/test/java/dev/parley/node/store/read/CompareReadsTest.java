@@ -1,7 +1,7 @@
 package dev.parley.node.store.read;
 
-import static dev.parley.node.store.Records.NOW;
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.NOW;
+import static dev.parley.node.store.RecordFactory.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.TestSize;
@@ -10,7 +10,7 @@ import dev.parley.node.bus.MessageRange;
 import dev.parley.node.bus.MessagesPage;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Submission.Source;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.TestStore;
 import dev.parley.node.store.db.RefusedQuery;
 import dev.parley.protocol.Address;
@@ -41,8 +41,8 @@ class CompareReadsTest {
     int refused = 0;
     for (int seed = 0; seed < TestSize.of(4, 60); seed++) {
       try (TestStore store = new TestStore(directory.resolve("seed" + seed))) {
-        store.apply(Records.random(seed, 600), Source.REPLICA);
-        store.apply(Records.colliding(user(1), user(2), Hlc.of(NOW, 0)), Source.REPLICA);
+        store.apply(RecordFactory.random(seed, 600), Source.REPLICA);
+        store.apply(RecordFactory.colliding(user(1), user(2), Hlc.of(NOW, 0)), Source.REPLICA);
         List<Query.Messages> chats = chats(new Random(seed));
 
         List<Compare.Result> results = compare(store, chats).results();
@@ -62,7 +62,7 @@ class CompareReadsTest {
       String text = "x".repeat(20_000);
       store.apply(
           IntStream.range(0, 250)
-              .mapToObj(i -> Records.dialog(user(1), user(2), text + i, NOW))
+              .mapToObj(i -> RecordFactory.dialog(user(1), user(2), text + i, NOW))
               .toList(),
           Source.LOCAL);
       Query.Messages chat =
@@ -89,7 +89,8 @@ class CompareReadsTest {
                 reader, Ids.dmChat(reader, user(other)), user(other), range(random)));
       }
       for (Hash group :
-          List.of(Records.group(user(0), 0), Records.group(user(1), 1, ChatKind.CHANNEL))) {
+          List.of(
+              RecordFactory.group(user(0), 0), RecordFactory.group(user(1), 1, ChatKind.CHANNEL))) {
         chats.add(new Query.Messages(reader, group, null, range(random)));
       }
     }

@@ -1,14 +1,14 @@
 package dev.parley.node.store.read;
 
-import static dev.parley.node.store.Records.NOW;
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.NOW;
+import static dev.parley.node.store.RecordFactory.user;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.node.bus.MembersPage;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Submission.Source;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.TestStore;
 import dev.parley.node.store.db.RefusedQuery;
 import dev.parley.protocol.Address;
@@ -42,7 +42,7 @@ class MembersTest {
   @TempDir Path directory;
 
   private final Address alice = user(1);
-  private final Hash group = Records.group(alice, 1);
+  private final Hash group = RecordFactory.group(alice, 1);
   private final TreeSet<Address> members = new TreeSet<>(List.of(alice));
   private TestStore store;
 
@@ -50,7 +50,7 @@ class MembersTest {
   void open() {
     store = new TestStore(directory);
     List<MemberOp> ops = new ArrayList<>();
-    ops.add(Records.create(alice, 1, ChatKind.GROUP, "title", NOW).withHlc(Hlc.of(NOW, 0)));
+    ops.add(RecordFactory.create(alice, 1, ChatKind.GROUP, "title", NOW).withHlc(Hlc.of(NOW, 0)));
     for (int i = 1; i <= ADDED; i++) {
       ops.add(op(OpType.ADD, user(100 + i)).withHlc(Hlc.of(NOW, i)));
       members.add(user(100 + i));
@@ -91,9 +91,10 @@ class MembersTest {
 
   @Test
   void each_member_has_their_read_position_in_this_group() {
-    store.local(ReadMark.of(group, 5, Records.signed(alice, NOW + 7)));
-    store.local(ReadMark.of(group, 6, Records.signed(user(102), NOW + 8)));
-    store.local(ReadMark.of(Records.group(alice, 2), 9, Records.signed(user(103), NOW)));
+    store.local(ReadMark.of(group, 5, RecordFactory.signed(alice, NOW + 7)));
+    store.local(ReadMark.of(group, 6, RecordFactory.signed(user(102), NOW + 8)));
+    store.local(
+        ReadMark.of(RecordFactory.group(alice, 2), 9, RecordFactory.signed(user(103), NOW)));
 
     Map<Address, ReadPosition> reads = new HashMap<>();
     for (MembersPage.Member member : page(500, null).members()) {
@@ -148,6 +149,6 @@ class MembersTest {
   }
 
   private MemberOp op(OpType type, Address target) {
-    return Records.op(alice, group, type, target, Role.MEMBER, ChatKind.GROUP, NOW);
+    return RecordFactory.op(alice, group, type, target, Role.MEMBER, ChatKind.GROUP, NOW);
   }
 }

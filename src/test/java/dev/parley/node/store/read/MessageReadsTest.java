@@ -1,6 +1,6 @@
 package dev.parley.node.store.read;
 
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.bus.MessageRange;
@@ -8,7 +8,7 @@ import dev.parley.node.bus.MessagesPage;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.store.History;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.TestStore;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -84,7 +84,7 @@ class MessageReadsTest {
 
   @Test
   void a_reversed_range_is_empty() {
-    store.local(Records.dialog(user(0), user(1), "hi", Records.NOW));
+    store.local(RecordFactory.dialog(user(0), user(1), "hi", RecordFactory.NOW));
     Hash chat = Ids.dmChat(user(0), user(1));
     MessageRange upsideDown = new MessageRange(null, null, 10, 9, false, 10);
     assertThat(page(user(0), chat, user(1), upsideDown))
@@ -93,18 +93,18 @@ class MessageReadsTest {
 
   @Test
   void hidden_messages_of_strangers_shorten_a_page_but_paging_continues() {
-    Hash group = Records.group(user(0), 1);
-    store.local(Records.create(user(0), 1, ChatKind.GROUP, "title", Records.NOW));
-    store.local(Records.toGroup(user(0), group, ChatKind.GROUP, "first", Records.NOW));
+    Hash group = RecordFactory.group(user(0), 1);
+    store.local(RecordFactory.create(user(0), 1, ChatKind.GROUP, "title", RecordFactory.NOW));
+    store.local(RecordFactory.toGroup(user(0), group, ChatKind.GROUP, "first", RecordFactory.NOW));
     List<Message> strange = new ArrayList<>();
     for (int i = 0; i < 6_000; i++) {
       strange.add(
-          Records.toGroup(user(9), group, ChatKind.GROUP, "s" + i, Records.NOW)
-              .withHlc(Hlc.of(Records.NOW + 1, i)));
+          RecordFactory.toGroup(user(9), group, ChatKind.GROUP, "s" + i, RecordFactory.NOW)
+              .withHlc(Hlc.of(RecordFactory.NOW + 1, i)));
     }
     store.apply(strange, Source.REPLICA);
     store.nowMs += 5;
-    store.local(Records.toGroup(user(0), group, ChatKind.GROUP, "last", Records.NOW));
+    store.local(RecordFactory.toGroup(user(0), group, ChatKind.GROUP, "last", RecordFactory.NOW));
     List<String> read = new ArrayList<>();
     MessagesPage page = page(user(0), group, null, MessageRange.latest(10));
     assertThat(page.next()).isNotNull();

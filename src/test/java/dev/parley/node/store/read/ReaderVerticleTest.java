@@ -2,8 +2,8 @@ package dev.parley.node.store.read;
 
 import static dev.parley.Wait.await;
 import static dev.parley.Wait.failure;
-import static dev.parley.node.store.Records.NOW;
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.NOW;
+import static dev.parley.node.store.RecordFactory.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.ExpectedErrors;
@@ -16,7 +16,7 @@ import dev.parley.node.bus.Query;
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.StoreStats;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.RunningStore;
 import dev.parley.node.store.Store;
 import dev.parley.node.store.TestStore;
@@ -51,7 +51,7 @@ class ReaderVerticleTest {
 
   private final Address alice = user(1);
   private final Address bob = user(2);
-  private final Hash group = Records.group(alice, 1);
+  private final Hash group = RecordFactory.group(alice, 1);
   private Vertx vertx;
   private TestStore store;
   private ReaderClient client;
@@ -62,9 +62,9 @@ class ReaderVerticleTest {
     store = new TestStore(directory.resolve("store"));
     RunningStore running = new RunningStore(vertx, store, store.options, 0);
     client = new ReaderClient(vertx, running.addresses, 100);
-    store.local(Records.dialog(alice, bob, "hello", NOW));
-    store.local(Records.create(alice, 1, ChatKind.GROUP, "title", NOW));
-    store.local(Identity.of(Bytes.of(new byte[] {9}), Records.signed(alice, NOW)));
+    store.local(RecordFactory.dialog(alice, bob, "hello", NOW));
+    store.local(RecordFactory.create(alice, 1, ChatKind.GROUP, "title", NOW));
+    store.local(Identity.of(Bytes.of(new byte[] {9}), RecordFactory.signed(alice, NOW)));
   }
 
   @AfterEach
@@ -92,7 +92,7 @@ class ReaderVerticleTest {
   @Test
   void a_stranger_gets_the_same_answer_for_an_existing_and_an_unknown_group() {
     Throwable strange = failure(client.ask(messages(bob, group, null)));
-    Throwable missing = failure(client.ask(messages(bob, Records.group(bob, 9), null)));
+    Throwable missing = failure(client.ask(messages(bob, RecordFactory.group(bob, 9), null)));
     assertThat(Refusal.of(strange)).isEqualTo(Refusal.NOT_MEMBER);
     assertThat(missing).hasMessage(strange.getMessage());
     assertThat(Refusal.of(failure(client.ask(new Query.Members(bob, group, 10, null)))))
@@ -109,7 +109,7 @@ class ReaderVerticleTest {
 
   @Test
   void a_store_may_be_undeployed_and_closed_while_queries_come_in() {
-    Addresses addresses = Addresses.of(Records.node(7));
+    Addresses addresses = Addresses.of(RecordFactory.node(7));
     StoreOptions options = StoreOptions.at(directory.resolve("short-lived"));
     for (int round = 0; round < 5; round++) {
       Store shortLived = Store.open(options, InstantSource.system());

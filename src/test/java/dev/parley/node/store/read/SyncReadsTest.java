@@ -6,7 +6,7 @@ import dev.parley.base.SipHash;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.bus.SyncQuery;
 import dev.parley.node.bus.SyncResponse;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.TestStore;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
@@ -45,7 +45,7 @@ class SyncReadsTest {
   @BeforeEach
   void fill(@TempDir Path directory) {
     store = new TestStore(directory);
-    for (SignedRecord record : Records.random(3, 300)) {
+    for (SignedRecord record : RecordFactory.random(3, 300)) {
       store.apply(List.of(record), Source.REPLICA);
     }
     for (Domain domain : Domain.values()) {
@@ -82,7 +82,7 @@ class SyncReadsTest {
   @Test
   void messages_from_before_the_cutoff_are_in_no_bucket() {
     List<Integer> all = IntStream.range(0, 65_536).boxed().toList();
-    long later = Records.NOW + 60_000;
+    long later = RecordFactory.NOW + 60_000;
     SyncResponse.Items messages = ask(new SyncQuery.Items(Domain.MESSAGES, all, later));
     SyncResponse.Items reads = ask(new SyncQuery.Items(Domain.READS, all, later));
     assertThat(messages.items()).isEmpty();

@@ -1,12 +1,12 @@
 package dev.parley.node.store.retention;
 
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.bus.Warning;
 import dev.parley.node.bus.Warning.Code;
 import dev.parley.node.bus.network.PeerClocks;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.TestStore;
 import dev.parley.protocol.clock.Hlc;
 import dev.parley.protocol.records.Domain;
@@ -78,7 +78,8 @@ class ExpiryClockTest {
     store.jump(32 * DAY);
     store.nowMs += 5 * DAY;
     store.replica(hello("second"));
-    assertThat(store.retention.cutoffMs(Domain.MESSAGES)).isEqualTo(Records.NOW + (5 - 30) * DAY);
+    assertThat(store.retention.cutoffMs(Domain.MESSAGES))
+        .isEqualTo(RecordFactory.NOW + (5 - 30) * DAY);
   }
 
   @Test
@@ -165,6 +166,7 @@ class ExpiryClockTest {
   }
 
   private Message hello(String text) {
-    return Records.dialog(user(1), user(2), text, store.nowMs).withHlc(Hlc.of(store.nowMs, 0));
+    return RecordFactory.dialog(user(1), user(2), text, store.nowMs)
+        .withHlc(Hlc.of(store.nowMs, 0));
   }
 }

@@ -1,12 +1,12 @@
 package dev.parley.node.store.retention;
 
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.bus.Outcome.Status;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.Submission.Source;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.TestStore;
 import dev.parley.node.store.inbox.InboxKeys;
 import dev.parley.node.store.rows.Column;
@@ -42,7 +42,7 @@ import org.rocksdb.RocksDBException;
 class RetentionTest {
 
   private static final long DAY = Duration.ofDays(1).toMillis();
-  private static final long START = Records.NOW;
+  private static final long START = RecordFactory.NOW;
   private static final int EVERYTHING = 100_000;
 
   @TempDir Path directory;
@@ -114,7 +114,7 @@ class RetentionTest {
     store.replica(at(alice, bob, "one", START));
     pass(40);
     store.writes.expire(EVERYTHING);
-    store.local(Records.dialog(bob, alice, "again", store.nowMs));
+    store.local(RecordFactory.dialog(bob, alice, "again", store.nowMs));
     assertThat(store.inbox(alice))
         .singleElement()
         .returns("again", row -> row.last().message().text());
@@ -122,11 +122,11 @@ class RetentionTest {
 
   @Test
   void groups_identities_and_read_marks_do_not_expire() throws RocksDBException {
-    Hash group = Records.group(alice, 1);
-    store.local(Records.create(alice, 1, ChatKind.GROUP, "title", START));
-    store.local(Records.toGroup(alice, group, ChatKind.GROUP, "old", START));
-    store.local(Identity.of(Bytes.of(new byte[] {1}), Records.signed(alice, START)));
-    store.local(ReadMark.of(Ids.dmChat(alice, bob), 5, Records.signed(alice, START)));
+    Hash group = RecordFactory.group(alice, 1);
+    store.local(RecordFactory.create(alice, 1, ChatKind.GROUP, "title", START));
+    store.local(RecordFactory.toGroup(alice, group, ChatKind.GROUP, "old", START));
+    store.local(Identity.of(Bytes.of(new byte[] {1}), RecordFactory.signed(alice, START)));
+    store.local(ReadMark.of(Ids.dmChat(alice, bob), 5, RecordFactory.signed(alice, START)));
     pass(40);
     assertThat(store.writes.expire(EVERYTHING)).isEqualTo(1);
     assertThat(store.inbox(alice)).singleElement().returns(null, row -> row.last());
@@ -154,7 +154,7 @@ class RetentionTest {
 
   @Test
   void messages_with_colliding_keys_expire_together() throws RocksDBException {
-    store.apply(Records.colliding(alice, bob, Hlc.of(START, 0)), Source.REPLICA);
+    store.apply(RecordFactory.colliding(alice, bob, Hlc.of(START, 0)), Source.REPLICA);
     pass(40);
     assertThat(store.writes.expire(EVERYTHING)).isEqualTo(2);
     assertThat(rowsButAccepted()).isEmpty();
@@ -166,7 +166,8 @@ class RetentionTest {
     store.replica(at(alice, bob, "ours", START));
     Hash dialog = Ids.dmChat(alice, bob);
     store.replica(
-        Records.toGroup(carol, dialog, ChatKind.GROUP, "psst", START).withHlc(Hlc.of(START, 9)));
+        RecordFactory.toGroup(carol, dialog, ChatKind.GROUP, "psst", START)
+            .withHlc(Hlc.of(START, 9)));
     pass(40);
     store.writes.expire(EVERYTHING);
     assertThat(rowsButAccepted()).isEmpty();
@@ -202,7 +203,8 @@ class RetentionTest {
       Address to = random.nextBoolean() ? bob : carol;
       messages.add(
           i % 3 == 0
-              ? Records.toGroup(alice, Records.group(alice, 1), ChatKind.GROUP, "g" + i, ts)
+              ? RecordFactory.toGroup(
+                      alice, RecordFactory.group(alice, 1), ChatKind.GROUP, "g" + i, ts)
                   .withHlc(Hlc.of(ts, 0))
               : at(alice, to, "m" + i, ts));
     }
@@ -230,7 +232,7 @@ class RetentionTest {
     assertThat(store.inbox(alice)).singleElement().returns(true, row -> row.accepted());
     pass(80);
     store.writes.expire(EVERYTHING);
-    store.local(Records.dialog(bob, alice, "still there?", store.nowMs));
+    store.local(RecordFactory.dialog(bob, alice, "still there?", store.nowMs));
     assertThat(store.inbox(alice)).singleElement().returns(true, row -> row.accepted());
   }
 
@@ -239,6 +241,6 @@ class RetentionTest {
   }
 
   private static Message at(Address from, Address to, String text, long ms) {
-    return Records.dialog(from, to, text, ms).withHlc(Hlc.of(ms, 0));
+    return RecordFactory.dialog(from, to, text, ms).withHlc(Hlc.of(ms, 0));
   }
 }

@@ -1,13 +1,13 @@
 package dev.parley.node.store.rows;
 
-import static dev.parley.node.store.Records.NOW;
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.NOW;
+import static dev.parley.node.store.RecordFactory.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.store.InlineStore;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.Store;
 import dev.parley.node.store.TestStore;
 import dev.parley.node.store.db.StoreOptions;
@@ -54,9 +54,9 @@ class AuthorBytesTest {
   void all_kinds_of_records_count_from_clients_and_from_peers() {
     store.local(message(alice, 1_000, NOW));
     store.replica(message(alice, 2_000, NOW));
-    store.local(Records.create(alice, 1, ChatKind.GROUP, "title", NOW));
-    store.local(Identity.of(Bytes.of(new byte[1]), Records.signed(alice, NOW)));
-    store.local(ReadMark.of(Ids.dmChat(alice, bob), 1, Records.signed(alice, NOW)));
+    store.local(RecordFactory.create(alice, 1, ChatKind.GROUP, "title", NOW));
+    store.local(Identity.of(Bytes.of(new byte[1]), RecordFactory.signed(alice, NOW)));
+    store.local(ReadMark.of(Ids.dmChat(alice, bob), 1, RecordFactory.signed(alice, NOW)));
     assertThat(store.reads.answer(new Query.StoredBy(alice))).isEqualTo(5 * 512 + 3_005L);
     assertThat(authors.of(bob)).isZero();
     assertThat(authors.total()).isEqualTo(authors.of(alice));
@@ -68,8 +68,8 @@ class AuthorBytesTest {
     Message late = message(alice, 88, NOW).withHlc(Hlc.of(NOW, 9));
     store.apply(List.of(late, late, late.withHlc(Hlc.of(NOW, 1))), Source.REPLICA);
     for (int i = 1; i < 4; i++) {
-      store.local(Identity.of(Bytes.of(new byte[i]), Records.signed(alice, NOW + i)));
-      store.local(ReadMark.of(Ids.dmChat(alice, bob), i, Records.signed(alice, NOW)));
+      store.local(Identity.of(Bytes.of(new byte[i]), RecordFactory.signed(alice, NOW + i)));
+      store.local(ReadMark.of(Ids.dmChat(alice, bob), i, RecordFactory.signed(alice, NOW)));
     }
     assertThat(authors.of(alice)).isEqualTo(600 + 512 + 512);
     assertThat(store.verify()).isEmpty();
@@ -150,6 +150,6 @@ class AuthorBytesTest {
   }
 
   private Message message(Address author, int length, long ts) {
-    return Records.dialog(author, user(-1), "x".repeat(length), ts).withHlc(Hlc.of(ts, 0));
+    return RecordFactory.dialog(author, user(-1), "x".repeat(length), ts).withHlc(Hlc.of(ts, 0));
   }
 }

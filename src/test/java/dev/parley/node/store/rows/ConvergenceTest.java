@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.TestSize;
 import dev.parley.node.bus.Submission.Source;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.TestStore;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.records.SignedRecord;
@@ -34,7 +34,7 @@ class ConvergenceTest {
   @ParameterizedTest
   @MethodSource("seeds")
   void replicas_that_got_the_same_records_in_any_order_and_batches_hold_the_same_bytes(long seed) {
-    List<SignedRecord> records = Records.random(seed, 250);
+    List<SignedRecord> records = RecordFactory.random(seed, 250);
     Map<String, String> rows = null;
     List<Bytes> roots = null;
     for (int replica = 0; replica < 4; replica++) {

@@ -3,7 +3,7 @@ package dev.parley.node.store.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.bus.Submission.Source;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.TestStore;
 import dev.parley.node.store.group.GroupReplay;
 import dev.parley.protocol.Bytes;
@@ -32,7 +32,7 @@ class GroupRowsTest {
 
   @BeforeEach
   void open() {
-    store = new TestStore(directory, Records.NOW + 60_000);
+    store = new TestStore(directory, RecordFactory.NOW + 60_000);
   }
 
   @AfterEach
@@ -73,8 +73,8 @@ class GroupRowsTest {
 
   private static GroupWorld world(boolean hasLinks, int seed, int steps) {
     return hasLinks
-        ? GroupWorld.withLinks(seed, Records.NOW, steps)
-        : new GroupWorld(seed, Records.NOW, steps);
+        ? GroupWorld.withLinks(seed, RecordFactory.NOW, steps)
+        : new GroupWorld(seed, RecordFactory.NOW, steps);
   }
 
   private List<String> differences(GroupWorld world) {

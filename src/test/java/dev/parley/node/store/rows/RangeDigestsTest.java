@@ -3,7 +3,7 @@ package dev.parley.node.store.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.bus.Submission.Source;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.TestStore;
 import dev.parley.protocol.ReferenceDigest;
 import dev.parley.protocol.clock.Hlc;
@@ -33,7 +33,7 @@ import org.rocksdb.RocksIterator;
 @Tag("slow")
 class RangeDigestsTest {
 
-  private static final long NOW = Records.NOW;
+  private static final long NOW = RecordFactory.NOW;
 
   private final Random random = new Random(5);
   private final NavigableMap<BigInteger, byte[]> items = new TreeMap<>();
@@ -125,7 +125,8 @@ class RangeDigestsTest {
     for (int i = 0; i < records; i++) {
       long ms = NOW - random.nextLong(spreadMs);
       Message message =
-          Records.dialog(Records.user(1), Records.user(2), "text " + written++, ms)
+          RecordFactory.dialog(
+                  RecordFactory.user(1), RecordFactory.user(2), "text " + written++, ms)
               .withHlc(Hlc.of(ms, 3));
       byte[] key = message.key().view();
       items.put(

@@ -9,7 +9,7 @@ import dev.parley.ExpectedErrors;
 import dev.parley.OwnJvm;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.store.DamagedFiles;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.TestStore;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.clock.Hlc;
@@ -150,7 +150,7 @@ class SyncIndexTest {
   }
 
   private Told told() {
-    Range day = Range.ofMs(Records.NOW - Hlc.DAY_MS, Records.NOW);
+    Range day = Range.ofMs(RecordFactory.NOW - Hlc.DAY_MS, RecordFactory.NOW);
     return new Told(
         store.roots(store.trees),
         store.trees.count(),
@@ -160,9 +160,10 @@ class SyncIndexTest {
   private void write(int records) {
     List<Message> batch = new ArrayList<>();
     for (int i = 0; i < records; i++) {
-      long ms = Records.NOW - Hlc.DAY_MS + 1_000L * written;
+      long ms = RecordFactory.NOW - Hlc.DAY_MS + 1_000L * written;
       batch.add(
-          Records.dialog(Records.user(1), Records.user(2), "text " + written++, ms)
+          RecordFactory.dialog(
+                  RecordFactory.user(1), RecordFactory.user(2), "text " + written++, ms)
               .withHlc(Hlc.of(ms, 0)));
       if (batch.size() == 1_024 || i == records - 1) {
         store.apply(batch, Source.REPLICA);

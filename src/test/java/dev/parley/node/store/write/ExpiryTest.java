@@ -1,8 +1,8 @@
 package dev.parley.node.store.write;
 
 import static dev.parley.Wait.await;
-import static dev.parley.node.store.Records.NOW;
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.NOW;
+import static dev.parley.node.store.RecordFactory.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.ExpectedErrors;
@@ -12,7 +12,7 @@ import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.bus.Warning;
 import dev.parley.node.store.DamagedFiles;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.RunningStore;
 import dev.parley.node.store.TestStore;
 import dev.parley.node.store.inbox.InboxRows;
@@ -169,7 +169,8 @@ class ExpiryTest {
   void a_running_node_deletes_a_message_at_the_whole_hour_after_its_until() {
     for (long until : List.of(NOW + 1, NOW + Hlc.HOUR_MS + 1, NOW + 2 * Hlc.HOUR_MS + 1)) {
       store.local(
-          Records.with(Records.dialog(user(0), user(1), "hi", NOW), Directive.until(until)));
+          RecordFactory.with(
+              RecordFactory.dialog(user(0), user(1), "hi", NOW), Directive.until(until)));
     }
     store.nowMs = NOW + 2 * Hlc.HOUR_MS - 1;
     RunningStore running = run();
@@ -186,7 +187,7 @@ class ExpiryTest {
   @Test
   void an_addressed_message_is_deleted_with_all_its_rows_after_its_until() {
     Directive both = Directive.to(List.of(user(0), user(1))).withUntil(NOW + 1);
-    store.local(Records.with(Records.dialog(user(0), user(1), "hi", NOW), both));
+    store.local(RecordFactory.with(RecordFactory.dialog(user(0), user(1), "hi", NOW), both));
     assertThat(count()).isEqualTo(1);
     assertThat(store.verify()).isEmpty();
 
@@ -210,10 +211,10 @@ class ExpiryTest {
 
   @Test
   void a_text_is_refused_until_the_last_of_its_deletes_has_expired() throws RocksDBException {
-    Message text = Records.dialog(user(0), user(1), "hi", NOW + Hlc.DAY_MS);
+    Message text = RecordFactory.dialog(user(0), user(1), "hi", NOW + Hlc.DAY_MS);
     store.nowMs = NOW + Hlc.DAY_MS;
     for (long ts : List.of(OLD, OLD + 1, NOW)) {
-      store.replica(Records.erasing(List.of(text), ts).withHlc(Hlc.of(ts, 0)));
+      store.replica(RecordFactory.erasing(List.of(text), ts).withHlc(Hlc.of(ts, 0)));
     }
     Message copy = text.withHlc(Hlc.of(NOW + Hlc.DAY_MS, 0));
 
@@ -229,7 +230,7 @@ class ExpiryTest {
   @ValueSource(longs = {1, 2})
   void messages_with_directives_leave_no_rows_when_they_disappear_or_expire(long seed)
       throws RocksDBException {
-    store.apply(Records.random(seed, 400), Source.REPLICA);
+    store.apply(RecordFactory.random(seed, 400), Source.REPLICA);
     for (long time : List.of(NOW + Hlc.HOUR_MS, LATER + Hlc.DAY_MS)) {
       long before = count();
       store.nowMs = time;
@@ -330,7 +331,8 @@ class ExpiryTest {
   void a_disappeared_message_leaves_the_tables_however_little_space_that_frees() {
     write(3_000, 100, NOW, SMALL);
     store.local(
-        Records.with(Records.dialog(user(0), user(1), "hi", NOW), Directive.until(NOW + 1)));
+        RecordFactory.with(
+            RecordFactory.dialog(user(0), user(1), "hi", NOW), Directive.until(NOW + 1)));
     store.database.compact();
     String table = tableOf(Column.MESSAGES);
     store.nowMs = NOW + 2 * Hlc.HOUR_MS;
@@ -354,7 +356,7 @@ class ExpiryTest {
     assertThat(store.database.damage().warnings())
         .extracting(Warning::code)
         .containsExactly(Warning.Code.TABLE_DAMAGED);
-    assertThat(store.local(Records.dialog(user(50), user(51), "still", LATER)).status())
+    assertThat(store.local(RecordFactory.dialog(user(50), user(51), "still", LATER)).status())
         .isEqualTo(Status.STORED);
   }
 
@@ -418,7 +420,7 @@ class ExpiryTest {
     byte[] control = new byte[bytes];
     random.nextBytes(control);
     return Message.dialog(
-            user(dialog + 1), 0, "", Bytes.of(control), Records.signed(user(dialog), ms))
+            user(dialog + 1), 0, "", Bytes.of(control), RecordFactory.signed(user(dialog), ms))
         .withHlc(Hlc.of(ms, 0));
   }
 }

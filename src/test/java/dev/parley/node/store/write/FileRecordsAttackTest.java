@@ -1,7 +1,7 @@
 package dev.parley.node.store.write;
 
-import static dev.parley.node.store.Records.NOW;
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.NOW;
+import static dev.parley.node.store.RecordFactory.user;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,7 +10,7 @@ import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Outcome.Status;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.Submission.Source;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.TestStore;
 import dev.parley.node.store.db.StoreOptions;
 import dev.parley.node.store.group.ScriptedGroup;
@@ -54,7 +54,7 @@ class FileRecordsAttackTest {
 
   @BeforeEach
   void open() {
-    MemberOp create = Records.create(root, 1, ChatKind.NETWORK, "Club", NOW);
+    MemberOp create = RecordFactory.create(root, 1, ChatKind.NETWORK, "Club", NOW);
     store = new TestStore(StoreOptions.at(directory).withNetwork(create.chat()), NOW);
     ScriptedGroup roster = new ScriptedGroup(store, create);
     roster.accepted(roster.add(root, mallory, Role.MEMBER, Terms.NONE));
@@ -93,7 +93,7 @@ class FileRecordsAttackTest {
     FileRecord small = file(mallory, 1, 1);
     store.local(small);
     assertThat(store.local(file(mallory, 1, 400_000)).refusal()).isEqualTo(Refusal.FILE_EXISTS);
-    assertThat(store.local(Records.file(mallory, root, 1, 1, NOW)).refusal())
+    assertThat(store.local(RecordFactory.file(mallory, root, 1, 1, NOW)).refusal())
         .isEqualTo(Refusal.FILE_EXISTS);
 
     store.replica(stamped(file(mallory, 1, 400_000)));
@@ -123,7 +123,7 @@ class FileRecordsAttackTest {
     assertThat(store.apply(begun, Source.LOCAL))
         .extracting(Outcome::refusal)
         .containsExactly(null, null, null, Refusal.QUOTA_EXCEEDED, Refusal.QUOTA_EXCEEDED);
-    assertThat(store.local(Records.dialog(mallory, ben, "hi", NOW)).status())
+    assertThat(store.local(RecordFactory.dialog(mallory, ben, "hi", NOW)).status())
         .isEqualTo(Status.STORED);
 
     List<FileRef> changed = new ArrayList<>();
@@ -168,7 +168,7 @@ class FileRecordsAttackTest {
     store.replica(stamped(file(mallory, 1, 1)));
     List<FileRecord> madeUp =
         IntStream.range(2, 2 + ClientQuotas.MAX_BYTES_PER_DAY / RECORD + 10)
-            .mapToObj(i -> Records.file(mallory, ben, i, 0, NOW))
+            .mapToObj(i -> RecordFactory.file(mallory, ben, i, 0, NOW))
             .toList();
     assertThat(store.apply(madeUp, Source.LOCAL))
         .extracting(Outcome::refusal)
@@ -181,7 +181,7 @@ class FileRecordsAttackTest {
   }
 
   private FileRecord file(Address author, int number, long size) {
-    return Records.file(author, ben, number, size, ++store.nowMs);
+    return RecordFactory.file(author, ben, number, size, ++store.nowMs);
   }
 
   private static FileRecord stamped(FileRecord record) {

@@ -5,7 +5,7 @@ import dev.parley.node.bus.MessageRange;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.store.DamagedFiles;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.TestStore;
 import dev.parley.node.store.retention.ReclaimableSpace;
 import dev.parley.protocol.Address;
@@ -33,8 +33,8 @@ import org.rocksdb.RocksDBException;
 final class HistoryBenchmark {
 
   private static final int DAYS = 4;
-  private static final long FIRST_MS = Records.NOW - DAYS * Hlc.DAY_MS;
-  private static final NodeId NODE = Records.node(0);
+  private static final long FIRST_MS = RecordFactory.NOW - DAYS * Hlc.DAY_MS;
+  private static final NodeId NODE = RecordFactory.node(0);
   private static final int BATCH = 32;
   private static final int SAMPLE = 20_000;
   private static final int TURN = 8_000;
@@ -99,8 +99,9 @@ final class HistoryBenchmark {
     int dialog = random.nextInt(dialogs);
     byte[] control = new byte[196];
     random.nextBytes(control);
-    Signed signed = new Signed(Records.user(dialog), ms, NODE, 1, Records.signature(ms), 0);
-    return Message.dialog(Records.user(dialog + 1), 0, "", Bytes.of(control), signed)
+    Signed signed =
+        new Signed(RecordFactory.user(dialog), ms, NODE, 1, RecordFactory.signature(ms), 0);
+    return Message.dialog(RecordFactory.user(dialog + 1), 0, "", Bytes.of(control), signed)
         .withHlc(Hlc.of(ms, 0));
   }
 
@@ -108,8 +109,8 @@ final class HistoryBenchmark {
     int pages = 3_000;
     for (int i = 0; i < pages; i++) {
       int dialog = random.nextInt(dialogs);
-      Address reader = Records.user(dialog);
-      Address peer = Records.user(dialog + 1);
+      Address reader = RecordFactory.user(dialog);
+      Address peer = RecordFactory.user(dialog + 1);
       Query.Messages page =
           new Query.Messages(reader, Ids.dmChat(reader, peer), peer, MessageRange.latest(50));
       nanos -= threadNanos();

@@ -1,7 +1,7 @@
 package dev.parley.node.store.write;
 
-import static dev.parley.node.store.Records.NOW;
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.NOW;
+import static dev.parley.node.store.RecordFactory.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.bus.OptionalReply;
@@ -10,7 +10,7 @@ import dev.parley.node.bus.Outcome.Status;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.Submission.Source;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.TestStore;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -142,7 +142,7 @@ class IdentityWritesTest {
   @Test
   void an_empty_blob_withdraws_an_identity() {
     store.local(identity(1, NOW));
-    store.local(Identity.of(Bytes.EMPTY, Records.signed(alice, NOW + 1)));
+    store.local(Identity.of(Bytes.EMPTY, RecordFactory.signed(alice, NOW + 1)));
     assertThat(store.reads.identity(alice).blob().isEmpty()).isTrue();
   }
 
@@ -151,6 +151,6 @@ class IdentityWritesTest {
   }
 
   private Identity identity(int blob, long ts) {
-    return Identity.of(Bytes.of(new byte[] {(byte) blob}), Records.signed(alice, ts));
+    return Identity.of(Bytes.of(new byte[] {(byte) blob}), RecordFactory.signed(alice, ts));
   }
 }

@@ -1,7 +1,7 @@
 package dev.parley.node.store.write;
 
-import static dev.parley.node.store.Records.NOW;
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.NOW;
+import static dev.parley.node.store.RecordFactory.user;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,7 +9,7 @@ import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Outcome.Status;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.Submission.Source;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.TestStore;
 import dev.parley.node.store.rows.Column;
 import dev.parley.node.store.rows.ConflictOrder;
@@ -45,7 +45,7 @@ class MessageWritesTest {
   private final Address alice = user(1);
   private final Address bob = user(2);
   private final Address carol = user(3);
-  private Hash group = Records.group(alice, 1);
+  private Hash group = RecordFactory.group(alice, 1);
   private TestStore store;
 
   @BeforeEach
@@ -78,7 +78,8 @@ class MessageWritesTest {
   void every_part_of_a_message_is_read_as_it_was_written() {
     Bytes control = Bytes.of(new byte[] {1, 2, 3});
     Message message =
-        Message.dialog(bob, 42, "grüß dich \uD83D\uDE00", control, Records.signed(alice, NOW + 321))
+        Message.dialog(
+                bob, 42, "grüß dich \uD83D\uDE00", control, RecordFactory.signed(alice, NOW + 321))
             .withHlc(Hlc.of(NOW, 3));
     store.replica(message);
     Message read = store.dialog(alice, bob).get(0);
@@ -141,7 +142,7 @@ class MessageWritesTest {
   @Test
   void replacing_the_latest_message_moves_the_inbox_row_to_the_hour_of_the_remaining_one() {
     Message older =
-        Records.dialog(bob, alice, "older", NOW - 10_000).withHlc(Hlc.of(NOW - 9_000, 0));
+        RecordFactory.dialog(bob, alice, "older", NOW - 10_000).withHlc(Hlc.of(NOW - 9_000, 0));
     Message lower = hello().withHlc(Hlc.of(NOW - 20_000, 0));
     store.replica(older);
     store.replica(hello().withHlc(Hlc.of(NOW + 1_000, 0)));
@@ -174,9 +175,9 @@ class MessageWritesTest {
   void a_channel_message_needs_an_admin_at_the_writer() {
     create(ChatKind.CHANNEL);
     store.local(add(bob, Role.MEMBER, ChatKind.CHANNEL));
-    Message byMember = Records.toGroup(bob, group, ChatKind.CHANNEL, "hi", NOW);
+    Message byMember = RecordFactory.toGroup(bob, group, ChatKind.CHANNEL, "hi", NOW);
     assertThat(store.local(byMember).refusal()).isEqualTo(Refusal.NOT_ADMIN);
-    Message byAdmin = Records.toGroup(alice, group, ChatKind.CHANNEL, "hi", NOW);
+    Message byAdmin = RecordFactory.toGroup(alice, group, ChatKind.CHANNEL, "hi", NOW);
     assertThat(store.local(byAdmin).status()).isEqualTo(Status.STORED);
   }
 
@@ -197,11 +198,12 @@ class MessageWritesTest {
     List<Outcome> outcomes =
         store.apply(
             List.of(
-                Records.create(alice, 1, ChatKind.GROUP, "title", NOW),
+                RecordFactory.create(alice, 1, ChatKind.GROUP, "title", NOW),
                 toGroup(bob, "too early"),
                 add(bob, Role.MEMBER, ChatKind.GROUP),
                 toGroup(bob, "first"),
-                Records.op(alice, group, OpType.REMOVE, bob, Role.MEMBER, ChatKind.GROUP, NOW + 2),
+                RecordFactory.op(
+                    alice, group, OpType.REMOVE, bob, Role.MEMBER, ChatKind.GROUP, NOW + 2),
                 toGroup(bob, "too late")),
             Source.LOCAL);
     assertThat(outcomes)
@@ -240,7 +242,8 @@ class MessageWritesTest {
     store.local(toGroup(bob, "before"));
     store.nowMs += 1_000;
     store.local(
-        Records.op(alice, group, OpType.REMOVE, bob, Role.MEMBER, ChatKind.GROUP, NOW + 2_000));
+        RecordFactory.op(
+            alice, group, OpType.REMOVE, bob, Role.MEMBER, ChatKind.GROUP, NOW + 2_000));
     store.replica(toGroup(bob, "arrived late").withHlc(Hlc.of(NOW + 1_500, 0)));
     store.replica(toGroup(bob, "after").withHlc(Hlc.of(NOW + 2_500, 0)));
     assertThat(store.group(alice, group))
@@ -253,12 +256,13 @@ class MessageWritesTest {
     create(ChatKind.CHANNEL);
     store.local(add(bob, Role.ADMIN, ChatKind.CHANNEL));
     store.nowMs += 1_000;
-    store.local(Records.toGroup(bob, group, ChatKind.CHANNEL, "as admin", NOW));
+    store.local(RecordFactory.toGroup(bob, group, ChatKind.CHANNEL, "as admin", NOW));
     store.nowMs += 1_000;
     store.local(
-        Records.op(alice, group, OpType.ADD, bob, Role.MEMBER, ChatKind.CHANNEL, NOW + 2_000));
+        RecordFactory.op(
+            alice, group, OpType.ADD, bob, Role.MEMBER, ChatKind.CHANNEL, NOW + 2_000));
     store.replica(
-        Records.toGroup(bob, group, ChatKind.CHANNEL, "as member", NOW)
+        RecordFactory.toGroup(bob, group, ChatKind.CHANNEL, "as member", NOW)
             .withHlc(Hlc.of(NOW + 2_500, 0)));
     assertThat(store.group(alice, group)).extracting(Message::text).containsExactly("as admin");
   }
@@ -282,7 +286,7 @@ class MessageWritesTest {
   @Test
   void an_expired_replica_message_is_refused() {
     long aged = NOW - Limits.RETENTION.toMillis() - 1;
-    Message message = Records.dialog(alice, bob, "old", aged).withHlc(Hlc.of(aged, 0));
+    Message message = RecordFactory.dialog(alice, bob, "old", aged).withHlc(Hlc.of(aged, 0));
     assertThat(store.replica(message).refusal()).isEqualTo(Refusal.INVALID);
     assertThat(store.dump()).isEmpty();
   }
@@ -290,15 +294,15 @@ class MessageWritesTest {
   @Test
   void local_timestamps_come_after_every_replica_timestamp_that_was_taken() {
     long ahead = Hlc.of(NOW + 5_000, 9);
-    store.replica(Records.dialog(bob, alice, "ahead", NOW).withHlc(ahead));
+    store.replica(RecordFactory.dialog(bob, alice, "ahead", NOW).withHlc(ahead));
     assertThat(store.local(hello()).hlc()).isGreaterThan(ahead);
   }
 
   @Test
   void a_batch_that_fails_leaves_nothing() {
     long later = NOW + 7_200_000;
-    store.local(Records.dialog(alice, bob, "before", NOW));
-    Message known = Records.dialog(alice, carol, "damaged", later);
+    store.local(RecordFactory.dialog(alice, bob, "before", NOW));
+    Message known = RecordFactory.dialog(alice, carol, "damaged", later);
     store.damage(Column.SEEN_MSG, known.key().view(), new byte[] {1});
     Map<String, String> before = store.dump();
     List<Bytes> roots = store.roots(store.trees);
@@ -307,8 +311,8 @@ class MessageWritesTest {
             () ->
                 store.apply(
                     List.of(
-                        Records.dialog(alice, bob, "hello", later),
-                        Records.create(alice, 1, ChatKind.GROUP, "title", later),
+                        RecordFactory.dialog(alice, bob, "hello", later),
+                        RecordFactory.create(alice, 1, ChatKind.GROUP, "title", later),
                         known),
                     Source.LOCAL))
         .isInstanceOf(RuntimeException.class);
@@ -319,7 +323,7 @@ class MessageWritesTest {
 
   @Test
   void after_a_batch_that_failed_the_same_records_are_taken_as_new() {
-    Message known = Records.dialog(alice, carol, "damaged", NOW);
+    Message known = RecordFactory.dialog(alice, carol, "damaged", NOW);
     store.damage(Column.SEEN_MSG, known.key().view(), new byte[] {1});
     assertThatThrownBy(() -> store.apply(List.of(hello(), known), Source.LOCAL))
         .isInstanceOf(RuntimeException.class);
@@ -345,7 +349,7 @@ class MessageWritesTest {
   }
 
   private Message hello() {
-    return Records.dialog(alice, bob, "hello", NOW);
+    return RecordFactory.dialog(alice, bob, "hello", NOW);
   }
 
   private Message signed(int seed) {
@@ -354,20 +358,21 @@ class MessageWritesTest {
         0,
         "hello",
         Bytes.EMPTY,
-        new Signed(alice, NOW, Records.node(0), 1, Records.signature(seed), Hlc.of(NOW, 0)));
+        new Signed(
+            alice, NOW, RecordFactory.node(0), 1, RecordFactory.signature(seed), Hlc.of(NOW, 0)));
   }
 
   private Message toGroup(Address author, String text) {
-    return Records.toGroup(author, group, ChatKind.GROUP, text, NOW);
+    return RecordFactory.toGroup(author, group, ChatKind.GROUP, text, NOW);
   }
 
   private void create(ChatKind kind) {
-    group = Records.group(alice, 1, kind);
-    assertThat(store.local(Records.create(alice, 1, kind, "title", NOW)).status())
+    group = RecordFactory.group(alice, 1, kind);
+    assertThat(store.local(RecordFactory.create(alice, 1, kind, "title", NOW)).status())
         .isEqualTo(Status.STORED);
   }
 
   private MemberOp add(Address target, Role role, ChatKind kind) {
-    return Records.op(alice, group, OpType.ADD, target, role, kind, NOW + 1);
+    return RecordFactory.op(alice, group, OpType.ADD, target, role, kind, NOW + 1);
   }
 }

@@ -1,14 +1,14 @@
 package dev.parley.node.store.write;
 
-import static dev.parley.node.store.Records.NOW;
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.NOW;
+import static dev.parley.node.store.RecordFactory.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Outcome.Status;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.Submission.Source;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.Store;
 import dev.parley.node.store.TestStore;
 import dev.parley.node.store.db.Database;
@@ -103,31 +103,31 @@ class ReadMarkWritesTest {
 
   @Test
   void only_members_can_mark_a_group_as_read() {
-    store.local(Records.create(bob, 1, ChatKind.GROUP, "title", NOW));
-    Hash group = Records.group(bob, 1);
+    store.local(RecordFactory.create(bob, 1, ChatKind.GROUP, "title", NOW));
+    Hash group = RecordFactory.group(bob, 1);
     assertThat(store.local(mark(group, 5)).refusal()).isEqualTo(Refusal.NOT_MEMBER);
   }
 
   @Test
   void membership_of_the_same_batch_counts() {
-    Hash group = Records.group(alice, 1);
+    Hash group = RecordFactory.group(alice, 1);
     List<Outcome> outcomes =
         store.apply(
-            List.of(Records.create(alice, 1, ChatKind.GROUP, "title", NOW), mark(group, 5)),
+            List.of(RecordFactory.create(alice, 1, ChatKind.GROUP, "title", NOW), mark(group, 5)),
             Source.LOCAL);
     assertThat(outcomes).extracting(Outcome::status).containsOnly(Status.STORED);
   }
 
   @Test
   void a_replica_mark_of_any_user_is_stored() {
-    store.local(Records.create(bob, 1, ChatKind.GROUP, "title", NOW));
-    ReadMark strange = mark(Records.group(bob, 1), 5).withHlc(Hlc.of(NOW, 0));
+    store.local(RecordFactory.create(bob, 1, ChatKind.GROUP, "title", NOW));
+    ReadMark strange = mark(RecordFactory.group(bob, 1), 5).withHlc(Hlc.of(NOW, 0));
     assertThat(store.replica(strange).status()).isEqualTo(Status.STORED);
   }
 
   @Test
   void a_future_position_is_refused() {
-    store.local(Records.dialog(bob, alice, "hi", NOW));
+    store.local(RecordFactory.dialog(bob, alice, "hi", NOW));
     assertThat(store.local(mark(dialog, Long.MAX_VALUE)).refusal()).isEqualTo(Refusal.NOT_YET_READ);
     assertThat(store.inbox(alice)).singleElement().returns(1, row -> row.unread());
   }
@@ -143,7 +143,7 @@ class ReadMarkWritesTest {
   @Test
   void a_stored_future_position_is_removed_at_the_next_start() throws RocksDBException {
     keep(mark(dialog, Long.MAX_VALUE).withHlc(Hlc.of(NOW, 0)));
-    store.local(mark(Records.group(bob, 1), 5));
+    store.local(mark(RecordFactory.group(bob, 1), 5));
     store.close();
     forgetTime();
     Store.open(StoreOptions.at(directory), () -> Instant.ofEpochMilli(NOW)).close();
@@ -179,6 +179,6 @@ class ReadMarkWritesTest {
   }
 
   private ReadMark mark(Hash chat, long position) {
-    return ReadMark.of(chat, position, Records.signed(alice, NOW));
+    return ReadMark.of(chat, position, RecordFactory.signed(alice, NOW));
   }
 }

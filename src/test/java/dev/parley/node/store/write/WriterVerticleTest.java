@@ -2,12 +2,12 @@ package dev.parley.node.store.write;
 
 import static dev.parley.Wait.await;
 import static dev.parley.Wait.failure;
-import static dev.parley.node.store.Records.NOW;
-import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.RecordFactory.NOW;
+import static dev.parley.node.store.RecordFactory.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
 import dev.parley.ExpectedErrors;
+import dev.parley.OptionsEditor;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Outcome.Status;
 import dev.parley.node.bus.Outcomes;
@@ -15,7 +15,7 @@ import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.StoreStats;
 import dev.parley.node.bus.Submission.Source;
-import dev.parley.node.store.Records;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.RunningStore;
 import dev.parley.node.store.TestStore;
 import dev.parley.node.store.db.Durability;
@@ -120,7 +120,7 @@ class WriterVerticleTest {
   @ParameterizedTest
   @EnumSource(Durability.class)
   void a_durable_write_is_answered_with_every_durability(Durability durability) {
-    RunningStore running = run(Copy.with(store.options, "durability", durability));
+    RunningStore running = run(OptionsEditor.with(store.options, "durability", durability));
     Outcomes outcomes = await(running.submit(Source.LOCAL, true, message(1)));
     assertThat(outcomes.outcomes()).extracting(Outcome::status).containsExactly(Status.STORED);
   }
@@ -131,7 +131,9 @@ class WriterVerticleTest {
     Message lower = message(1).withHlc(Hlc.of(NOW - 5, 0));
     await(running.submit(Source.REPLICA, false, message(1).withHlc(Hlc.of(NOW, 0))));
     await(running.submit(Source.REPLICA, false, message(1).withHlc(Hlc.of(NOW, 0))));
-    await(running.local(Records.toGroup(alice, Records.group(bob, 1), ChatKind.GROUP, "no", NOW)));
+    await(
+        running.local(
+            RecordFactory.toGroup(alice, RecordFactory.group(bob, 1), ChatKind.GROUP, "no", NOW)));
     await(running.submit(Source.REPLICA, false, lower));
     await(running.local(message(2)));
     await(running.local(message(3)));
@@ -144,9 +146,9 @@ class WriterVerticleTest {
   @Test
   void what_a_failed_batch_had_written_already_is_announced() {
     RunningStore running = run(store.options);
-    SignedRecord create = Records.create(alice, 1, ChatKind.GROUP, "title", NOW);
+    SignedRecord create = RecordFactory.create(alice, 1, ChatKind.GROUP, "title", NOW);
     Message needsTheGroup =
-        Records.toGroup(alice, Records.group(alice, 1), ChatKind.GROUP, "hi", NOW);
+        RecordFactory.toGroup(alice, RecordFactory.group(alice, 1), ChatKind.GROUP, "hi", NOW);
     store.damage(Column.SEEN_MSG, message(1).key().view(), new byte[] {1});
     assertThat(Refusal.of(failure(running.local(create, needsTheGroup, message(1)))))
         .isEqualTo(Refusal.UNAVAILABLE);
@@ -277,6 +279,6 @@ class WriterVerticleTest {
   }
 
   private Message message(int number) {
-    return Records.dialog(alice, bob, "message " + number, NOW);
+    return RecordFactory.dialog(alice, bob, "message " + number, NOW);
   }
 }

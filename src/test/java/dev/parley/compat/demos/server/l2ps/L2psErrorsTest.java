@@ -2,7 +2,7 @@ package dev.parley.compat.demos.server.l2ps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.compat.demos.server.TestSocket;
 import dev.parley.compat.demos.server.l2ps.L2psServerOptions.Network;
 import io.vertx.core.json.JsonObject;
@@ -38,7 +38,7 @@ class L2psErrorsTest {
     server =
         RunningServer.start(
             data,
-            Copy.with(
+            OptionsEditor.with(
                 RunningServer.options(),
                 "networks",
                 List.of(

@@ -3,7 +3,7 @@ package dev.parley.compat.demos.server.l2ps;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -156,7 +156,8 @@ class L2psServerTest {
   @Test
   void the_newest_socket_wins_if_so_configured() {
     server.close();
-    server = RunningServer.start(data, Copy.with(RunningServer.options(), "newestWins", true));
+    server =
+        RunningServer.start(data, OptionsEditor.with(RunningServer.options(), "newestWins", true));
     try (Peer old = Peer.registered(server, 2);
         Peer young = Peer.registered(server, 2)) {
       assertThat(old.isHungUp()).isTrue();

@@ -2,7 +2,7 @@ package dev.parley.compat.demos.server.l2ps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -41,7 +41,8 @@ class RegistrationFloodAttackTest {
 
   @Test
   void registration_attempts_are_limited_per_address_and_minute() {
-    L2psServerOptions options = Copy.with(RunningServer.options(), "registrationsPerMinute", 30);
+    L2psServerOptions options =
+        OptionsEditor.with(RunningServer.options(), "registrationsPerMinute", 30);
     try (RunningServer server = RunningServer.start(data, options)) {
       for (int i = 0; i < 30; i++) {
         try (Peer eve = Peer.connect(server, 3)) {

@@ -2,7 +2,7 @@ package dev.parley.compat.demos.server.l2ps;
 
 import static dev.parley.Wait.await;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.compat.demos.mail.Mail;
 import dev.parley.compat.demos.mail.MailOptions;
 import dev.parley.compat.demos.mail.SignedCheckpoint.Signer;
@@ -59,7 +59,7 @@ final class RunningServer implements AutoCloseable {
   /** The defaults on a free port, with two networks and any number of registrations. */
   static L2psServerOptions options() {
     SocketOptions sockets = L2psServerOptions.DEFAULT.sockets().listenOn("127.0.0.1", 0);
-    return Copy.with(
+    return OptionsEditor.with(
         L2psServerOptions.DEFAULT.withSockets(sockets),
         "registrationsPerMinute",
         0,

@@ -2,7 +2,7 @@ package dev.parley.compat.demos.server.signaling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.compat.demos.proof.ProofKey;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -141,7 +141,8 @@ class OfflineLettersTest {
 
   @Test
   void keys_of_offline_clients_are_hidden_if_so_configured() {
-    SignalingServerOptions options = Copy.with(RunningSignaling.OPTIONS, "offlineKeys", false);
+    SignalingServerOptions options =
+        OptionsEditor.with(RunningSignaling.OPTIONS, "offlineKeys", false);
     try (RunningSignaling server = RunningSignaling.start(data, options);
         TestClient alice = server.connect("alice")) {
       server.connect("bob").close();

@@ -2,7 +2,7 @@ package dev.parley.compat.demos.server.signaling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.compat.demos.server.SocketLimits;
 import dev.parley.compat.demos.server.TestSocket;
 import java.nio.file.Path;
@@ -64,7 +64,7 @@ class OfflineQuotaAttackTest {
   @Test
   void a_recipient_who_does_not_read_loses_nothing_that_was_sent_to_it() {
     SocketLimits limits =
-        Copy.with(
+        OptionsEditor.with(
             SocketLimits.DEFAULT,
             "arrivingBytes",
             4 << 20,

@@ -2,7 +2,7 @@ package dev.parley.compat.demos.server.signaling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.compat.demos.proof.ProofKey;
 import dev.parley.compat.demos.server.signaling.SignalingServerOptions.RegisterMode;
 import io.vertx.core.json.JsonObject;
@@ -25,7 +25,7 @@ class ProofReplayAttackTest {
   @Test
   void an_answer_to_a_challenge_is_valid_only_on_its_connection() {
     SignalingServerOptions options =
-        Copy.with(RunningSignaling.OPTIONS, "registerMode", RegisterMode.STRICT);
+        OptionsEditor.with(RunningSignaling.OPTIONS, "registerMode", RegisterMode.STRICT);
     try (RunningSignaling server = RunningSignaling.start(data, options);
         TestClient eve = server.connect()) {
       JsonObject seen;

@@ -2,7 +2,7 @@ package dev.parley.compat.demos.server.signaling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.compat.demos.proof.ProofAlgorithm;
 import dev.parley.compat.demos.proof.ProofKey;
 import dev.parley.compat.demos.proof.ProofKeys;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RegistrationRulesTest {
 
   private static final SignalingServerOptions STRICT =
-      Copy.with(RunningSignaling.OPTIONS, "registerMode", RegisterMode.STRICT);
+      OptionsEditor.with(RunningSignaling.OPTIONS, "registerMode", RegisterMode.STRICT);
 
   private static final ProofKey KEY = TestClient.keyOf("alice");
   private static final ProofKeys KEYS = ProofKeys.fromMaster(new byte[128]);

@@ -3,7 +3,7 @@ package dev.parley.compat.demos.server.signaling;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
+import dev.parley.OptionsEditor;
 import dev.parley.compat.demos.server.SocketLimits;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -32,7 +32,7 @@ class UnprovenDeliveryAttackTest {
   @Test
   void a_client_that_answers_no_ping_gets_a_few_messages_and_is_disconnected() {
     SocketLimits limits =
-        Copy.with(
+        OptionsEditor.with(
             SocketLimits.DEFAULT,
             "silence",
             Duration.ofSeconds(6),
@@ -88,7 +88,7 @@ class UnprovenDeliveryAttackTest {
   @Test
   void messages_held_back_for_a_client_count_towards_its_unread_limit() {
     SocketLimits limits =
-        Copy.with(
+        OptionsEditor.with(
             SocketLimits.DEFAULT,
             "arrivingBytes",
             4 << 20,

@@ -1,0 +1,89 @@
+package dev.parley.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.NeedsLinux;
+import dev.parley.cli.load.LoadPlan;
+import dev.parley.cli.load.LoadRun;
+import dev.parley.cli.load.ProcessUsage;
+import dev.parley.client.WriteConcern;
+import dev.parley.system.fixtures.Benchmarks;
+import dev.parley.system.fixtures.EventListeners;
+import dev.parley.system.fixtures.Jar;
+import dev.parley.system.fixtures.JarNode;
+import dev.parley.system.fixtures.ReleaseJava;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A node's heap follows its live data, although the launcher allows it gigabytes. */
+@Tag("slow")
+@NeedsLinux
+class MemoryIT {
+
+  private static final int ROUNDS = 6;
+  private static final int CONNECTIONS = 64;
+  private static final int READS = 4_000;
+  private static final int STREAMS = 500;
+
+  /** The young generation depends on the number of cores. */
+  private static final String MACHINE = "-XX:MaxRAM=8g -XX:ActiveProcessorCount=2";
+
+  /** About four times the live data. */
+  private static final double MAX_HEAP_MIB = 130;
+
+  @TempDir private Path directory;
+
+  @Test
+  void the_heap_stays_small_on_the_java_that_releases_bundle() throws Exception {
+    assertThat(heapAfterLoad(ReleaseJava.home())).isLessThan(MAX_HEAP_MIB);
+  }
+
+  @Test
+  void the_heap_stays_small_on_the_java_of_this_build() throws Exception {
+    assertThat(heapAfterLoad(Path.of(System.getProperty("java.home")))).isLessThan(MAX_HEAP_MIB);
+  }
+
+  /**
+   * Prints the node's memory after each round, and returns the MiB that its heap uses after the
+   * last.
+   */
+  private double heapAfterLoad(Path java) throws Exception {
+    Map<String, String> settings = EventListeners.settingsFor(2 * STREAMS);
+    String[] command = {"node", "--http=127.0.0.1:0", "--data=node"};
+    try (JarNode node = new JarNode(Jar.launcher(java, MACHINE, directory, settings, command))) {
+      LoadRun load =
+          Benchmarks.load(
+              LoadPlan.Mode.READS, WriteConcern.ACCEPTED, CONNECTIONS, node.url(), node);
+      for (int round = 1; round <= ROUNDS; round++) {
+        // This sends 5 000 messages.
+        load.prefill();
+        long reads = 0;
+        while (reads < READS) {
+          reads += Benchmarks.requests(load, 0, 1);
+        }
+        try (EventListeners listeners = new EventListeners(STREAMS)) {
+          listeners.connect(node);
+        }
+        long residentMib = new ProcessUsage(node.pid()).residentKib().orElseThrow() >> 10;
+        System.out.printf(
+            Locale.ROOT,
+            "%s, round %d: heap %.0f MiB, resident %d MiB%n",
+            java.getFileName(),
+            round,
+            heapMib(node),
+            residentMib);
+      }
+      return heapMib(node);
+    }
+  }
+
+  private static double heapMib(JarNode node) throws Exception {
+    double bytes = node.metric("jvm_memory_used_bytes{area=\"heap\"");
+    assertThat(bytes).isPositive();
+    return bytes / (1 << 20);
+  }
+}
