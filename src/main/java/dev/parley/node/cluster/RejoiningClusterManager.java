@@ -29,6 +29,7 @@ final class RejoiningClusterManager extends InfinispanClusterManager {
 
   private static final long CHECK_EVERY_MS = 1_000;
 
+  private static final int LAST_REPETITION = 32;
   private static final Logger LOG = LoggerFactory.getLogger(RejoiningClusterManager.class);
 
   private record Row(String address, RegistrationInfo listener) {}
@@ -38,6 +39,7 @@ final class RejoiningClusterManager extends InfinispanClusterManager {
   @LateInit private Vertx vertx;
   @LateInit private RegistrationListener router;
   private long timer = -1;
+  private long checksSinceChange;
   private List<String> knownMembers = List.of();
 
   /** The Infinispan topology in which this member last registered its subscriptions. */
@@ -67,7 +69,8 @@ final class RejoiningClusterManager extends InfinispanClusterManager {
 
   /**
    * Registers the subscriptions again if the topology id has changed, as it does in each step of a
-   * join, leave or merge.
+   * join, leave or merge. That can race with the merge and with the other members' writes, so it is
+   * repeated after 1, 2, 4 and more checks.
    */
   private void check() {
     if (!isActive() || getNodeInfo() == null) {
@@ -86,7 +89,8 @@ final class RejoiningClusterManager extends InfinispanClusterManager {
             .getDistributionManager()
             .getCacheTopology()
             .getTopologyId();
-    if (topology != writtenIn) {
+    checksSinceChange = topology == writtenIn ? checksSinceChange + 1 : 0;
+    if (checksSinceChange <= LAST_REPETITION && Long.bitCount(checksSinceChange) <= 1) {
       writtenIn = topology;
       setNodeInfo(getNodeInfo(), this::retryIfFailed);
       own.forEach(this::writeAgain);
