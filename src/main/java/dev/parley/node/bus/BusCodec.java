@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 public final class BusCodec<T> implements MessageCodec<T, T> {
 
   /** All event bus message types. A sealed interface includes its permitted records. */
-  private static final List<Class<?>> MESSAGES =
+  public static final List<Class<?>> MESSAGES =
       List.of(
           Submission.class,
           Outcomes.class,

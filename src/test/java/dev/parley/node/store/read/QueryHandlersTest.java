@@ -2,9 +2,12 @@ package dev.parley.node.store.read;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.node.bus.BusCodec;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.SyncQuery;
 import dev.parley.node.store.TestStore;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -20,8 +23,38 @@ class QueryHandlersTest {
 
     try (TestStore store = new TestStore(directory)) {
       assertThat(store.sync.handlers.types()).containsExactlyInAnyOrderElementsOf(ofSync);
-      assertThat(store.reads.handlers.types()).containsExactlyInAnyOrderElementsOf(others);
+      assertThat(store.reads.handlers.types())
+          .as("the handlers in StoreReads")
+          .containsExactlyInAnyOrderElementsOf(others);
     }
+  }
+
+  @Test
+  void every_reply_type_of_the_project_has_a_codec() {
+    List<Class<?>> replies =
+        recordsOf(Query.class)
+            .flatMap(QueryHandlersTest::replyTypesOf)
+            .filter(type -> type.getName().startsWith("dev.parley."))
+            .toList();
+    List<Class<?>> withCodec =
+        BusCodec.MESSAGES.stream().flatMap(QueryHandlersTest::recordsOf).toList();
+
+    assertThat(replies).isNotEmpty();
+    assertThat(replies.stream().flatMap(QueryHandlersTest::recordsOf))
+        .as("the types in BusCodec.MESSAGES")
+        .isSubsetOf(withCodec);
+  }
+
+  /** Returns the type argument of a query, without its own arguments. */
+  private static Stream<Class<?>> replyTypesOf(Type type) {
+    if (type instanceof ParameterizedType query && query.getRawType() == Query.class) {
+      Type reply = query.getActualTypeArguments()[0];
+      Type raw = reply instanceof ParameterizedType generic ? generic.getRawType() : reply;
+      return raw instanceof Class<?> known ? Stream.of(known) : Stream.empty();
+    }
+    return type instanceof Class<?> plain
+        ? Stream.of(plain.getGenericInterfaces()).flatMap(QueryHandlersTest::replyTypesOf)
+        : Stream.empty();
   }
 
   private static Stream<Class<?>> recordsOf(Class<?> type) {
