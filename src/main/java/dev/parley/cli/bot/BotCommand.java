@@ -227,8 +227,13 @@ public final class BotCommand extends Command implements Callable<Void> {
     // Shutdown can halt at once, since all accepted jobs are already persisted.
     try (ShutdownHook exit = new ShutdownHook(() -> Runtime.getRuntime().halt(0))) {
       TelegramJson objects = new TelegramJson(chat, stored.numbers, stored.secrets, clock);
+      CommandMenu commands = new CommandMenu(chat, stored.root, objects);
+      OutgoingWebhook webhook =
+          new OutgoingWebhook(client.vertx(), stored.secrets, updates, objects, clock);
       TelegramApi telegram =
-          new TelegramApi(chat, stored.numbers, stored.secrets, queue, updates, objects);
+          new TelegramApi(
+              chat, stored.numbers, stored.secrets, queue, updates, objects, commands, webhook);
+      chat.encrypted().plain().procedures().start(() -> webhook.run(telegram::call));
       int port = deploy(client, new Gateway(listen.get(), chat, stored.secrets, queue, telegram));
       stored.printer.listensAt(listen.get().host(), port);
       stored.printer.printApi("ready", !quiet.get());

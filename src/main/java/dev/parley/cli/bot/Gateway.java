@@ -167,7 +167,8 @@ final class Gateway extends VerticleBase {
     Runnable check = tokenCheck(context);
     Work<Object> call =
         body -> {
-          Object result = telegram.call(method, Parameters.of(query, body));
+          Object result =
+              telegram.call(method, Parameters.of(query, body), context.pathParam("token"));
           if (method.equalsIgnoreCase("getUpdates")) {
             // Authenticates again, since the token may have been replaced during the long poll.
             check.run();
@@ -219,7 +220,7 @@ final class Gateway extends VerticleBase {
   }
 
   private int post(Secrets.Group group, Body body) {
-    Text text = Webhook.textOf(body.text(), body.hasType("application/json"));
+    Text text = IncomingWebhook.textOf(body.text(), body.hasType("application/json"));
     return queue.add(Job.message(group.recipient(), text, 0));
   }
 

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * An outgoing message or change that the gateway has accepted.
  *
- * @param text the text of a message or an edit, the emoji of a reaction, or the question of a poll
+ * @param text the text of a message or an edit, the emoji of a reaction, or the question of a poll.
+ *     An edit without words changes only the keyboard.
  * @param target the number of the message that the job replies to or changes; 0 for none
  */
 record Job(

@@ -2,7 +2,18 @@ package dev.parley.cli.bot;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http.DefaultFullHttpRequest;
+import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.QueryStringDecoder;
+import io.netty.handler.codec.http.multipart.DefaultHttpDataFactory;
+import io.netty.handler.codec.http.multipart.HttpPostMultipartRequestDecoder;
+import io.netty.handler.codec.http.multipart.InterfaceHttpData;
+import io.netty.handler.codec.http.multipart.MemoryAttribute;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -55,6 +66,43 @@ final class Parameters {
       parseForm(body.text()).forEach(values::put);
     }
     return new Parameters(values, body.files);
+  }
+
+  /**
+   * Parses the response of an outgoing webhook, which may be a call. Any other has no parameters.
+   */
+  static Parameters ofResponse(String contentType, Buffer body) {
+    JsonObject values = new JsonObject();
+    String type = contentType.toLowerCase(Locale.ROOT);
+    if (type.startsWith("application/json") && body.toString().stripLeading().startsWith("{")) {
+      values = parseObject(body.toString());
+    } else if (type.startsWith("application/x-www-form-urlencoded")) {
+      parseForm(body.toString()).forEach(values::put);
+    } else if (type.startsWith("multipart/form-data")) {
+      parseMultipart(contentType, body).forEach(values::put);
+    }
+    return new Parameters(values, Map.of());
+  }
+
+  /** Returns the fields of a multipart form, without its files. */
+  private static Map<String, String> parseMultipart(String contentType, Buffer body) {
+    FullHttpRequest form =
+        new DefaultFullHttpRequest(
+            HttpVersion.HTTP_1_1, HttpMethod.POST, "/", Unpooled.wrappedBuffer(body.getBytes()));
+    form.headers().set(HttpHeaderNames.CONTENT_TYPE, contentType);
+    HttpPostMultipartRequestDecoder decoder =
+        new HttpPostMultipartRequestDecoder(new DefaultHttpDataFactory(false), form);
+    try {
+      Map<String, String> fields = new HashMap<>();
+      for (InterfaceHttpData part : decoder.getBodyHttpDatas()) {
+        if (part instanceof MemoryAttribute field) {
+          fields.put(field.getName(), field.getValue());
+        }
+      }
+      return fields;
+    } finally {
+      decoder.destroy();
+    }
   }
 
   static Map<String, String> parseForm(String form) {
@@ -124,7 +172,7 @@ final class Parameters {
     return objectOf(name, nested(name));
   }
 
-  private static Parameters objectOf(String name, @Nullable Object value) {
+  static Parameters objectOf(String name, @Nullable Object value) {
     if (value != null && !(value instanceof JsonObject)) {
       throw CallRefused.badRequest(name + " must be a JSON object");
     }
@@ -136,16 +184,26 @@ final class Parameters {
    * it is absent.
    */
   List<String> strings(String name, String field) {
+    return array(name).stream()
+        .map(one -> one instanceof String text ? text : objectOf(name, one).required(field))
+        .toList();
+  }
+
+  /** Returns a list parameter; empty if it is absent. */
+  JsonArray array(String name) {
     Object value = nested(name);
     if (value != null && !(value instanceof JsonArray)) {
       throw CallRefused.badRequest(name + " must be a JSON array");
     }
-    return value == null
-        ? List.of()
-        : ((JsonArray) value)
-            .stream()
-                .map(one -> one instanceof String text ? text : objectOf(name, one).required(field))
-                .toList();
+    return value == null ? new JsonArray() : (JsonArray) value;
+  }
+
+  /** Returns the names of the parameters that are neither null nor false. */
+  List<String> names() {
+    return values.fieldNames().stream()
+        .filter(
+            name -> values.getValue(name) != null && !Boolean.FALSE.equals(values.getValue(name)))
+        .toList();
   }
 
   private @Nullable Object nested(String name) {

@@ -6,6 +6,7 @@ import dev.parley.cli.shell.Printable;
 import dev.parley.client.ApiException;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.LiveEvent;
+import dev.parley.client.Recipient;
 import dev.parley.client.StorageException;
 import dev.parley.client.UnreachableException;
 import dev.parley.client.UntrustedResponseException;
@@ -16,10 +17,14 @@ import dev.parley.client.chat.GroupDetails;
 import dev.parley.client.chat.ReadResult;
 import dev.parley.client.content.Content;
 import dev.parley.client.events.LiveEventRecords.GroupChangeImpl;
+import dev.parley.client.events.LiveEventRecords.NewMessageImpl;
+import dev.parley.client.http.Retries;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.records.Message;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -58,6 +63,11 @@ final class Receiver {
   private boolean isInterrupted;
 
   /**
+   * Whether the stream has skipped events. It is persistent, since the cursor moves on meanwhile.
+   */
+  private final Document hasGap;
+
+  /**
    * The groups whose titles may have changed. They are checked in batches, since resolving a group
    * for each op would let a member stall the bot.
    */
@@ -71,7 +81,9 @@ final class Receiver {
     this.secrets = secrets;
     this.updates = updates;
     this.saved = root.child("cursor");
+    this.hasGap = root.child("has gap");
     this.clock = clock;
+    client.encrypted().ephemeral().subscribe(Press.TYPE);
     this.cursor = saved.text().isEmpty() ? null : saved.text();
   }
 
@@ -138,13 +150,48 @@ final class Receiver {
     }
   }
 
+  private void onPress(Recipient chat, Message record) {
+    client
+        .encrypted()
+        .ephemeral()
+        .open(chat, record)
+        .flatMap(content -> Press.of(record, content))
+        .ifPresent(press -> updates.add(chat, record.key(), press));
+  }
+
+  /**
+   * Queues the presses that the stream has skipped. The client fetches only stored messages again.
+   */
+  private void fetchMissedPresses(List<Recipient> chats) {
+    long sinceMs = clock.instant().minus(Updates.LIFETIME).toEpochMilli();
+    boolean isComplete = true;
+    for (Recipient chat : chats) {
+      try {
+        client
+            .encrypted()
+            .ephemeral()
+            .since(chat, sinceMs)
+            .forEach(record -> onPress(chat, record));
+      } catch (ApiException | UnreachableException | UntrustedResponseException e) {
+        isComplete &= !Retries.isTemporary(e);
+      }
+    }
+    if (isComplete) {
+      hasGap.delete();
+    }
+  }
+
   private boolean handle(LiveEvent event) {
-    if (event instanceof LiveEvent.Interrupted lost && !isInterrupted) {
+    if (event instanceof NewMessageImpl press) {
+      onPress(press.chat(), press.message());
+    } else if (event instanceof LiveEvent.Resync) {
+      hasGap.set(true);
+    } else if (event instanceof LiveEvent.Interrupted lost && !isInterrupted) {
       isInterrupted = true;
       LOG.warn("Event stream interrupted; retrying: {}", Printable.of(lost.reason()));
     } else if (event instanceof LiveEvent.Ready) {
       isInterrupted = false;
-      checkAllGroups();
+      checkAllChats();
       return true;
     } else if (event instanceof GroupChangeImpl change && !change.isOfNetwork()) {
       Hash group = change.op().chat();
@@ -170,7 +217,8 @@ final class Receiver {
     return true;
   }
 
-  private void checkAllGroups() {
+  private void checkAllChats() {
+    List<Recipient> chats = new ArrayList<>();
     Set<Hash> groups = new LinkedHashSet<>();
     secrets.joined().forEach(group -> groups.add(group.chat()));
     String after = null;
@@ -184,9 +232,13 @@ final class Receiver {
       answer.page().conversations().stream()
           .filter(one -> one.peer() == null)
           .forEach(one -> groups.add(one.chat()));
+      answer.page().conversations().forEach(one -> chats.add(one.recipient()));
       after = answer.page().next();
     } while (after != null && groups.size() < Secrets.MAX_GROUPS);
     groups.forEach(this::check);
+    if (!hasGap.text().isEmpty()) {
+      fetchMissedPresses(chats);
+    }
   }
 
   private void check(Hash group) {

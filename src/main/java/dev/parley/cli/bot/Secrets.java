@@ -39,12 +39,14 @@ final class Secrets {
   private final Document token;
   private final Document groups;
   private final Document chosen;
+  private final Document outgoingWebhook;
   private final long botNumber;
 
   Secrets(Document root, long botNumber) {
     this.token = root.child("token");
     this.groups = root.child("groups");
     this.chosen = root.child("chosen");
+    this.outgoingWebhook = root.child("outgoing webhook");
     this.botNumber = botNumber;
     root.atomically(
         () -> {
@@ -58,9 +60,31 @@ final class Secrets {
     return token.text();
   }
 
-  /** Generates a new API token. Telegram libraries expect the bot's number before the colon. */
+  /**
+   * Generates a new API token. Telegram libraries expect the bot's number before the colon. It also
+   * deletes the outgoing webhook, by which a thief of the old token could go on reading.
+   */
   void replaceToken() {
-    token.set(botNumber + ":" + newSecret());
+    token.atomically(
+        () -> {
+          token.set(botNumber + ":" + newSecret());
+          outgoingWebhook.delete();
+        });
+  }
+
+  /** Returns the settings of the {@link OutgoingWebhook}; empty if there is none. */
+  JsonObject outgoingWebhook() {
+    return outgoingWebhook.json();
+  }
+
+  /** Stores those settings, unless the token of the call that sets them was replaced meanwhile. */
+  void setOutgoingWebhook(JsonObject settings, String callersToken) {
+    token.atomically(
+        () -> {
+          if (isToken(callersToken)) {
+            outgoingWebhook.set(settings);
+          }
+        });
   }
 
   boolean isToken(String given) {

@@ -42,7 +42,9 @@ abstract class SecretsCommand extends Command implements Runnable {
   static final class NewToken extends SecretsCommand {
 
     NewToken(BotCommand bot) {
-      super(bot, "Replace the token. The old one stops working at once.");
+      super(
+          bot,
+          "Replace the token, and delete the URL of setWebhook. The old token stops working at once.");
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.chat.Outbox;
 import dev.parley.client.chat.OutboxImpl;
 import dev.parley.client.content.Content;
+import dev.parley.client.content.Keyboard;
 import dev.parley.client.e2ee.NoEncryptionException;
 import dev.parley.client.files.FileUpload;
 import dev.parley.protocol.Hash;
@@ -42,6 +43,7 @@ final class SendQueue implements Outbox.Listener {
 
   private static final Logger LOG = LoggerFactory.getLogger(SendQueue.class);
 
+  private final ChatClientImpl client;
   private final TelegramIds numbers;
   private final OutboxImpl outbox;
 
@@ -53,6 +55,7 @@ final class SendQueue implements Outbox.Listener {
 
   /** Opens the queue, and resumes sending the entries left by an earlier run. */
   SendQueue(ChatClientImpl client, Document root, TelegramIds numbers) {
+    this.client = client;
     this.numbers = numbers;
     this.outbox = new OutboxImpl(client, this, root.child("outbox").store(), this::resolve);
     root.atomically(() -> migrate(root.child("queue")));
@@ -117,7 +120,13 @@ final class SendQueue implements Outbox.Listener {
   }
 
   private Hash register(Job job, CompletableFuture<Void> caller) {
-    Hash id = idOf(numbers.next(new TelegramIds.Target(job.chat(), null, true)));
+    int number = numbers.next(new TelegramIds.Target(job.chat(), null, true));
+    Keyboard keyboard = job.text().keyboard();
+    if (keyboard != null) {
+      numbers.noteOffered(
+          job.kind() == Job.Kind.EDIT ? job.target() : number, keyboard.callbackData());
+    }
+    Hash id = idOf(number);
     callers.put(id, caller);
     return id;
   }
@@ -150,9 +159,23 @@ final class SendQueue implements Outbox.Listener {
       return text.withReplyTo(
           Optional.ofNullable(text.replyTo()).flatMap(this::messageId).orElse(null));
     }
-    return queued.withTarget(
-        messageId(queued.targets().get(0))
-            .orElseThrow(() -> CallRefused.badRequest("message not found")));
+    Hash entryId = queued.targets().get(0);
+    return queued instanceof Content.Edit edit && edit.text().isEmpty()
+        ? withCurrentWords(numberOf(entryId), Keyboard.in(edit.markup()))
+        : queued.withTarget(messageId(entryId).orElseThrow(SendQueue::notFound));
+  }
+
+  /** Creates the edit that changes only a keyboard. Every edit must repeat the words. */
+  private Content withCurrentWords(int number, @Nullable Keyboard keyboard) {
+    TelegramIds.Target target = numbers.message(number).orElseThrow(SendQueue::notFound);
+    Hash id = Optional.ofNullable(target.id()).orElseThrow(SendQueue::notFound);
+    Content current =
+        await(client.knownRecord(target.chat(), id)).orElseThrow(SendQueue::notFound).content();
+    return Content.Edit.of(id, current.text(), Keyboard.set(current.markup(), keyboard));
+  }
+
+  private static CallRefused notFound() {
+    return CallRefused.badRequest("message not found");
   }
 
   private Optional<Hash> messageId(Hash entryId) {

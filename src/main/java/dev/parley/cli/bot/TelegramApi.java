@@ -4,9 +4,12 @@ import static dev.parley.client.Procedures.await;
 import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.Emoji;
+import dev.parley.base.failure.FailureText;
+import dev.parley.cli.shell.Printable;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.content.Attachment;
+import dev.parley.client.content.Keyboard;
 import dev.parley.client.content.Poll;
 import dev.parley.client.files.FileDownload;
 import dev.parley.client.files.FileUpload;
@@ -15,6 +18,7 @@ import dev.parley.protocol.Role;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -23,6 +27,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Implements the supported subset of Telegram's Bot API. The methods block. */
 final class TelegramApi {
@@ -32,6 +39,9 @@ final class TelegramApi {
 
   private static final int MAX_UPDATES_PER_POLL = 100;
   private static final int MAX_RESPONSE_CHARS = 500_000;
+  private static final int MAX_ANSWER_CHARS = 200;
+  private static final Duration ANSWER_LIFETIME = Duration.ofMinutes(3);
+  private static final Logger LOG = LoggerFactory.getLogger(TelegramApi.class);
   private static final Pattern FILE_ID = Pattern.compile("(\\d{1,10})-(\\d{1,2})");
 
   private final ChatClientImpl client;
@@ -40,6 +50,8 @@ final class TelegramApi {
   private final SendQueue queue;
   private final Updates updates;
   private final TelegramJson json;
+  private final CommandMenu commands;
+  private final OutgoingWebhook webhook;
 
   TelegramApi(
       ChatClientImpl client,
@@ -47,17 +59,25 @@ final class TelegramApi {
       Secrets secrets,
       SendQueue queue,
       Updates updates,
-      TelegramJson json) {
+      TelegramJson json,
+      CommandMenu commands,
+      OutgoingWebhook webhook) {
     this.client = client;
     this.numbers = numbers;
     this.secrets = secrets;
     this.queue = queue;
     this.updates = updates;
     this.json = json;
+    this.commands = commands;
+    this.webhook = webhook;
   }
 
-  /** Dispatches a Bot API call by its method name, and returns the result. */
-  Object call(String method, Parameters given) throws InterruptedException {
+  /**
+   * Dispatches a Bot API call by its method name, and returns the result.
+   *
+   * @param token the token with which the caller has authenticated
+   */
+  Object call(String method, Parameters given, String token) throws InterruptedException {
     return switch (method.toLowerCase(Locale.ROOT)) {
       case "getme" ->
           json.me()
@@ -77,8 +97,12 @@ final class TelegramApi {
       case "editmessagetext" -> editMessageText(given);
       case "deletemessage" -> change(Job.Kind.DELETE, given, "");
       case "setmessagereaction" -> setMessageReaction(given);
-      case "deletewebhook", "setwebhook" -> deleteWebhook(given);
-      case "setmycommands" -> true;
+      case "editmessagereplymarkup" -> editMessageReplyMarkup(given);
+      case "answercallbackquery" -> answerCallbackQuery(given);
+      case "deletewebhook", "setwebhook" -> webhook.set(given, token);
+      case "getwebhookinfo" -> webhook.info();
+      case "deletemycommands", "setmycommands" -> commands.set(given);
+      case "getmycommands" -> commands.get(given);
       // Responds with 400, since python-telegram-bot reports a 404 as an invalid token.
       default ->
           throw CallRefused.badRequest("unsupported method " + method + ". " + Gateway.GUIDE);
@@ -86,6 +110,11 @@ final class TelegramApi {
   }
 
   private JsonArray getUpdates(Parameters given) throws InterruptedException {
+    if (webhook.isSet()) {
+      throw new CallRefused(
+          409,
+          "can't use getUpdates method while webhook is active; use deleteWebhook to delete the webhook first");
+    }
     int limit =
         (int)
             Math.max(
@@ -110,8 +139,8 @@ final class TelegramApi {
     List<JsonObject> batch = new ArrayList<>();
     int chars = 0;
     for (int i = 0; i < next.size() && chars < MAX_RESPONSE_CHARS; i++) {
-      JsonObject update = json.update(next.get(i)).orElse(null);
-      if (update != null && (kinds.isEmpty() || kinds.stream().anyMatch(update::containsKey))) {
+      JsonObject update = json.update(next.get(i), kinds).orElse(null);
+      if (update != null) {
         batch.add(update);
         chars += update.encode().length();
       }
@@ -119,13 +148,41 @@ final class TelegramApi {
     return batch;
   }
 
-  /** Handles the removal of a webhook, which some libraries do by setting an empty URL. */
-  private boolean deleteWebhook(Parameters given) {
-    if (!given.text("url").isEmpty()) {
-      throw CallRefused.badRequest("updates come only by getUpdates");
-    } else if (given.flag("drop_pending_updates")) {
-      updates.confirmAll();
+  /**
+   * Sends the answer to a press, fire-and-forget: a failure must not abort the program's handler.
+   */
+  private boolean answerCallbackQuery(Parameters given) {
+    Updates.Update update =
+        updates
+            .find(given.number("callback_query_id", 0))
+            .filter(one -> one.press() != null)
+            .orElseThrow(() -> CallRefused.badRequest("query ID is invalid"));
+    String text = given.text("text");
+    if (text.codePointCount(0, text.length()) > MAX_ANSWER_CHARS) {
+      throw CallRefused.badRequest("the text has more than " + MAX_ANSWER_CHARS + " characters");
+    } else if (!given.text("url").isEmpty()) {
+      throw CallRefused.badRequest("an answer with a URL is unsupported");
     }
+    Address to = requireNonNull(update.press()).author();
+    JsonObject answer =
+        JsonObject.of(
+            "press", update.record().toHex(), "text", text, "alert", given.flag("show_alert"));
+    client
+        .encrypted()
+        .plain()
+        .procedures()
+        .call(
+            () ->
+                client
+                    .encrypted()
+                    .ephemeral()
+                    .send(update.chat(), to, Press.ANSWER_TYPE, answer, ANSWER_LIFETIME))
+        .onFailure(
+            e ->
+                LOG.warn(
+                    "An answer in {} was not sent: {}",
+                    update.chat(),
+                    Printable.of(FailureText.of(e))));
     return true;
   }
 
@@ -160,7 +217,8 @@ final class TelegramApi {
 
   private JsonObject sendMessage(Parameters given) {
     Recipient chat = chatOf(given);
-    Job job = Job.message(chat, wordsOf(given), replyTo(chat, given));
+    Job job =
+        Job.message(chat, wordsOf(given).withKeyboard(keyboardOf(given)), replyTo(chat, given));
     return json.sent(queue.add(job), job, null);
   }
 
@@ -172,9 +230,15 @@ final class TelegramApi {
     return text;
   }
 
+  private static @Nullable Keyboard keyboardOf(Parameters given) {
+    return TelegramKeyboards.parse(given.object("reply_markup"));
+  }
+
   private JsonObject sendFile(Parameters given, String field) {
     Recipient chat = chatOf(given);
-    Job message = Job.message(chat, given.styled("caption"), replyTo(chat, given));
+    Job message =
+        Job.message(
+            chat, given.styled("caption").withKeyboard(keyboardOf(given)), replyTo(chat, given));
     Body.File file = given.file(field).orElseGet(() -> copyOf(given.required(field)));
     if (file.content().length() > Body.MAX_FILE_BYTES) {
       throw Body.tooLarge();
@@ -226,6 +290,8 @@ final class TelegramApi {
     } else if (given.flag("is_anonymous")) {
       throw CallRefused.badRequest(
           "Parley has no anonymous polls: everybody sees who has voted for what");
+    } else if (keyboardOf(given) != null) {
+      throw CallRefused.badRequest("a poll cannot have buttons");
     }
     Recipient chat = chatOf(given);
     Poll poll =
@@ -242,12 +308,31 @@ final class TelegramApi {
   }
 
   private JsonObject editMessageText(Parameters given) {
+    return edit(given, wordsOf(given));
+  }
+
+  private JsonObject editMessageReplyMarkup(Parameters given) {
+    JsonObject edited = edit(given, Text.plain(""));
+    return numbers
+        .message(edited.getLong("message_id"))
+        .filter(target -> target.id() != null)
+        .flatMap(target -> json.text(target.chat(), requireNonNull(target.id())))
+        .map(message -> json.message(message, 0))
+        .orElse(edited);
+  }
+
+  /** As in Telegram, an edit without a keyboard removes the previous one. */
+  private JsonObject edit(Parameters given, Text text) {
+    Keyboard keyboard = keyboardOf(given);
+    if (keyboard != null && keyboard.kind() != Keyboard.Kind.INLINE) {
+      throw CallRefused.badRequest("inline keyboard expected");
+    }
     Recipient chat = chatOf(given);
     int target = messageIn(chat, given.number("message_id", 0));
     if (!numbers.message(target).orElseThrow().isOwn()) {
       throw CallRefused.badRequest("message can't be edited");
     }
-    Job job = Job.change(Job.Kind.EDIT, chat, target, wordsOf(given));
+    Job job = Job.change(Job.Kind.EDIT, chat, target, text.withKeyboard(keyboard));
     queue.add(job);
     JsonObject edited = json.sent(target, job, null);
     return edited.put("edit_date", edited.getValue("date"));

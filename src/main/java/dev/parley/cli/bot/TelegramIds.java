@@ -9,6 +9,8 @@ import dev.parley.protocol.Hash;
 import io.vertx.core.json.JsonObject;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,11 @@ final class TelegramIds {
    * deleted.
    */
   static final int MAX_MESSAGES = 100_000;
+
+  /**
+   * How many callback data are remembered for one message, whose keyboard may change without end.
+   */
+  private static final int MAX_OFFERED = 500;
 
   private static final byte[] LABEL = "parley bot chat number".getBytes(StandardCharsets.US_ASCII);
 
@@ -43,6 +50,7 @@ final class TelegramIds {
   private final Document last;
   private final Document byNumber;
   private final Document byId;
+  private final Document offered;
 
   TelegramIds(Document root, SigningKey key) {
     this.secret = Hmac.sha256(key.privateKey(), LABEL);
@@ -50,6 +58,7 @@ final class TelegramIds {
     this.last = root.child("last message");
     this.byNumber = root.child("message");
     this.byId = root.child("message number");
+    this.offered = root.child("offered");
   }
 
   /** Returns a chat's number: negative for a group, and the other user's number for a dialog. */
@@ -91,6 +100,7 @@ final class TelegramIds {
     put(number, target);
     message(number - MAX_MESSAGES).map(Target::id).ifPresent(id -> byId.child(id).delete());
     byNumber.child(number - MAX_MESSAGES).delete();
+    offered.child(number - MAX_MESSAGES).delete();
     return number;
   }
 
@@ -106,6 +116,30 @@ final class TelegramIds {
             byId.child(target.id).set(number);
           }
         });
+  }
+
+  /** Records the callback data that the bot offers in a message. Call it in a transaction. */
+  void noteOffered(int number, List<String> data) {
+    if (data.isEmpty()) {
+      return;
+    }
+    List<String> all = new ArrayList<>(List.of(offered.child(number).text().split(" ")));
+    List<String> added = data.stream().map(this::digestOf).distinct().toList();
+    all.removeAll(added);
+    all.addAll(added);
+    offered
+        .child(number)
+        .set(String.join(" ", all.subList(Math.max(0, all.size() - MAX_OFFERED), all.size())));
+  }
+
+  boolean wasOffered(int number, String data) {
+    return List.of(offered.child(number).text().split(" ")).contains(digestOf(data));
+  }
+
+  /** Only digests are stored, since the gateway keeps no copy of deleted or expired content. */
+  private String digestOf(String data) {
+    byte[] digest = Hmac.sha256(secret, ("offered " + data).getBytes(StandardCharsets.UTF_8));
+    return Long.toHexString(ByteBuffer.wrap(digest).getLong());
   }
 
   Optional<Target> message(long number) {

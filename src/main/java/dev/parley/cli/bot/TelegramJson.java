@@ -9,6 +9,7 @@ import dev.parley.client.chat.ChatMessages;
 import dev.parley.client.chat.Names;
 import dev.parley.client.content.Attachment;
 import dev.parley.client.content.Content;
+import dev.parley.client.content.Keyboard;
 import dev.parley.client.content.Mention;
 import dev.parley.client.content.Poll;
 import dev.parley.client.conversation.Markdown;
@@ -18,7 +19,6 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -29,12 +29,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Serializes users, chats and messages in Telegram's JSON format. The methods block. */
 final class TelegramJson {
-
-  /**
-   * Updates expire after this time, as in Telegram, so that a new bot program does not answer stale
-   * messages.
-   */
-  private static final Duration UPDATE_LIFETIME = Duration.ofDays(1);
 
   private static final int MAX_ENTITIES = 100;
   private static final Pattern COMMAND =
@@ -57,7 +51,7 @@ final class TelegramJson {
   }
 
   /** Returns the username by which commands address this bot, as in {@code /help@username}. */
-  private String username() {
+  String username() {
     String letters = nameOf(client.address()).replace(' ', '_').replaceAll("\\W", "");
     return letters.isEmpty() ? "bot" : letters;
   }
@@ -134,7 +128,8 @@ final class TelegramJson {
     JsonObject json = head(number, clock.instant(), chat(job.chat()), me());
     return job.poll() != null
         ? json.put("poll", poll(number, job.poll()))
-        : withContent(json, job.text().shown(), file, 0);
+        : withContent(
+            TelegramKeyboards.addTo(json, job.text().keyboard()), job.text().shown(), file, 0);
   }
 
   private static JsonObject head(int number, Instant time, JsonObject chat, JsonObject from) {
@@ -144,11 +139,22 @@ final class TelegramJson {
 
   /**
    * Builds an Update object; empty if it is obsolete, for example because its message was deleted.
+   *
+   * @param kinds the wanted kinds of update; empty for all
    */
-  Optional<JsonObject> update(Updates.Update update) {
+  Optional<JsonObject> update(Updates.Update update, List<String> kinds) {
+    return update(update)
+        .filter(json -> kinds.isEmpty() || kinds.stream().anyMatch(json::containsKey));
+  }
+
+  private Optional<JsonObject> update(Updates.Update update) {
     JsonObject json = JsonObject.of("update_id", update.id());
+    Press press = update.press();
+    if (press != null) {
+      return callbackQuery(update, press).map(query -> json.put("callback_query", query));
+    }
     ChatMessage record = await(client.knownRecord(update.chat(), update.record())).orElse(null);
-    if (record == null || record.time().plus(UPDATE_LIFETIME).isBefore(clock.instant())) {
+    if (record == null || hasExpired(record.time())) {
       return Optional.empty();
     } else if (record.content() instanceof Content.Edit edit) {
       return text(update.chat(), edit.target())
@@ -162,6 +168,31 @@ final class TelegramJson {
     return Optional.of(record)
         .filter(TelegramJson::isText)
         .map(text -> json.put("message", withQuote(text, update.file())));
+  }
+
+  private boolean hasExpired(Instant time) {
+    return time.plus(Updates.LIFETIME).isBefore(clock.instant());
+  }
+
+  /** Builds a CallbackQuery object; empty unless the bot has offered its data in its message. */
+  private Optional<JsonObject> callbackQuery(Updates.Update update, Press press) {
+    return text(update.chat(), press.target())
+        .filter(
+            message ->
+                message.own() && !hasExpired(press.time()) && wasOffered(message, press.data()))
+        .map(
+            message ->
+                JsonObject.of("id", String.valueOf(update.id()), "from", user(press.author()))
+                    .put("message", withQuote(message, 0))
+                    .put("chat_instance", String.valueOf(numbers.of(update.chat())))
+                    .put("data", press.data()));
+  }
+
+  /** An earlier keyboard counts too, since the bot may have edited it while somebody pressed. */
+  private boolean wasOffered(ChatMessage message, String data) {
+    Keyboard current = Keyboard.in(message.content().markup());
+    return current != null && current.callbackData().contains(data)
+        || numbers.wasOffered(numbers.of(message), data);
   }
 
   /** Finds a locally stored, user-visible text. */
@@ -184,12 +215,15 @@ final class TelegramJson {
     return json;
   }
 
-  private JsonObject message(ChatMessage message, int index) {
+  JsonObject message(ChatMessage message, int index) {
     int number = numbers.of(message);
     JsonObject from = message.own() ? me() : user(message.author());
     JsonObject json = head(number, message.time(), namedChat(message.chat()), from);
     if (message.editedAt() != null) {
       json.put("edit_date", message.editedAt().getEpochSecond());
+    }
+    if (message.own()) {
+      TelegramKeyboards.addTo(json, Keyboard.in(message.content().markup()));
     }
     List<Attachment> files = message.files();
     if (files.size() > 1) {

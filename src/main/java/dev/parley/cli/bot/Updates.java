@@ -4,9 +4,12 @@ import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.protocol.Hash;
 import io.vertx.core.json.JsonObject;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The persistent queue of incoming updates that the bot program has not acknowledged. Thread-safe;
@@ -24,10 +27,17 @@ final class Updates {
   static final int MAX_UPDATES = 10_000;
 
   /**
-   * @param record the id of the text, the edit or the vote
-   * @param file which of the text's files the update is about; Telegram has one in each message
+   * Updates expire after this time, as in Telegram, so that a new bot program does not answer stale
+   * messages.
    */
-  record Update(int id, Recipient chat, Hash record, int file) {}
+  static final Duration LIFETIME = Duration.ofDays(1);
+
+  /**
+   * @param record the id of the text, the edit, the vote or the press
+   * @param file which of the text's files the update is about; Telegram has one in each message
+   * @param press set for a press, which is not stored with the messages
+   */
+  record Update(int id, Recipient chat, Hash record, int file, @Nullable Press press) {}
 
   private final Document slots;
   private final Document seen;
@@ -45,12 +55,21 @@ final class Updates {
   }
 
   /** Queues the updates for a message. Idempotent, since events are replayed after a restart. */
-  synchronized void add(ChatMessage message) {
+  void add(ChatMessage message) {
+    add(message.chat(), message.id(), Math.max(1, message.files().size()), null);
+  }
+
+  /** Queues the update for a press. Idempotent for the same record. */
+  void add(Recipient chat, Hash record, Press press) {
+    add(chat, record, 1, press);
+  }
+
+  private synchronized void add(Recipient chat, Hash record, int count, @Nullable Press press) {
     slots.atomically(
         () -> {
-          if (seen.child(message.id()).number() == 0) {
-            for (int file = 0; file < Math.max(1, message.files().size()); file++) {
-              put(new Update(last.number() + 1, message.chat(), message.id(), file));
+          if (seen.child(record).number() == 0) {
+            for (int file = 0; file < count; file++) {
+              put(new Update(last.number() + 1, chat, record, file, press));
             }
           }
         });
@@ -61,11 +80,13 @@ final class Updates {
     if (update.id > MAX_UPDATES) {
       seen.child(get(update.id - MAX_UPDATES).record).delete();
     }
-    slots
-        .child(update.id % MAX_UPDATES)
-        .set(
-            JsonObject.of(
-                "chat", update.chat.toString(), "id", update.record.toHex(), "file", update.file));
+    JsonObject json =
+        JsonObject.of(
+            "chat", update.chat.toString(), "id", update.record.toHex(), "file", update.file);
+    if (update.press != null) {
+      json.put("press", update.press.toJson());
+    }
+    slots.child(update.id % MAX_UPDATES).set(json);
     seen.child(update.record).set(update.id);
     last.set(update.id);
   }
@@ -76,7 +97,15 @@ final class Updates {
         id,
         Recipient.parse(json.getString("chat")),
         Hash.parse(json.getString("id")),
-        json.getInteger("file"));
+        json.getInteger("file"),
+        json.containsKey("press") ? Press.fromJson(json.getJsonObject("press")) : null);
+  }
+
+  /** Finds an update, whether it is acknowledged or not. */
+  synchronized Optional<Update> find(long id) {
+    return id > Math.max(0, last.number() - MAX_UPDATES) && id <= last.number()
+        ? Optional.of(get((int) id))
+        : Optional.empty();
   }
 
   /**
@@ -107,10 +136,34 @@ final class Updates {
       if (poll != polls) {
         throw new CallRefused(
             409,
-            "terminated by other getUpdates request; make sure that only one bot instance is running");
+            "terminated by other getUpdates request or by setWebhook; make sure that only one bot instance is running");
       }
     }
-    int first = Math.max(confirmed.number(), last.number() - MAX_UPDATES) + 1;
-    return IntStream.rangeClosed(first, last.number()).limit(limit).mapToObj(this::get).toList();
+    return IntStream.rangeClosed(firstPending(), last.number())
+        .limit(limit)
+        .mapToObj(this::get)
+        .toList();
+  }
+
+  /** Ends the current long poll. */
+  synchronized void endPoll() {
+    polls++;
+    notifyAll();
+  }
+
+  /** Waits for the oldest unacknowledged update. Unlike {@link #await}, it ends no long poll. */
+  synchronized Update awaitFirst() throws InterruptedException {
+    while (pendingCount() == 0) {
+      wait();
+    }
+    return get(firstPending());
+  }
+
+  synchronized int pendingCount() {
+    return last.number() + 1 - firstPending();
+  }
+
+  private int firstPending() {
+    return Math.max(confirmed.number(), last.number() - MAX_UPDATES) + 1;
   }
 }

@@ -335,6 +335,10 @@ final class ChatFeed {
 
   private void emit(NewMessageImpl arrived, List<ChatEvent> events) {
     Message record = arrived.message();
+    if (client.ephemeral().isSubscribed(record)) {
+      events.add(new OtherImpl(arrived));
+      return;
+    }
     if (record.directive().isAddressed() || missed.isOld(record)) {
       return;
     }

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,6 +29,9 @@ final class ContentItems {
   private static final int EVENT = 12;
   private static final int VOTE = 13;
   private static final int RESPONSE = 14;
+  private static final int KEYBOARD = 21;
+
+  private static final int MAX_ITEM_BYTES = 255;
 
   private static final int MENTION_BYTES = 2 * Short.BYTES + Address.LENGTH;
   private static final int PREVIOUS_BYTES = Hash.LENGTH + Long.BYTES;
@@ -122,7 +126,17 @@ final class ContentItems {
   }
 
   Markup markup(String text) {
-    return Markup.of(first(MARKDOWN, 0).isPresent(), mentions(text));
+    return Markup.of(first(MARKDOWN, 0).isPresent(), mentions(text))
+        .withKeyboard(keyboard().orElse(null));
+  }
+
+  /** Parses the keyboard, which is split over as many items as it needs. */
+  private Optional<Keyboard> keyboard() {
+    ByteArrayOutputStream joined = new ByteArrayOutputStream();
+    items.stream()
+        .filter(item -> item.type() == KEYBOARD)
+        .forEach(item -> joined.writeBytes(item.value().view()));
+    return Keyboard.parse(joined.toByteArray());
   }
 
   /**
@@ -223,6 +237,13 @@ final class ContentItems {
     if (markup.markdown()) {
       items.add(new Item(MARKDOWN, Bytes.EMPTY));
     }
+    Keyboard keyboard = markup.keyboard();
+    if (keyboard != null) {
+      ByteBuffer in = ByteBuffer.wrap(keyboard.encode().view());
+      while (in.hasRemaining()) {
+        items.add(new Item(KEYBOARD, Bytes.of(take(in, Math.min(in.remaining(), MAX_ITEM_BYTES)))));
+      }
+    }
     return this;
   }
 
@@ -282,7 +303,9 @@ final class ContentItems {
 
   Bytes encode() {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    items.forEach(item -> out.writeBytes(item.encode().view()));
+    items.stream()
+        .sorted(Comparator.comparingInt(Item::type))
+        .forEach(item -> out.writeBytes(item.encode().view()));
     return Bytes.of(out.toByteArray());
   }
 }

@@ -28,6 +28,7 @@ public record IdentityBlob(List<Item> items) {
   private static final int PICTURE = 2;
   private static final int BOT = 3;
   private static final int NAME_DIGEST = 4;
+  private static final int COMMANDS = 5;
   private static final int KEY = 128;
   private static final int PASSKEYS = 129;
 
@@ -168,6 +169,11 @@ public record IdentityBlob(List<Item> items) {
 
   public IdentityBlob asBot() {
     return withItem(BOT, Bytes.of(new byte[] {1}));
+  }
+
+  /** Returns a copy with a bot's encoded menu of commands; an empty one removes it. */
+  public IdentityBlob withCommands(Bytes menu) {
+    return withItem(COMMANDS, menu);
   }
 
   /** The user's picture; empty if there is none, or if it is no {@link ProfilePicture}. */

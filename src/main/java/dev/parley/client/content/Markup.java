@@ -16,21 +16,31 @@ public final class Markup {
   public static final int MAX_MENTIONS = 64;
 
   /** Plain text. */
-  public static final Markup NONE = new Markup(false, List.of());
+  public static final Markup NONE = new Markup(false, List.of(), null);
 
   private final boolean markdown;
   private final List<Mention> mentions;
+  private final @Nullable Keyboard keyboard;
 
-  private Markup(boolean markdown, List<Mention> mentions) {
+  private Markup(boolean markdown, List<Mention> mentions, @Nullable Keyboard keyboard) {
     this.mentions =
         mentions.isEmpty()
             ? List.of()
             : mentions.stream().sorted(Comparator.comparingInt(Mention::start)).toList();
     this.markdown = markdown;
+    this.keyboard = keyboard;
   }
 
   public static Markup of(boolean markdown, List<Mention> mentions) {
-    return new Markup(markdown, mentions);
+    return new Markup(markdown, mentions, null);
+  }
+
+  @Nullable Keyboard keyboard() {
+    return keyboard;
+  }
+
+  Markup withKeyboard(@Nullable Keyboard other) {
+    return new Markup(markdown, mentions, other);
   }
 
   /** Returns whether a mention names this user, or everybody. */
@@ -51,16 +61,17 @@ public final class Markup {
   public boolean equals(@Nullable Object other) {
     return other instanceof Markup that
         && markdown == that.markdown
-        && mentions.equals(that.mentions);
+        && mentions.equals(that.mentions)
+        && Objects.equals(keyboard, that.keyboard);
   }
 
   @Override
   public int hashCode() {
-    return Objects.hash(markdown, mentions);
+    return Objects.hash(markdown, mentions, keyboard);
   }
 
   @Override
   public String toString() {
-    return "Markup" + Arrays.asList(markdown, mentions);
+    return "Markup" + Arrays.asList(markdown, mentions, keyboard);
   }
 }

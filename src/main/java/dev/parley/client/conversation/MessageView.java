@@ -3,6 +3,7 @@ package dev.parley.client.conversation;
 import static java.util.Objects.requireNonNull;
 
 import dev.parley.client.content.Content;
+import dev.parley.client.content.Keyboard;
 import dev.parley.client.content.Markup;
 import dev.parley.client.content.Mention;
 import dev.parley.client.content.Poll;
@@ -206,9 +207,9 @@ public record MessageView(
   }
 
   private static Markup validMentions(Markup markup, Posted source, ChatFacts facts) {
-    return Markup.of(
-        markup.markdown(),
-        markup.mentions().stream().filter(one -> counts(one, source, facts)).toList());
+    List<Mention> valid =
+        markup.mentions().stream().filter(one -> counts(one, source, facts)).toList();
+    return Keyboard.set(Markup.of(markup.markdown(), valid), Keyboard.in(markup));
   }
 
   private static boolean counts(Mention mention, Posted source, ChatFacts facts) {

@@ -86,6 +86,7 @@ public final class EncryptedClient {
   private final KeyExchange exchange;
   private final MessageReader reader;
   private final MessageSender sender;
+  private final EphemeralMessages ephemeral;
 
   private EncryptedClient(
       ParleyClientImpl given,
@@ -105,6 +106,7 @@ public final class EncryptedClient {
     exchange = new KeyExchange(client, device, store, keys, contacts, audiences, accepted);
     reader = new MessageReader(client, groups, audiences, exchange);
     sender = new MessageSender(client, device, contacts, audiences, exchange, reader);
+    ephemeral = new EphemeralMessages(client, device, contacts, audiences);
   }
 
   public static EncryptedClient of(ParleyClientImpl client, DeviceStore store) {
@@ -154,6 +156,10 @@ public final class EncryptedClient {
    */
   public ParleyClientImpl plain() {
     return client;
+  }
+
+  public EphemeralMessages ephemeral() {
+    return ephemeral;
   }
 
   public OwnKeys keys() {
@@ -600,6 +606,11 @@ public final class EncryptedClient {
             keys.publishProfile(IdentityBlob::asBot);
           }
         });
+  }
+
+  /** Publishes a bot's menu of commands in its identity, which is not encrypted. */
+  public Future<Void> setCommands(Bytes menu) {
+    return procedures.run(() -> keys.publishProfile(identity -> identity.withCommands(menu)));
   }
 
   /** Returns the users who are marked as bots. Fetches profiles as {@link #names} does. */

@@ -22,7 +22,7 @@ class TextFormatsTest {
       case "html" -> TelegramHtml.parse(text);
       case "v1" -> TelegramMarkdown.parse(text, false);
       case "v2" -> TelegramMarkdown.parse(text, true);
-      default -> Webhook.textOf(text, false);
+      default -> IncomingWebhook.textOf(text, false);
     };
   }
 

@@ -7,6 +7,7 @@ import dev.parley.client.chat.ReadReceipt;
 import dev.parley.client.content.Attachment;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Draft;
+import dev.parley.client.content.Keyboard;
 import dev.parley.client.content.Markup;
 import dev.parley.client.content.Mention;
 import dev.parley.client.conversation.ChatTimer;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Renders message content as text, for all terminal commands. */
 public final class ContentText {
@@ -84,6 +86,7 @@ public final class ContentText {
   /** The remarks after a message, each in parentheses. */
   public static List<String> notes(ChatMessage entry, Function<Instant, String> time) {
     return Stream.of(
+            buttons(Keyboard.in(entry.content().markup())),
             entry.poll() == null ? "" : PollText.kind(entry.poll(), time),
             entry.editedAt() == null ? "" : "edited",
             entry.disappearsAt() == null ? "" : "disappears " + time.apply(entry.disappearsAt()),
@@ -91,6 +94,16 @@ public final class ContentText {
         .filter(note -> !note.isEmpty())
         .map(note -> '(' + note + ')')
         .toList();
+  }
+
+  private static String buttons(@Nullable Keyboard keyboard) {
+    if (keyboard == null || keyboard.rows().isEmpty()) {
+      return "";
+    }
+    return keyboard.rows().stream()
+        .flatMap(List::stream)
+        .map(button -> '[' + button.label() + ']')
+        .collect(Collectors.joining(" ", "buttons: ", ""));
   }
 
   public static String of(ReadReceipt read, Function<Instant, String> time) {

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Parses the body of a webhook: Slack or Mattermost JSON, or plain text. */
-final class Webhook {
+final class IncomingWebhook {
 
   private static final String FORM_FIELD = "payload=";
   private static final Pattern JSON_START = Pattern.compile("\\s*+\\{\\s*+[\"}]");
@@ -30,7 +30,7 @@ final class Webhook {
 
   private final List<String> lines = new ArrayList<>();
 
-  private Webhook() {}
+  private IncomingWebhook() {}
 
   /**
    * Parses a body. Unless it is declared as JSON, its format is sniffed, since curl labels any body
@@ -59,7 +59,7 @@ final class Webhook {
   }
 
   private static Text flatten(JsonObject payload) {
-    Webhook message = new Webhook();
+    IncomingWebhook message = new IncomingWebhook();
     message.addBlocks(payload);
     if (message.lines.isEmpty()) {
       // Uses a Slack payload's text only as a fallback for its blocks.
@@ -105,7 +105,10 @@ final class Webhook {
     if ("rich_text_section".equals(type)
         || "rich_text_preformatted".equals(type)
         || "rich_text_quote".equals(type)) {
-      add(objects(element, "elements").stream().map(Webhook::inline).collect(Collectors.joining()));
+      add(
+          objects(element, "elements").stream()
+              .map(IncomingWebhook::inline)
+              .collect(Collectors.joining()));
     } else if (!"button".equals(type) || element.containsKey("url")) {
       add(inline(element));
       add(element.getValue("image_url"));
