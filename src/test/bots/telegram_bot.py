@@ -1,7 +1,8 @@
 """A bot on python-telegram-bot, for bot-programs.test.mjs. Only its URLs differ from one for Telegram."""
 import os
 
-from telegram.ext import Application, CommandHandler, MessageHandler, PollAnswerHandler, filters
+from telegram import InlineKeyboardButton, InlineKeyboardMarkup, ReplyKeyboardMarkup, ReplyKeyboardRemove
+from telegram.ext import Application, CallbackQueryHandler, CommandHandler, MessageHandler, PollAnswerHandler, filters
 
 API, TOKEN = os.environ["API"], os.environ["TOKEN"]
 NAME = "python-telegram-bot"
@@ -27,6 +28,22 @@ async def count(update, context):
     await context.bot.send_message(chats_of_polls[answer.poll_id], text)
 
 
+async def offer_boats(update, context):
+    buttons = InlineKeyboardMarkup.from_row([InlineKeyboardButton("The eight", callback_data="eight")])
+    await update.message.reply_text("Which boat?", reply_markup=buttons)
+
+
+async def ask_for_day(update, context):
+    press = update.callback_query
+    await press.answer()
+    await press.edit_message_text(f"{press.from_user.first_name} takes the {press.data}")
+    await press.message.reply_text("Which day?", reply_markup=ReplyKeyboardMarkup([DAYS]))
+
+
+async def book(update, context):
+    await update.message.reply_text(f"Booked for {update.message.text}", reply_markup=ReplyKeyboardRemove())
+
+
 async def shout(update, context):
     document = update.message.document
     content = await (await document.get_file()).download_as_bytearray()
@@ -42,6 +59,9 @@ application.add_handlers([
     CommandHandler("start", start),
     CommandHandler("poll", ask),
     PollAnswerHandler(count),
+    CommandHandler("book", offer_boats),
+    CallbackQueryHandler(ask_for_day),
+    MessageHandler(filters.Text(DAYS), book),
     MessageHandler(filters.Document.ALL, shout),
     MessageHandler(filters.TEXT, echo),
 ])

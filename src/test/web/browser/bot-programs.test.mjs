@@ -19,6 +19,9 @@ const alertmanager = program('prometheus-alertmanager');
 
 let ada, variables;
 
+const serveBot = script =>
+  serve(python, [fileURLToPath(new URL(`../../bots/${script}`, import.meta.url))], { variables });
+
 test('the command of "Add a bot" brings a bot into a closed group', async () => {
   ada = await firstAdmin();
   await press(ada, 'New chat');
@@ -34,7 +37,7 @@ for (const [library, script] of [
   ['aiogram', 'aiogram_bot.py'],
 ]) {
   test(`${library} answers a command, a text, a document and a vote`, async () => {
-    const bot = serve(python, [fileURLToPath(new URL(`../../bots/${script}`, import.meta.url))], { variables });
+    const bot = serveBot(script);
 
     await write(ada, '/start');
     await sees(ada, `${library} is in Alerts as member with Ada`);
@@ -55,6 +58,20 @@ for (const [library, script] of [
     await bot.stop();
   });
 }
+
+test('python-telegram-bot takes a booking with an inline keyboard and a reply keyboard', async () => {
+  const bot = serveBot('telegram_bot.py');
+  const saturday = ada.getByRole('button', { name: 'Saturday', exact: true });
+
+  await write(ada, '/book');
+  await press(ada, 'The eight');
+  await sees(ada, 'Ada takes the eight');
+  await saturday.click();
+
+  await sees(ada, 'Booked for Saturday');
+  await saturday.waitFor({ state: 'hidden' });
+  await bot.stop();
+});
 
 test('Apprise sends a notification as to Mattermost', async () => {
   const url = variables.HOOK.replace('http://', 'mmost://').replace('/hooks/', '/');

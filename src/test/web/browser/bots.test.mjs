@@ -19,6 +19,8 @@ program('curl');
 const GUIDE = readFileSync(new URL('../../../main/resources/docs/build/gateway.md', import.meta.url), 'utf8');
 const EXAMPLES = [...GUIDE.matchAll(/^```\w*\n(.*?)^```$/gms)].map(([, code]) => code);
 
+const cwd = fileURLToPath(new URL('.', import.meta.url));
+
 let ada, variables;
 
 async function shell(line) {
@@ -60,9 +62,18 @@ test('grammY sends a photo and a poll, and gets the vote', async () => {
   assert.deepEqual([answer.poll_id, answer.user.first_name, answer.option_ids], [poll.id, 'Ada', [1]]);
 });
 
+test('the example with buttons answers a press', async () => {
+  const code = EXAMPLES.find(one => one.includes('InlineKeyboard'));
+  const program = serve(process.execPath, ['--input-type=module', '--eval', code], { variables, cwd });
+
+  await write(ada, '/book');
+  await press(ada, 'A double');
+  await ada.getByText('Booked: double').waitFor();
+  await program.stop();
+});
+
 test('the echo bot answers in the group and in a dialog', async () => {
   assert.ok(EXAMPLES[1].trim().split('\n').length <= 10);
-  const cwd = fileURLToPath(new URL('.', import.meta.url));
   serve(process.execPath, ['--input-type=module', '--eval', EXAMPLES[1]], { variables, cwd });
 
   await write(ada, '/start');

@@ -12,9 +12,9 @@ const browser = await launch();
 after(() => browser.close());
 
 /** Ada founds a network, and is in its listed group General. */
-export async function firstAdmin() {
+export async function firstAdmin(options) {
   const [node] = await privateNetwork(new Node('first', { PARLEY_FIRST_GROUP: 'General' }));
-  const page = await openPage(browser, node.url + /#join=[\w-]+/.exec(node.firstLink)[0]);
+  const page = await openPage(browser, node.url + /#join=[\w-]+/.exec(node.firstLink)[0], options);
   await page.getByLabel('Your name').fill('Ada');
   await page.getByLabel('Name of your team or club').fill('Riverside Rowing');
   await press(page, 'Create club');

@@ -55,6 +55,7 @@ import { entropyOf } from '../../../main/web/src/engine/features/keys/words';
 import { pictureUrl } from '../../../main/web/src/engine/protocol/profile-picture';
 import { indexIn, wantedBy, wordsOf } from '../../../main/web/src/search-words';
 import { sampleEvents } from './sample-events';
+import { sampleBotControls } from './sample-bots';
 import { samplePolls } from './sample-polls';
 
 const PEOPLE = [mara, ada, ken, noor, long, unnamed, imitator, ...ROWERS];
@@ -663,6 +664,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     groups,
     ...sampleNetwork({ called, begin }),
     features: {
+      botControls: async () => sampleBotControls(scenes),
       calls: sampleCalls(scenes, called, append),
       events: async () => sampleEvents(scenes),
       hasEvents: signal(false),

@@ -2,6 +2,7 @@
  * Says for each action of the engine which step of the histories performs it, or why none does. The type check of the
  * tests fails if an action is missing here, so a new one needs a decision.
  */
+import type { BotControls } from 'engine/features/bot-controls/api';
 import type { Calls } from 'engine/features/calls/api';
 import type { Events } from 'engine/features/events/api';
 import type { Account, Chat, Chats, Devices, Groups, Parley, People } from 'model';
@@ -10,6 +11,7 @@ import type { Action } from './steps';
 const LOCAL = 'It only reads, or changes only this device.';
 const INDIRECT = 'The setup, the oracle or another step does it.';
 const BROWSER = 'It needs a browser.';
+const GATEWAY = 'It needs a gateway, and no device stores its result.';
 const ONE_SECRET = 'The oracles assume that a key keeps its recovery words, and that a device keeps its account.';
 const ADMISSION =
   'The oracles assume that the network has one admin, and that links end only by expiry or a replacement.';
@@ -23,6 +25,7 @@ type Reason =
   | typeof LOCAL
   | typeof INDIRECT
   | typeof BROWSER
+  | typeof GATEWAY
   | typeof ONE_SECRET
   | typeof OLD_DIALOGS
   | typeof ADMISSION
@@ -148,6 +151,10 @@ export const COVERAGE = {
     edit: 'event title',
     change: 'cancellation',
   } satisfies Decisions<Events>,
+  botControls: {
+    ...all(LOCAL, 'menuOf', 'replyKeyboardIn', 'load'),
+    press: GATEWAY,
+  } satisfies Decisions<BotControls>,
   calls: {
     ...all(LOCAL, 'mayCall', 'callOf', 'recentIn', 'load'),
     ...all(BROWSER, 'start', 'join', 'decline', 'dismiss', 'testRelay'),

@@ -4,6 +4,14 @@ import type { Address, Time } from './values';
 /** The encoded items of a message that the core does not interpret, in base64. Features decode them. */
 export type Extensions = string;
 
+/** A bot's buttons. Only the feature that shows them parses `rows`. */
+export interface EncodedKeyboard {
+  /** 0 for an inline keyboard; the other kinds replace the chat's reply keyboard. */
+  readonly kind: number;
+  /** JSON, in base64. */
+  readonly rows: string;
+}
+
 /** The content of a response, such as a vote. The feature that owns the kind defines the other fields. */
 export interface Answer {
   /** The kind of response, from 0 to 255. */

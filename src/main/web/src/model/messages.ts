@@ -1,4 +1,4 @@
-import type { CountedResponse, Extensions } from './features';
+import type { CountedResponse, EncodedKeyboard, Extensions } from './features';
 import type { Attachment } from './files';
 import type { Person } from './people';
 import type { Problem } from './problems';
@@ -54,6 +54,7 @@ export type Content =
       readonly mentions?: readonly Mention[];
       readonly forwarded?: true;
       readonly extensions?: Extensions;
+      readonly keyboard?: EncodedKeyboard;
     }
   /** The author has deleted the message, or `admin` has. */
   | { readonly type: 'deleted'; readonly admin?: Person; readonly isRestorable?: true }

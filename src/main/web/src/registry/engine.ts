@@ -6,6 +6,7 @@ import { chatPins } from '../engine/features/pins/chat-pins';
 import { watchPins } from '../engine/features/pins/watcher';
 import { chatPolls } from '../engine/features/polls/chat-polls';
 import type { ChatFeatures, UserFeatures } from '../model';
+import { lazyBotControls } from '../engine/features/bot-controls';
 
 export const chatFeatures = (context: ChatContext): ChatFeatures => ({
   pins: chatPins(context),
@@ -13,6 +14,7 @@ export const chatFeatures = (context: ChatContext): ChatFeatures => ({
 });
 
 export const userFeatures = (context: UserContext, end: AbortSignal): UserFeatures => ({
+  botControls: lazyBotControls(context),
   calls: new UserCalls(context, end),
   events: lazyEvents(context),
   hasEvents: hasEvents(context.session.store),

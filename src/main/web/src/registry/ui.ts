@@ -4,5 +4,6 @@ import type { UiFeature } from '../ui/chat/feature';
 import { events } from '../ui/events';
 import { pins } from '../ui/pins';
 import { polls } from '../ui/polls';
+import { botControls } from '../ui/bot-controls';
 
-export const UI_FEATURES: readonly UiFeature[] = [calls, pins, events, polls];
+export const UI_FEATURES: readonly UiFeature[] = [calls, pins, events, polls, botControls];

@@ -1,4 +1,4 @@
-// The label of a bot, and the sheet that adds one.
+// The label of a bot, its buttons and commands, and the sheet that adds one.
 import { hasPoster, listed } from './club.mjs';
 import { pressInDetails } from './details.mjs';
 import { chat, details, dialog, inNetwork, press, see, steps } from './steps.mjs';
@@ -16,6 +16,35 @@ const areBots = page =>
     messages.value = messages.value.map(one => ({ ...one, author: marked(one.author) }));
   });
 
+/** Adds a text with a keyboard to the dialog with Ada, and makes her a bot. */
+const keyboard = (kind, rows, text = 'Which boat?') =>
+  steps(
+    chat('Ada'),
+    page =>
+      page.evaluate(content => void window.parley.arrive(window.people.ada, window.parley.opened.value.id, content), {
+        type: 'text',
+        text,
+        keyboard: { kind, rows: Buffer.from(JSON.stringify(rows)).toString('base64') },
+      }),
+    areBots,
+    page => page.locator('.bot-keyboard').waitFor(),
+  );
+
+const buttons = (...labels) => labels.map(label => ({ label, data: `You chose ${label}` }));
+const BOATS = [
+  buttons('The eight', 'A double'),
+  buttons(' ', '1', '2', '3', '4', '5', '6'),
+  [{ label: 'Rules', url: 'https://club.example/rules' }],
+];
+const HOSTILE = [
+  buttons('W'.repeat(200), `Z${'\u0301\u0316'.repeat(40)}algo`),
+  buttons(...'Monday Tuesday Wednesday Thursday Friday Saturday'.split(' ')),
+  [{ label: 'https://bank.example', url: `https://bank.example@${'long.'.repeat(20)}exаmple.org/` }],
+];
+const REPLIES = [[{ label: 'Morning' }, { label: 'Evening' }], [{ label: 'Another day' }]];
+
+const typeSlash = page => page.getByRole('textbox', { name: 'Message', exact: true }).fill('/');
+
 const club = details('Rowing club');
 
 export default [
@@ -23,6 +52,10 @@ export default [
   ['dialog', '', steps(chat('Ada'), areBots)],
   ['profile', '', steps(details('Ada'), areBots)],
   ['member', '', steps(details('Harbour crew'), areBots, pressInDetails('Ada'), dialog)],
+  ['buttons', '', steps(keyboard(0, BOATS), press('A double'), see('You chose A double'))],
+  ['long buttons', '', keyboard(0, HOSTILE)],
+  ['replies', '', keyboard(1, REPLIES, 'When?')],
+  ['commands', '', steps(keyboard(0, BOATS), typeSlash, see('Book a boat'))],
   ['add', '', steps(club, addBot)],
   ['command', '', steps(inNetwork({ role: 'admin' }), club, listed, addBot, createLink)],
   ['with approval', '', steps(inNetwork(), hasPoster, club, addBot, see('Copy command'))],

@@ -1,6 +1,6 @@
 /** The items in the `control` of a message, each encoded as type, length and value (TLV). */
 import { MAX_FILES } from '../../file-format';
-import type { Address, Extensions, MessageId, Time } from '../../model';
+import type { Address, EncodedKeyboard, Extensions, MessageId, Time } from '../../model';
 import { base64, byteAt, concat, hex, Reader, uint, unhex, utf8 } from '../base/bytes';
 import { decodeFileItem, type FileItem, withThumbnails } from './files/item';
 import { LATEST } from './records';
@@ -22,6 +22,7 @@ export const Item = {
   shortResponse: 13,
   response: 14,
   notifiesAll: 19,
+  keyboard: 21,
 } as const;
 
 const CORE_ITEMS: ReadonlySet<number> = new Set(Object.values(Item));
@@ -36,11 +37,13 @@ export interface Mention {
   readonly user: Address;
 }
 
-/** The formatting of a text: its Markdown flag and its mentions. */
+/** What an edit replaces together with the words: the Markdown flag, the mentions and a bot's keyboard. */
 export interface Markup {
   readonly markdown?: boolean | undefined;
   /** The mentions, in text order. */
   readonly mentions?: readonly Mention[] | undefined;
+  /** Only bots write this, so `encodeMarkup` omits it. */
+  readonly keyboard?: EncodedKeyboard | undefined;
 }
 
 /** The author's last text in the same chat, with its signed time. */
@@ -150,7 +153,12 @@ function decodeMentions(text: string, control: Uint8Array): Mention[] {
 
 export function decodeMarkup(text: string, control: Uint8Array): Markup {
   const mentions = decodeMentions(text, control);
-  return { ...(findItem(control, Item.markdown, 0) && { markdown: true }), ...(mentions.length > 0 && { mentions }) };
+  const keyboard = concat(...findItems(control, Item.keyboard, Infinity));
+  return {
+    ...(findItem(control, Item.markdown, 0) && { markdown: true }),
+    ...(mentions.length > 0 && { mentions }),
+    ...(keyboard.length > 0 && { keyboard: { kind: byteAt(keyboard, 0), rows: base64(keyboard.subarray(1)) } }),
+  };
 }
 
 /** The files of a text. Malformed items are left out. */

@@ -197,7 +197,7 @@ export function contentOf(
 }
 
 function textOf(
-  { text, replyTo, files, markdown, mentions, forwarded, extensions }: Text,
+  { text, replyTo, files, markdown, mentions, forwarded, extensions, keyboard }: Text,
   reader: Reader,
   quoteOf?: QuoteOf,
 ): Content {
@@ -213,5 +213,6 @@ function textOf(
     ...(named?.length && { mentions: named }),
     ...(forwarded && { forwarded: true }),
     ...(extensions && { extensions }),
+    ...(keyboard && { keyboard }),
   };
 }

@@ -37,6 +37,7 @@ export function ChatPane({ chat }: { chat: Chat }): JSX.Element {
   const isUnderDetails = route.value.at === 'details' && columns.value < 3;
   const isSearching = searchedChat.value === chat.id && !isUnderDetails;
   const { continuedIn } = chat.conversation.value;
+  const onSend = (): void => void showNewest(chat, scroller.current!);
   useEffect(() => closeSearch, []);
   useLayoutEffect(() => {
     if (continuedIn) replace({ at: 'chat', chat: continuedIn });
@@ -56,11 +57,8 @@ export function ChatPane({ chat }: { chat: Chat }): JSX.Element {
         <div class="chat-foot">
           <RefusedChange chat={chat} />
           <Prompts chat={chat} />
-          {isRequest(parley, chat.id) ? (
-            <RequestBar chat={chat} />
-          ) : (
-            <Composer chat={chat} onSend={() => void showNewest(chat, scroller.current!)} />
-          )}
+          {UI_FEATURES.map(({ ChatFoot }) => ChatFoot && <ChatFoot chat={chat} onSend={onSend} />)}
+          {isRequest(parley, chat.id) ? <RequestBar chat={chat} /> : <Composer chat={chat} onSend={onSend} />}
         </div>
       </div>
       {isSearching && <SearchLayer chat={chat} />}

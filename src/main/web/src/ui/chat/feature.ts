@@ -3,6 +3,7 @@ import type { ComponentType, JSX } from 'preact';
 import type { Chat, Conversation, Draft, Message, Parley } from '../../model';
 import type { MenuItem } from '../components/menu';
 import type { Key } from '../shared/texts';
+import type { Completion } from '../text/completion';
 
 export interface FeatureContext {
   readonly parley: Parley;
@@ -38,6 +39,8 @@ export interface MessageLine {
 export interface UiFeature {
   /** Replaces the text in a bubble, or returns undefined for other features' messages. It must not use hooks. */
   messageBody?(props: BodyProps): JSX.Element | undefined;
+  /** Shown at the end of the bubble of a text with a keyboard. It must not use hooks. */
+  messageKeyboard?(props: BodyProps): JSX.Element | undefined;
   readonly messageLine?: MessageLine;
   /** An entry in the menu of a message. */
   messageAction?(context: FeatureContext, message: Message): MenuItem | undefined;
@@ -48,6 +51,10 @@ export interface UiFeature {
   headerActions?(context: FeatureContext): readonly MenuItem[];
   /** Shown above the messages. */
   readonly ChatBar?: ComponentType<{ chat: Chat }>;
+  /** Shown above the composer. It calls `onSend` after it has sent a message. */
+  readonly ChatFoot?: ComponentType<{ chat: Chat; onSend: () => void }>;
+  /** Suggests how to complete the text before the caret. Reactive. */
+  complete?(typed: string): Completion | undefined;
   /** Replaces a chat's preview in the list. Reactive. */
   listPreview?(parley: Parley, chat: Conversation): JSX.Element | undefined;
   /** A button in the header of the chat list. */

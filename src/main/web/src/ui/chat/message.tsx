@@ -126,6 +126,8 @@ export function MessageRow({
             {meta}
           </Reactions>
         )}
+        {written?.keyboard &&
+          UI_FEATURES.map(one => one.messageKeyboard?.({ context, message, searched, isTabbable: hasTools }))}
       </div>
       {hasTools && <Tools context={context} message={message} />}
       {content.type === 'deleted' && chat.can(message).restore && (

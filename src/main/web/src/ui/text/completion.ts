@@ -20,8 +20,10 @@ export interface Completion {
   /** The text range that a chosen option replaces: the `@` and the letters after it. */
   readonly start: number;
   readonly end: number;
-  /** The option without a person is `@all`. */
-  readonly options: readonly { readonly text: string; readonly person?: Person }[];
+  /** An option with a `description` is plain text. Any other is a mention: of `person`, or else `@all`. */
+  readonly options: readonly { readonly text: string; readonly person?: Person; readonly description?: string }[];
+  /** The accessible name of a list that has no mentions. */
+  readonly label?: string;
 }
 
 /** The index of the `@` at which a new mention would start, or -1. */

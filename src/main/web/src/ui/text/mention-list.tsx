@@ -9,7 +9,7 @@ import { t } from '../shared/texts';
 import { MENTION_LIST, optionId } from './completion';
 import type { Writing } from './use-writing';
 
-/** The autocomplete list for mentions. The focus stays in the field, so that a phone keeps its keyboard open. */
+/** The autocomplete list for mentions and commands. The focus stays in the field, so that a phone keeps its keyboard open. */
 export function MentionList({ writing: { completion, active, choose } }: { writing: Writing }): JSX.Element | null {
   useLayoutEffect(() => void document.getElementById(optionId(active))?.scrollIntoView({ block: 'nearest' }), [active]);
   if (!completion) return null;
@@ -18,14 +18,18 @@ export function MentionList({ writing: { completion, active, choose } }: { writi
       id={MENTION_LIST}
       class="mention-list"
       role="listbox"
-      aria-label={t('mention.list')}
+      aria-label={completion.label ?? t('mention.list')}
       onMouseDown={event => event.preventDefault()}
     >
-      {completion.options.map(({ text, person }, index) => (
+      {completion.options.map(({ text, person, description }, index) => (
         <li id={optionId(index)} role="option" aria-selected={index === active} onClick={() => choose(index)}>
-          {person ? <PersonFlag person={person} size={28} /> : <Icon name="group" />}
+          {person ? (
+            <PersonFlag person={person} size={28} />
+          ) : (
+            <Icon name={description === undefined ? 'group' : 'keyboard'} />
+          )}
           {person ? <Name person={person} /> : <bdi class="name">{text}</bdi>}
-          {!person && <small class="quiet truncated">{t('mention.all')}</small>}
+          {!person && <small class="quiet truncated">{description ?? t('mention.all')}</small>}
         </li>
       ))}
     </ul>

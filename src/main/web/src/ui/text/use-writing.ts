@@ -5,6 +5,7 @@ import { useParley } from '../shared/context';
 import { type Completion, completionAt, MENTION_LIST, optionId, withTypedAll } from './completion';
 import { replaceRange, toggleMarker } from './field-edits';
 import { retyped } from './written';
+import { UI_FEATURES } from '../../registry/ui';
 
 /** The keys that format the selection, together with Ctrl. */
 const MARKERS: Record<string, string> = { b: '**', i: '_', e: '`' };
@@ -14,7 +15,7 @@ export interface Writing {
   /** Returns the current text, including changes since the last render. */
   latest(): Written;
   write(next: Written): void;
-  /** The people who fit the name that is being typed. */
+  /** The people or commands that fit what is being typed. */
   readonly completion: Completion | undefined;
   /** The index of the option that Enter chooses. */
   readonly active: number;
@@ -34,7 +35,11 @@ export function useWriting(chat: Chat, onChange: (written: Written) => void, onT
   /** Where the user has typed last. Undefined once the caret has left, or the list was closed. */
   const [typedAt, setTypedAt] = useState<number>();
   const [chosen, setChosen] = useState(0);
-  const completion = typedAt === undefined ? undefined : completionAt(chat, me, written, typedAt);
+  const completion =
+    typedAt === undefined
+      ? undefined
+      : (completionAt(chat, me, written, typedAt) ??
+        UI_FEATURES.map(one => one.complete?.(written.text.slice(0, typedAt))).find(Boolean));
   const active = Math.min(chosen, (completion?.options.length ?? 1) - 1);
 
   const write = (next: Written): void => {
@@ -44,8 +49,9 @@ export function useWriting(chat: Chat, onChange: (written: Written) => void, onT
   };
   const choose = (index: number): void => {
     const { start, end, options } = completion!;
-    const { text, person } = options[index]!;
+    const { text, person, description } = options[index]!;
     replaceRange(field.current!, start, written.text[end] === ' ' ? end + 1 : end, `${text} `);
+    if (description !== undefined) return;
     const mention = { start, end: start + text.length, ...(person && { address: person.address }) };
     const others = latest.current.mentions.filter(other => other.end <= start || other.start >= mention.end);
     write({ ...latest.current, mentions: [...others, mention].sort((a, b) => a.start - b.start) });

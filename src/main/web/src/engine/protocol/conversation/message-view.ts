@@ -110,8 +110,8 @@ function shown(
   const edit = isEditable(original) ? latestEdit(message, original, changes, facts) : undefined;
   let content = original;
   if (edit) {
-    const { text, markdown, mentions } = edit.content as Edit;
-    content = { ...content, text, markdown, mentions };
+    const { text, markdown, mentions, keyboard } = edit.content as Edit;
+    content = { ...content, text, markdown, mentions, keyboard };
     // Otherwise an edit could turn a text into a poll or an event, and go on changing it.
     if (!isEditable(content)) content = { ...content, extensions: undefined };
   }

@@ -15,6 +15,8 @@ export interface SummaryFields {
   readonly time: Time;
   /** In a dialog, the message that has set the timer, and any that were signed for a later time. */
   readonly timers?: readonly Pick<Posted, 'id' | 'ts' | 'content'>[] | undefined;
+  /** The newest text that has set or removed a reply keyboard. */
+  readonly replyKeyboard?: { readonly id: MessageId; readonly hlc: string } | undefined;
   /** The messages whose pictures or voice messages the device has yet to fetch. */
   readonly unfetched?: readonly MessageId[] | undefined;
 }

@@ -49,6 +49,7 @@ export class Summary {
       this.noteDecrypted(one);
       await this.noteMention(one);
       this.noteTimer(one);
+      this.noteReplyKeyboard(one);
       if (one.view.content?.type === TEXT && isAmendable(one.view.content)) this.change({ hasAmendable: true });
     }
     if (isStale) await this.recount();
@@ -154,6 +155,13 @@ export class Summary {
     if (counts === others.length < mentions.length) return;
     const all = counts ? [...others, { author, hlc }].sort((a, b) => compareHlc(a.hlc, b.hlc)) : others;
     this.change({ mentions: all.slice(-KEPT) });
+  }
+
+  private noteReplyKeyboard({ after, view: { content } }: Saved): void {
+    const { id, hlc } = after;
+    const isNewer = compareHlc(hlc, this.chat.replyKeyboard?.hlc ?? '0') > 0;
+    if (isNewer && content?.type === TEXT && content.keyboard?.kind && this.isVisible(after))
+      this.change({ replyKeyboard: { id, hlc } });
   }
 
   private noteTimer({ after: { id, ts }, view: { content } }: Saved): void {

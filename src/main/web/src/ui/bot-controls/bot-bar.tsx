@@ -1,0 +1,130 @@
+/** What bots show above the composer: the answer to a press, and the reply keyboard. Both name their bot. */
+import type { JSX } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import type { BotControls } from '../../engine/features/bot-controls/api';
+import { type Keyboard, parseKeyboard } from '../../engine/features/bot-controls/codecs';
+import type { Chat, Message, MessageId, Person } from '../../model';
+import { currentOf } from '../changes/current';
+import { canReact, whyReadOnly } from '../chat/read-only';
+import { IconButton } from '../components/button';
+import { ErrorMessage, useAction } from '../shared/action';
+import { useClickGuard } from '../shared/click-guard';
+import { useParley } from '../shared/context';
+import { Name, nameOf } from '../shared/person';
+import { t } from '../shared/texts';
+import { useLoad } from '../shared/use-load';
+import { completeCommand } from './commands';
+import { dismiss, notice } from './presses';
+import { botsIn, commandCompleter } from './state';
+
+interface Props {
+  chat: Chat;
+  onSend: () => void;
+}
+
+export function BotBar({ chat, onSend }: Props): JSX.Element {
+  const parley = useParley();
+  const controls = useLoad(() => parley.features.botControls(), []).value;
+  useEffect(() => {
+    commandCompleter.value = controls && (typed => completeCommand(controls, chat, typed));
+    return () => void (commandCompleter.value = undefined);
+  }, [controls, chat]);
+  const id = controls?.replyKeyboardIn(chat.id);
+  return (
+    <>
+      <PressNotice chat={chat} />
+      {controls && id && <LatestKeyboard key={id} chat={chat} controls={controls} id={id} onSend={onSend} />}
+    </>
+  );
+}
+
+function PressNotice({ chat }: { chat: Chat }): JSX.Element {
+  const shown = notice.value?.chat === chat.id ? notice.value : undefined;
+  return (
+    <div role="status">
+      {shown && (
+        <div class="bot-panel">
+          {shown.bot ? (
+            <p class="bot-heading">
+              <Name person={shown.bot} /> <span class="quiet">{t('bot.onlyYou')}</span>
+            </p>
+          ) : (
+            <p class="bot-heading warn">{shown.text}</p>
+          )}
+          <IconButton icon="close" label={t('close')} onClick={() => dismiss()} />
+          {shown.bot && (
+            <p class="bot-answer" dir="auto" tabIndex={0}>
+              {shown.text}
+            </p>
+          )}
+        </div>
+      )}
+    </div>
+  );
+}
+
+function LatestKeyboard({ controls, id, ...props }: Props & { controls: BotControls; id: MessageId }) {
+  const { chat } = props;
+  const parley = useParley();
+  const loaded = useLoad(() => controls.load(chat.id, id), []).value;
+  const message = loaded && currentOf(chat, loaded);
+  const encoded = message?.content.type === 'text' ? message.content.keyboard : undefined;
+  const keyboard = encoded && parseKeyboard(encoded);
+  const bot = botsIn(chat).find(({ address }) => address === message?.author.address);
+  if (!message || !bot || !keyboard?.rows.length || keyboard.kind === 'inline') return null;
+  if (whyReadOnly(chat.conversation.value) || !canReact({ parley, chat }, message)) return null;
+  return <ReplyKeyboard key={encoded?.rows} {...props} message={message} bot={bot} keyboard={keyboard} />;
+}
+
+interface KeyboardProps extends Props {
+  message: Message;
+  bot: Person;
+  keyboard: Keyboard;
+}
+
+/** Each button sends exactly its label. It ignores taps at first, which were meant for the keyboard before. */
+function ReplyKeyboard({ chat, onSend, message, bot, keyboard }: KeyboardProps): JSX.Element {
+  const isOneTime = keyboard.kind === 'one-time';
+  const isUsed =
+    isOneTime &&
+    chat.messages.value.some(({ own, time, content }) => own && time > message.time && content.type === 'text');
+  const [chosen, setChosen] = useState<boolean>();
+  const isOpen = chosen ?? !isUsed;
+  const clickable = useClickGuard();
+  const { problem, run } = useAction();
+  const send = async (text: string): Promise<void> => {
+    if (!(await run(() => chat.send({ text })))) return;
+    if (isOneTime) setChosen(false);
+    onSend();
+  };
+  return (
+    <div class="bot-panel" role="group" aria-label={t('bot.replies', { name: nameOf(bot) })}>
+      <p class="bot-heading">
+        <Name person={bot} /> <span class="quiet">{t('bot.suggests')}</span>
+      </p>
+      <IconButton
+        icon={isOpen ? 'down' : 'keyboard'}
+        label={t('bot.replies', { name: nameOf(bot) })}
+        aria-expanded={isOpen}
+        onClick={() => setChosen(!isOpen)}
+      />
+      {isOpen && (
+        <div class="bot-keyboard">
+          {keyboard.rows.map(row => (
+            <div>
+              {row.map(
+                ({ label }) =>
+                  label && (
+                    <button type="button" disabled={!clickable} onClick={() => void send(label)}>
+                      <bdi>{label}</bdi>
+                    </button>
+                  ),
+              )}
+            </div>
+          ))}
+        </div>
+      )}
+      {problem && <ErrorMessage of={problem} />}
+    </div>
+  );
+}

@@ -1,0 +1,28 @@
+/** Completes a command after a `/` at the start of the composer. */
+import type { BotControls } from '../../engine/features/bot-controls/api';
+import type { Chat } from '../../model';
+import { nameOf } from '../shared/person';
+import { t } from '../shared/texts';
+import type { Completion } from '../text/completion';
+import { botsIn } from './state';
+
+const MAX_OPTIONS = 100;
+
+export function completeCommand(controls: BotControls, chat: Chat, typed: string): Completion | undefined {
+  if (!/^\/[\w@]*$/.test(typed)) return undefined;
+  const bots = botsIn(chat);
+  const all = bots.flatMap(bot => {
+    const { username, commands } = controls.menuOf(bot.address, !!chat.conversation.value.peer);
+    return commands.map(({ command, description }) =>
+      bots.length > 1
+        ? { text: `/${command}@${username}`, description: `${nameOf(bot)}: ${description}` }
+        : { text: `/${command}`, description },
+    );
+  });
+  const options = all.filter(({ text }) => text.toLowerCase().startsWith(typed.toLowerCase())).slice(0, MAX_OPTIONS);
+  // Once a command is complete, Enter must send it.
+  const isComplete = options.some(({ text }) => text === typed || text.startsWith(`${typed}@`));
+  return options.length > 0 && !isComplete
+    ? { start: 0, end: typed.length, options, label: t('bot.commands') }
+    : undefined;
+}

@@ -1,0 +1,13 @@
+import type { UiFeature } from '../chat/feature';
+import { lazy } from '../shared/lazy';
+import { botsIn, commandCompleter } from './state';
+
+const InlineKeyboard = lazy(async () => (await import('./inline-keyboard')).InlineKeyboard);
+const BotBar = lazy(async () => (await import('./bot-bar')).BotBar);
+
+export const botControls: UiFeature = {
+  // Only a bot gets buttons, so that they always come with its label.
+  messageKeyboard: props => props.message.author.bot && <InlineKeyboard {...props} />,
+  ChatFoot: props => botsIn(props.chat).length > 0 && <BotBar {...props} />,
+  complete: typed => commandCompleter.value?.(typed),
+};

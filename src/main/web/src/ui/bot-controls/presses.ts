@@ -1,0 +1,62 @@
+/** The state of the user's presses: which buttons wait, and what the bot has answered. */
+import { signal } from '@preact/signals';
+import type { ChatId, Message, MessageId, Person } from '../../model';
+import { currentOf } from '../changes/current';
+import type { FeatureContext } from '../chat/feature';
+import { describeProblem } from '../shared/descriptions';
+import { problemOf } from '../shared/errors';
+import { nameOf } from '../shared/person';
+import { t } from '../shared/texts';
+
+const TIMEOUT_MS = 10_000;
+const ANSWER_SHOWN_MS = 8_000;
+
+interface Press {
+  readonly message: MessageId;
+  readonly data: string;
+}
+
+export interface Notice {
+  readonly chat: ChatId;
+  readonly text: string;
+  /** Set if the text is a bot's answer, and not this client's report of a failure. */
+  readonly bot?: Person;
+}
+
+export const waiting = signal<readonly Press[]>([]);
+export const notice = signal<Notice | undefined>(undefined);
+
+export function dismiss(shown = notice.peek()): void {
+  if (notice.peek() === shown) notice.value = undefined;
+}
+
+export async function press({ parley, chat }: FeatureContext, message: Message, data: string): Promise<void> {
+  const bot = message.author;
+  const pending = { message: message.id, data };
+  const silence = { chat: chat.id, text: t('bot.noAnswer', { name: nameOf(bot) }) };
+  const stopWaiting = (): void => {
+    clearTimeout(timer);
+    waiting.value = waiting.peek().filter(one => one !== pending);
+  };
+  const timer = setTimeout(() => {
+    stopWaiting();
+    // Many bots only edit or delete their message, and never answer.
+    const current = currentOf(chat, message);
+    if (current && current.edited === message.edited) notice.value = silence;
+  }, TIMEOUT_MS);
+  dismiss();
+  waiting.value = [...waiting.peek(), pending];
+  try {
+    const controls = await parley.features.botControls();
+    await controls.press(chat.id, message, data, ({ text, isAlert }) => {
+      stopWaiting();
+      dismiss(silence);
+      if (!text) return;
+      const answer = (notice.value = { chat: chat.id, text, bot });
+      if (!isAlert) setTimeout(() => dismiss(answer), ANSWER_SHOWN_MS);
+    });
+  } catch (error) {
+    stopWaiting();
+    notice.value = { chat: chat.id, text: `${t('bot.notSent')} ${describeProblem(problemOf(error))}` };
+  }
+}

@@ -1,0 +1,13 @@
+/** The part of the bots' controls that is loaded in every chat. */
+import { signal } from '@preact/signals';
+import type { Chat, Person } from '../../model';
+import type { UiFeature } from '../chat/feature';
+
+/** Reactive. */
+export const botsIn = ({ conversation, members }: Chat): Person[] =>
+  [conversation.value.peer, ...members.value.map(({ person }) => person)].flatMap(one =>
+    one?.bot && !one.blocked ? one : [],
+  );
+
+/** Set while a chat with a bot is open. */
+export const commandCompleter = signal<UiFeature['complete']>(undefined);

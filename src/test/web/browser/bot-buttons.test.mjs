@@ -1,0 +1,153 @@
+// A person on a phone uses the buttons of a grammY bot, which gets its updates by webhook.
+// Each test goes on where the one before has ended.
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import { after, test } from 'node:test';
+import { Menu } from '@grammyjs/menu';
+import { Bot, InlineKeyboard, Keyboard, webhookCallback } from 'grammy';
+import { PHONE } from './browser.mjs';
+import { expect } from './expect.mjs';
+import { addBot, firstAdmin } from './gateway.mjs';
+import { choose, press, row, sees, write } from './user.mjs';
+
+const SECRET = 'only-the-gateway';
+
+const server = createServer();
+after(() => server.close().closeAllConnections());
+
+let ada, bot, chat;
+let booked = 0;
+const silentPresses = [];
+
+function boatBot({ API, TOKEN }) {
+  const boats = new Menu('boats')
+    .text(
+      () => `Seats: ${booked}`,
+      context => {
+        booked++;
+        context.menu.update();
+      },
+    )
+    .submenu('More', 'more')
+    .row()
+    .url('Rules', 'https://club.example/rules');
+  boats.register(
+    new Menu('more', { autoAnswer: false })
+      .text('Who am I?', context =>
+        context.answerCallbackQuery({ text: `You are ${context.from.first_name}`, show_alert: true }),
+      )
+      .text('Close', context => context.menu.close()),
+  );
+  const times = new Keyboard().text('Morning').text('*Evening*').row();
+  const program = new Bot(TOKEN, { client: { apiRoot: API } });
+  program.use(boats);
+  program.command('book', context => context.reply('Book a seat', { reply_markup: boats }));
+  program.command('when', context => context.reply('When?', { reply_markup: times }));
+  program.command('once', context => context.reply('Just once', { reply_markup: times.clone().oneTime() }));
+  program.hears('*Evening*', context => context.reply('See you then', { reply_markup: { remove_keyboard: true } }));
+  program.callbackQuery('silent', context => silentPresses.push(context.update.update_id));
+  return program;
+}
+
+const button = name => ada.getByRole('button', { name, exact: true });
+const composer = () => ada.getByRole('textbox', { name: 'Message', exact: true });
+
+test('a slash lists the commands, and Enter sends a complete one', async () => {
+  ada = await firstAdmin({ hasTouch: true });
+  const variables = await addBot(ada);
+  await ada.getByRole('button', { name: /^Close/ }).click();
+  await ada.setViewportSize(PHONE);
+  [bot, chat] = [boatBot(variables), variables.CHAT];
+  server.on('request', webhookCallback(bot, 'http', { secretToken: SECRET })).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  await bot.api.setWebhook(`http://127.0.0.1:${server.address().port}/`, { secret_token: SECRET });
+  await bot.api.setMyCommands([
+    { command: 'book', description: 'Book a boat' },
+    { command: 'when', description: 'Choose a time' },
+  ]);
+
+  await composer().fill('/');
+  await expect(ada.getByRole('listbox', { name: 'Commands' }).getByRole('option')).toHaveCount(2);
+  await composer().fill('/book');
+  await expect(ada.getByRole('option')).toHaveCount(0);
+  await composer().fill('/b');
+  await ada.getByRole('option', { name: /Book a boat/ }).tap();
+  await press(ada, 'Send');
+
+  await sees(ada, 'Book a seat');
+});
+
+test('each tap is a press, the bot edits its keyboard, and a link shows its host', async () => {
+  await button('Seats: 0').tap();
+  await button('Seats: 1').tap();
+
+  await button('Seats: 2').waitFor();
+  await expect(ada.getByRole('link', { name: 'Rules club.example' })).toHaveAttribute(
+    'href',
+    'https://club.example/rules',
+  );
+});
+
+test('the buttons work by keyboard, and an answer is shown under the bot’s name', async () => {
+  await row(ada, 'Book a seat').focus();
+  await ada.keyboard.press('Tab');
+  await ada.keyboard.press('Tab');
+  await expect(button('More')).toBeFocused();
+  await ada.keyboard.press('Enter');
+  await button('Who am I?').waitFor();
+  await ada.keyboard.press('Shift+Tab');
+  await ada.keyboard.press('Space');
+
+  await expect(ada.locator('.bot-panel')).toHaveText(/^Bot\s*bot\s+Only you can see this\s*You are Ada$/);
+});
+
+test('a forwarded copy has no buttons, and the bot can remove its own', async () => {
+  await choose(ada, 'Book a seat', 'Forward');
+  await ada.getByRole('dialog').getByText('General').click();
+  await ada
+    .getByRole('dialog')
+    .getByRole('button', { name: /^(Forward|Send)/ })
+    .click();
+  await ada.locator('.message.own .forwarded').waitFor();
+  await expect(ada.locator('.bot-keyboard')).toHaveCount(1);
+
+  await ada.locator('.bot-keyboard').getByRole('button', { name: 'Close' }).tap();
+  await expect(ada.locator('.bot-keyboard')).toHaveCount(0);
+});
+
+test('the page says that a bot is silent, and does not queue a press while it is offline', async () => {
+  await bot.api.sendMessage(chat, 'Try me', { reply_markup: new InlineKeyboard().text('Silent', 'silent') });
+  await button('Silent').waitFor();
+  await ada.context().setOffline(true);
+  await button('Silent').tap();
+  await ada.getByText('Your tap was not sent.').waitFor();
+  await ada.context().setOffline(false);
+  await write(ada, '/when');
+  await sees(ada, 'When?');
+  assert.deepEqual(silentPresses, []);
+
+  await button('Silent').tap();
+  await ada.getByRole('img', { name: 'Waiting for the bot' }).waitFor();
+  await ada.getByText('has not answered.').waitFor();
+  assert.equal(silentPresses.length, 1);
+});
+
+test('a reply keyboard outlasts a reload, sends exactly its label, and can be removed', async () => {
+  await ada.reload();
+  await button('*Evening*').tap();
+
+  await expect(ada.locator('.message.own .text').last()).toHaveText('*Evening*');
+  await sees(ada, 'See you then');
+  await expect(button('Morning')).toHaveCount(0);
+});
+
+test('a one-time keyboard collapses after a reply, and opens again', async () => {
+  await write(ada, '/once');
+  await sees(ada, 'Just once');
+  await button('Morning').tap();
+
+  await expect(button('Morning')).toHaveCount(0);
+  await button(/^Replies that/).tap();
+  await button('Morning').waitFor();
+});
