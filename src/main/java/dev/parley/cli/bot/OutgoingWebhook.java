@@ -35,14 +35,21 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Posts the {@link Updates} to the URL of {@code setWebhook}, one at a time and in order. An update
- * is retried until it is acknowledged or has expired. The URL is a secret, and is never logged.
- * Thread-safe; the methods block.
+ * is retried until it is acknowledged or has expired, unless the program itself keeps failing on
+ * it. The URL is a secret, and is never logged. Thread-safe; the methods block.
  */
 final class OutgoingWebhook {
 
   private static final Logger LOG = LoggerFactory.getLogger(OutgoingWebhook.class);
 
   private static final Backoff BACKOFF = new Backoff(500, 60_000);
+
+  /**
+   * How often the program may respond to one update with 500. Libraries do that when a handler
+   * throws, and one such update must not block all others. Polling would not repeat it at all.
+   */
+  private static final int MAX_HANDLER_FAILURES = 7;
+
   private static final long TIMEOUT_MS = 60_000;
   private static final int MAX_RESPONSE_BYTES = 256 * 1024;
   private static final int MAX_URL_CHARS = 2_048;
@@ -65,6 +72,9 @@ final class OutgoingWebhook {
 
   private @Nullable LastError lastError;
   private int failures;
+
+  /** How often the program has failed on the first update. Confined to the delivering thread. */
+  private int handlerFailures;
 
   OutgoingWebhook(
       Vertx vertx, Secrets secrets, Updates updates, TelegramJson json, InstantSource clock) {
@@ -212,7 +222,15 @@ final class OutgoingWebhook {
     JsonObject update = json.update(next, kinds).orElse(null);
     if (update != null) {
       Response response = await(post(http, settings, update));
-      if (response.status / 100 != 2) {
+      if (response.status / 100 == 2) {
+        noteDelivered();
+        if (settings.equals(secrets.outgoingWebhook())) {
+          runCallIn(response, caller);
+        }
+      } else if (response.status == 500 && ++handlerFailures == MAX_HANDLER_FAILURES) {
+        LOG.warn("Update {} was dropped: the webhook keeps responding to it with 500", next.id());
+        resetBackoff();
+      } else {
         backOff(
             "Wrong response from the webhook: "
                 + response.status
@@ -220,11 +238,8 @@ final class OutgoingWebhook {
                 + Printable.of(response.reason));
         return;
       }
-      noteDelivered();
-      if (settings.equals(secrets.outgoingWebhook())) {
-        runCallIn(response, caller);
-      }
     }
+    handlerFailures = 0;
     updates.confirmBefore(next.id() + 1L);
   }
 
@@ -280,6 +295,10 @@ final class OutgoingWebhook {
     if (failures > 0) {
       LOG.warn("Delivery to the webhook has resumed");
     }
+    resetBackoff();
+  }
+
+  private synchronized void resetBackoff() {
     failures = 0;
   }
 

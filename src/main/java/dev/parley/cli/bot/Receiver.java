@@ -154,7 +154,7 @@ final class Receiver {
     client
         .encrypted()
         .ephemeral()
-        .open(chat, record)
+        .open(record)
         .flatMap(content -> Press.of(record, content))
         .ifPresent(press -> updates.add(chat, record.key(), press));
   }

@@ -94,7 +94,8 @@ final class TelegramApi {
       case "senddocument" -> sendFile(given, "document");
       case "sendpoll" -> sendPoll(given);
       case "sendchataction" -> sendChatAction(given);
-      case "editmessagetext" -> editMessageText(given);
+      case "editmessagetext" -> edit(given, wordsOf(given, "text"));
+      case "editmessagecaption" -> edit(given, wordsOf(given, "caption"));
       case "deletemessage" -> change(Job.Kind.DELETE, given, "");
       case "setmessagereaction" -> setMessageReaction(given);
       case "editmessagereplymarkup" -> editMessageReplyMarkup(given);
@@ -218,14 +219,15 @@ final class TelegramApi {
   private JsonObject sendMessage(Parameters given) {
     Recipient chat = chatOf(given);
     Job job =
-        Job.message(chat, wordsOf(given).withKeyboard(keyboardOf(given)), replyTo(chat, given));
+        Job.message(
+            chat, wordsOf(given, "text").withKeyboard(keyboardOf(given)), replyTo(chat, given));
     return json.sent(queue.add(job), job, null);
   }
 
-  private static Text wordsOf(Parameters given) {
-    Text text = given.styled("text");
+  private static Text wordsOf(Parameters given, String field) {
+    Text text = given.styled(field);
     if (text.words().isEmpty()) {
-      throw CallRefused.badRequest("message text is empty");
+      throw CallRefused.badRequest("message " + field + " is empty");
     }
     return text;
   }
@@ -305,10 +307,6 @@ final class TelegramApi {
   private boolean sendChatAction(Parameters given) {
     client.typing(chatOf(given));
     return true;
-  }
-
-  private JsonObject editMessageText(Parameters given) {
-    return edit(given, wordsOf(given));
   }
 
   private JsonObject editMessageReplyMarkup(Parameters given) {

@@ -10,6 +10,7 @@ import dev.parley.client.chat.Names;
 import dev.parley.client.content.Attachment;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Keyboard;
+import dev.parley.client.content.Markup;
 import dev.parley.client.content.Mention;
 import dev.parley.client.content.Poll;
 import dev.parley.client.conversation.Markdown;
@@ -229,11 +230,16 @@ final class TelegramJson {
     if (files.size() > 1) {
       json.put("media_group_id", String.valueOf(number));
     }
-    String words =
-        index > 0
-            ? ""
-            : Markdown.withLabels(message.text(), message.content().markup(), this::label);
+    String words = index > 0 ? "" : wordsOf(message);
     return withContent(json, words, index < files.size() ? files.get(index) : null, index);
+  }
+
+  /** The bot gets its own text without markers, since programs edit by appending to it. */
+  private String wordsOf(ChatMessage message) {
+    Markup markup = message.content().markup();
+    return message.own()
+        ? Markdown.plain(message.text(), markup)
+        : Markdown.withLabels(message.text(), markup, this::label);
   }
 
   private String label(Mention mention) {

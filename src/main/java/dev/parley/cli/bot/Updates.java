@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * the methods block.
  *
  * <p>An update only references its message, which is loaded when the program polls. So the gateway
- * keeps no copy of deleted or expired content.
+ * keeps no copy of deleted or expired content, except for the callback data of a press.
  */
 final class Updates {
 

@@ -22,6 +22,7 @@ import dev.parley.client.chat.ChatEventRecords.ReceivedImpl;
 import dev.parley.client.content.Content;
 import dev.parley.client.devices.DevicesClient;
 import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.e2ee.EphemeralMessages;
 import dev.parley.client.events.EventMapper;
 import dev.parley.client.events.LiveEventRecords.CheckpointImpl;
 import dev.parley.client.events.LiveEventRecords.GroupChangeImpl;
@@ -248,7 +249,9 @@ final class ChatFeed {
 
   private boolean isHidden(LiveEvent event, Blocking blocking) {
     if (event instanceof NewMessageImpl it) {
-      return isHidden(it.chat(), it.message().author(), blocking);
+      EphemeralMessages ephemeral = client.ephemeral();
+      return isHidden(it.chat(), it.message().author(), blocking)
+          || ephemeral.isSubscribed(it.message()) && !ephemeral.isByReader(it.chat(), it.message());
     } else if (event instanceof LiveEvent.ReadPosition it) {
       return isHidden(it.chat(), it.reader(), blocking);
     } else if (event instanceof LiveEvent.Typing it) {

@@ -58,7 +58,8 @@ public final class EphemeralMessages {
   }
 
   /**
-   * Makes the chat client's event streams emit the ephemeral messages of a type, still encrypted.
+   * Makes the chat client's event streams emit the ephemeral messages of a type that a chat's
+   * readers send, still encrypted.
    */
   public void subscribe(int type) {
     subscribed.add(type);
@@ -70,7 +71,12 @@ public final class EphemeralMessages {
         && subscribed.contains(message.type());
   }
 
-  /** Lists the subscribed messages of a chat that the node has got since a time, oldest first. */
+  /** Whether the author is a current reader of the chat. It may ask the node. */
+  public boolean isByReader(Recipient chat, Message message) {
+    return audiences.forReading(chat).readers().contains(message.author());
+  }
+
+  /** Lists the subscribed messages that readers have sent to a chat since a time, oldest first. */
   public List<Message> since(Recipient chat, long unixMs) {
     List<Message> found = new ArrayList<>();
     String after = Long.toString(Hlc.of(unixMs, 0));
@@ -79,16 +85,18 @@ public final class EphemeralMessages {
           await(
               client.recordPage(
                   chat, MessageFilter.since(after, PAGE).addressedTo(client.address())));
-      page.records().stream().filter(this::isSubscribed).forEach(found::add);
+      page.records().stream()
+          .filter(one -> isSubscribed(one) && isByReader(chat, one))
+          .forEach(found::add);
       after = page.next();
     }
     return found;
   }
 
-  /** Decrypts a message; empty unless it is well-formed, and by a current reader of the chat. */
-  public Optional<JsonObject> open(Recipient chat, Message message) {
+  /** Decrypts a message; empty if it is malformed, or for somebody else. */
+  public Optional<JsonObject> open(Message message) {
     UserSecret secret = device.state().currentSecret().orElse(null);
-    if (secret == null || !audiences.forReading(chat).readers().contains(message.author())) {
+    if (secret == null) {
       return Optional.empty();
     }
     try {

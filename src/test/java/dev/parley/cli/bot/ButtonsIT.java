@@ -173,8 +173,8 @@ class ButtonsIT {
     bot.call("answerCallbackQuery", "callback_query_id", query.getString("id"), "text", "Booked");
     Message answer =
         await().until(() -> addressed(ben, ada.address()), all -> !all.isEmpty()).get(0);
-    assertThat(ben.encrypted().ephemeral().open(boats, answer)).isEmpty();
-    assertThat(ada.encrypted().ephemeral().open(boats, answer))
+    assertThat(ben.encrypted().ephemeral().open(answer)).isEmpty();
+    assertThat(ada.encrypted().ephemeral().open(answer))
         .contains(JsonObject.of("press", first.key().toHex(), "text", "Booked", "alert", false));
   }
 
@@ -229,11 +229,32 @@ class ButtonsIT {
     assertThat(changed.text()).isEqualTo("Which boat?");
     assertThat(Keyboard.in(changed.content().markup()).callbackData()).containsExactly("four");
 
+    bot.call("editMessageCaption", "chat_id", chat, "message_id", number, "caption", "Closing");
+    seen("Closing");
     bot.call("editMessageText", "chat_id", chat, "message_id", number, "text", "Closed");
     assertThat(Keyboard.in(seen("Closed").content().markup())).isNull();
     press(ada, message, "eight");
     press(ada, message, "four");
     assertThat(List.of(nextData(), nextData())).containsExactly("eight", "four");
+  }
+
+  @Test
+  void a_press_has_the_text_as_it_is_shown() {
+    bot.call(
+        "sendMessage",
+        "chat_id",
+        chat,
+        "text",
+        "<b>Crew</b>",
+        "parse_mode",
+        "HTML",
+        "reply_markup",
+        buttons("in"));
+
+    press(ada, seen(one -> one.text().contains("Crew")), "in");
+
+    JsonObject message = bot.nextUpdate().getJsonObject("callback_query").getJsonObject("message");
+    assertThat(message.getString("text")).isEqualTo("Crew");
   }
 
   @Test
@@ -277,6 +298,22 @@ class ButtonsIT {
     startBot();
 
     assertThat(nextData()).isEqualTo("eight");
+  }
+
+  @Test
+  void a_press_in_a_group_that_the_bot_can_no_longer_read_does_not_stop_the_gateway()
+      throws Exception {
+    offer("Which boat?", "eight");
+    ChatMessage message = seen("Which boat?");
+
+    bot.signal("STOP");
+    await(ada.groups().setTitle(boats.chat(), "Ships"));
+    press(ada, message, "eight");
+    await(ada.groups().remove(boats.chat(), message.author()));
+    bot.signal("CONT");
+
+    await(ada.send(new Recipient.Peer(message.author()), Outgoing.of("Still there?")));
+    await().until(() -> bot.nextUpdate().encode().contains("Still there?"));
   }
 
   @Test
@@ -397,6 +434,20 @@ class ButtonsIT {
 
     await().untilAsserted(() -> assertThat(deliveredTexts()).containsExactly("first", "second"));
     assertThat(delivered.get(0)).isEqualTo(Map.entry("/updates s3cret", first));
+  }
+
+  @Test
+  void an_update_on_which_the_program_always_fails_does_not_block_the_later_ones() {
+    respond =
+        response -> response.setStatusCode(deliveredTexts().contains("next") ? 200 : 500).end();
+    bot.call("setWebhook", "url", startProgram());
+
+    write("poison");
+    write("next");
+
+    await().until(() -> deliveredTexts().contains("next"));
+    assertThat(deliveredTexts()).filteredOn("poison"::equals).hasSize(7);
+    assertThat(bot.log()).contains("was dropped");
   }
 
   @Test

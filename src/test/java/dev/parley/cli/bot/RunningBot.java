@@ -137,6 +137,11 @@ final class RunningBot implements AutoCloseable {
   }
 
   /** Kills it. */
+  /** Sends a POSIX signal, such as STOP or CONT. */
+  void signal(String name) throws IOException, InterruptedException {
+    new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid()).start().waitFor();
+  }
+
   @Override
   public void close() {
     await(process.destroyForcibly().onExit());
