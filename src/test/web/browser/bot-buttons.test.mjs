@@ -5,13 +5,14 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { after, test } from 'node:test';
 import { Menu } from '@grammyjs/menu';
-import { Bot, InlineKeyboard, Keyboard, webhookCallback } from 'grammy';
+import { Bot, InlineKeyboard, InputFile, Keyboard, webhookCallback } from 'grammy';
 import { PHONE } from './browser.mjs';
 import { expect } from './expect.mjs';
 import { addBot, firstAdmin } from './gateway.mjs';
 import { choose, press, row, sees, write } from './user.mjs';
 
 const SECRET = 'only-the-gateway';
+const DAYS = ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun'];
 
 const server = createServer();
 after(() => server.close().closeAllConnections());
@@ -47,6 +48,11 @@ function boatBot({ API, TOKEN }) {
   program.command('once', context => context.reply('Just once', { reply_markup: times.clone().oneTime() }));
   program.hears('*Evening*', context => context.reply('See you then', { reply_markup: { remove_keyboard: true } }));
   program.callbackQuery('silent', context => silentPresses.push(context.update.update_id));
+  program.callbackQuery('twice', async context => {
+    await context.answerCallbackQuery({ text: 'It is taken', show_alert: true });
+    await ada.getByText('It is taken').waitFor();
+    await context.answerCallbackQuery('Try another');
+  });
   return program;
 }
 
@@ -72,7 +78,7 @@ test('a slash lists the commands, and Enter sends a complete one', async () => {
   await composer().fill('/book');
   await expect(ada.getByRole('option')).toHaveCount(0);
   await composer().fill('/b');
-  await ada.getByRole('option', { name: /Book a boat/ }).tap();
+  await ada.getByRole('option', { name: /Bot.?: Book a boat/ }).tap();
   await press(ada, 'Send');
 
   await sees(ada, 'Book a seat');
@@ -100,6 +106,31 @@ test('the buttons work by keyboard, and an answer is shown under the bot’s nam
   await ada.keyboard.press('Space');
 
   await expect(ada.locator('.bot-panel')).toHaveText(/^Bot\s*bot\s+Only you can see this\s*You are Ada$/);
+});
+
+test('a later answer does not replace an open alert', async () => {
+  const { message_id: id } = await bot.api.sendMessage(chat, 'Twice', {
+    reply_markup: new InlineKeyboard().text('Take it', 'twice'),
+  });
+  await button('Take it').tap();
+
+  await expect(ada.locator('.bot-answer')).toHaveText(/^It is taken\s+Try another$/);
+  await bot.api.deleteMessage(chat, id);
+});
+
+test('a week fits into one row, and inside the bubble of a photo', async () => {
+  const week = InlineKeyboard.from([DAYS.map(day => InlineKeyboard.text(day))]);
+  const photo = new InputFile(await ada.screenshot(), 'plan.png');
+  const { message_id: id } = await bot.api.sendPhoto(chat, photo, { caption: 'The plan', reply_markup: week });
+  await button('Sun').waitFor();
+
+  const [bubble, monday, sunday] = await ada.evaluate(() => {
+    const all = ['', '.bot-keyboard button', '.bot-keyboard button:last-child'];
+    return all.map(part => document.querySelector(`.bubble.with-photo ${part}`).getBoundingClientRect().toJSON());
+  });
+  assert.equal(sunday.top, monday.top);
+  assert.ok(sunday.right < bubble.right);
+  await bot.api.deleteMessage(chat, id);
 });
 
 test('a forwarded copy has no buttons, and the bot can remove its own', async () => {
@@ -131,6 +162,19 @@ test('the page says that a bot is silent, and does not queue a press while it is
   await ada.getByRole('img', { name: 'Waiting for the bot' }).waitFor();
   await ada.getByText('has not answered.').waitFor();
   assert.equal(silentPresses.length, 1);
+});
+
+test('the page does not call a press unsent if only the node’s response was lost', async () => {
+  const isPress = request => request.method() === 'POST' && request.postData()?.includes('"msg_type":24');
+  await ada.route('**/messages', route =>
+    isPress(route.request()) ? route.fetch().then(() => route.abort()) : route.fallback(),
+  );
+  await button('Silent').tap();
+  await ada.getByRole('img', { name: 'Waiting for the bot' }).waitFor();
+
+  await ada.getByText('It may still act').waitFor();
+  assert.equal(silentPresses.length, 2);
+  await ada.unroute('**/messages');
 });
 
 test('a reply keyboard outlasts a reload, sends exactly its label, and can be removed', async () => {

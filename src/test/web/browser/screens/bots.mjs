@@ -33,6 +33,7 @@ const keyboard = (kind, rows, text = 'Which boat?') =>
 const buttons = (...labels) => labels.map(label => ({ label, data: `You chose ${label}` }));
 const BOATS = [
   buttons('The eight', 'A double'),
+  buttons(...'Mon Tue Wed Thu Fri Sat Sun'.split(' ')),
   buttons(' ', '1', '2', '3', '4', '5', '6'),
   [{ label: 'Rules', url: 'https://club.example/rules' }],
 ];

@@ -1,7 +1,7 @@
 /** The items in the `control` of a message, each encoded as type, length and value (TLV). */
 import { MAX_FILES } from '../../file-format';
 import type { Address, EncodedKeyboard, Extensions, MessageId, Time } from '../../model';
-import { base64, byteAt, concat, hex, Reader, uint, unhex, utf8 } from '../base/bytes';
+import { base64, byteAt, concat, hex, Reader, uint, unbase64, unhex, utf8 } from '../base/bytes';
 import { decodeFileItem, type FileItem, withThumbnails } from './files/item';
 import { LATEST } from './records';
 
@@ -110,7 +110,7 @@ export function decodeDated(control: Uint8Array, item: number): Previous | undef
   return high > 0 || ts > LATEST ? undefined : { id, ts };
 }
 
-export function encodeMarkup(text: string, { markdown, mentions = [] }: Markup): Uint8Array {
+export function encodeMarkup(text: string, { markdown, mentions = [], keyboard }: Markup): Uint8Array {
   const items = [...mentions]
     .sort((a, b) => a.start - b.start)
     .slice(0, MAX_MENTIONS)
@@ -118,7 +118,13 @@ export function encodeMarkup(text: string, { markdown, mentions = [] }: Markup):
       const [offset, length] = [utf8(text.slice(0, start)).length, utf8(text.slice(start, end)).length];
       return encodeItem(Item.mention, concat(uint(offset, 2), uint(length, 2), unhex(user)));
     });
-  return concat(...items, markdown ? encodeItem(Item.markdown, NOTHING) : NOTHING);
+  return concat(...items, markdown ? encodeItem(Item.markdown, NOTHING) : NOTHING, ...keyboardItems(keyboard));
+}
+
+/** The web client offers no keyboard, but it copies a bot's edits into archives. */
+function* keyboardItems(keyboard: EncodedKeyboard | undefined): Generator<Uint8Array> {
+  const bytes = keyboard ? concat(uint(keyboard.kind, 1), unbase64(keyboard.rows)) : NOTHING;
+  for (let at = 0; at < bytes.length; at += 255) yield encodeItem(Item.keyboard, bytes.subarray(at, at + 255));
 }
 
 /** For each offset in the UTF-8 of a text, the index in the string; -1 inside a character. */

@@ -15,7 +15,7 @@ import { t } from '../shared/texts';
 import { useLoad } from '../shared/use-load';
 import { completeCommand } from './commands';
 import { dismiss, notice } from './presses';
-import { botsIn, commandCompleter } from './state';
+import { botsIn, commandCompleter, rowClass } from './state';
 
 interface Props {
   chat: Chat;
@@ -29,7 +29,10 @@ export function BotBar({ chat, onSend }: Props): JSX.Element {
     commandCompleter.value = controls && (typed => completeCommand(controls, chat, typed));
     return () => void (commandCompleter.value = undefined);
   }, [controls, chat]);
-  const id = controls?.replyKeyboardIn(chat.id);
+  const id = controls?.replyKeyboardIn(
+    chat.id,
+    botsIn(chat).map(({ address }) => address),
+  );
   return (
     <>
       <PressNotice chat={chat} />
@@ -111,7 +114,7 @@ function ReplyKeyboard({ chat, onSend, message, bot, keyboard }: KeyboardProps):
       {isOpen && (
         <div class="bot-keyboard">
           {keyboard.rows.map(row => (
-            <div>
+            <div class={rowClass(row)}>
               {row.map(
                 ({ label }) =>
                   label && (

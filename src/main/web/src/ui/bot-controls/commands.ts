@@ -13,11 +13,11 @@ export function completeCommand(controls: BotControls, chat: Chat, typed: string
   const bots = botsIn(chat);
   const all = bots.flatMap(bot => {
     const { username, commands } = controls.menuOf(bot.address, !!chat.conversation.value.peer);
-    return commands.map(({ command, description }) =>
-      bots.length > 1
-        ? { text: `/${command}@${username}`, description: `${nameOf(bot)}: ${description}` }
-        : { text: `/${command}`, description },
-    );
+    return commands.map(({ command, description }) => ({
+      text: bots.length > 1 ? `/${command}@${username}` : `/${command}`,
+      // The name shows that these are the bot's words, and not the client's.
+      description: `${nameOf(bot)}: ${description}`,
+    }));
   });
   const options = all.filter(({ text }) => text.toLowerCase().startsWith(typed.toLowerCase())).slice(0, MAX_OPTIONS);
   // Once a command is complete, Enter must send it.

@@ -7,7 +7,7 @@ import { Icon } from '../components/icon';
 import { nameOf } from '../shared/person';
 import { t } from '../shared/texts';
 import { press, waiting } from './presses';
-import { botsIn } from './state';
+import { botsIn, rowClass } from './state';
 
 export function InlineKeyboard(props: BodyProps): JSX.Element | null {
   const { content, author } = props.message;
@@ -16,7 +16,7 @@ export function InlineKeyboard(props: BodyProps): JSX.Element | null {
   return (
     <div class="bot-keyboard" role="group" aria-label={t('bot.buttons', { name: nameOf(author) })}>
       {keyboard.rows.map(row => (
-        <div>
+        <div class={rowClass(row)}>
           {row.map(button => (
             <InlineButton {...props} button={button} />
           ))}

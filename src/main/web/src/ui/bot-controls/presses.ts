@@ -21,6 +21,8 @@ export interface Notice {
   readonly text: string;
   /** Set if the text is a bot's answer, and not this client's report of a failure. */
   readonly bot?: Person;
+  /** Whether the answer stays until the user closes it. */
+  readonly isAlert?: boolean;
 }
 
 export const waiting = signal<readonly Press[]>([]);
@@ -28,6 +30,14 @@ export const notice = signal<Notice | undefined>(undefined);
 
 export function dismiss(shown = notice.peek()): void {
   if (notice.peek() === shown) notice.value = undefined;
+}
+
+/** An open alert of the same bot stays, with the new answer below it. */
+function showAnswer(answer: Notice): void {
+  const open = notice.peek();
+  const joinsAlert = open?.isAlert && open.chat === answer.chat && open.bot?.address === answer.bot?.address;
+  notice.value = joinsAlert ? { ...open, text: `${open.text}\n${answer.text}` } : answer;
+  if (!answer.isAlert) setTimeout(() => dismiss(answer), ANSWER_SHOWN_MS);
 }
 
 export async function press({ parley, chat }: FeatureContext, message: Message, data: string): Promise<void> {
@@ -44,6 +54,7 @@ export async function press({ parley, chat }: FeatureContext, message: Message, 
     const current = currentOf(chat, message);
     if (current && current.edited === message.edited) notice.value = silence;
   }, TIMEOUT_MS);
+  const wasOnline = navigator.onLine;
   dismiss();
   waiting.value = [...waiting.peek(), pending];
   try {
@@ -51,12 +62,13 @@ export async function press({ parley, chat }: FeatureContext, message: Message, 
     await controls.press(chat.id, message, data, ({ text, isAlert }) => {
       stopWaiting();
       dismiss(silence);
-      if (!text) return;
-      const answer = (notice.value = { chat: chat.id, text, bot });
-      if (!isAlert) setTimeout(() => dismiss(answer), ANSWER_SHOWN_MS);
+      if (text) showAnswer({ chat: chat.id, text, bot, isAlert });
     });
   } catch (error) {
+    const problem = problemOf(error);
+    // Perhaps only the response was lost, and a second tap would then book twice.
+    if (wasOnline && ['offline', 'node_unavailable'].includes(problem.code)) return;
     stopWaiting();
-    notice.value = { chat: chat.id, text: `${t('bot.notSent')} ${describeProblem(problemOf(error))}` };
+    notice.value = { chat: chat.id, text: `${t('bot.notSent')} ${describeProblem(problem)}` };
   }
 }

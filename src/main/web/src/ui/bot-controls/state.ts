@@ -11,3 +11,6 @@ export const botsIn = ({ conversation, members }: Chat): Person[] =>
 
 /** Set while a chat with a bot is open. */
 export const commandCompleter = signal<UiFeature['complete']>(undefined);
+
+/** A long row is set smaller, so that a calendar's week fits a phone. */
+export const rowClass = (row: readonly unknown[]): string | undefined => (row.length > 5 ? 'dense' : undefined);

@@ -11,9 +11,13 @@ const MAX_BYTES = 16 * 1024;
 const MAX_BUTTONS = 100;
 const MAX_ROW_BUTTONS = 12;
 const MAX_LABEL_BYTES = 256;
+const MAX_LABEL_LINES = 3;
 const MAX_DATA_BYTES = 64;
 const MAX_URL_BYTES = 2_048;
 const WEB_URL = /^https?:\/\/[^\s/]\S*$/i;
+const SHORT_GAP = /[ \n\u00a0\u202f]{1,2}/g;
+/** The emoji flags of England, Scotland and Wales, which are written with invisible tags. */
+const SUBDIVISION_FLAG = /\u{1f3f4}[\u{e0061}-\u{e007a}]{5}\u{e007f}/gu;
 
 /** The type of the identity's item with the menu of commands. */
 const COMMANDS = 5;
@@ -61,18 +65,27 @@ function parseJson<T>(bytes: Uint8Array, parse: (json: ReturnType<typeof fromJso
   }
 }
 
+/** Returns a label unchanged if all of it can be seen, since a bot recognizes a reply by its exact text. */
+function visible(label: string): string {
+  const simplified = label.replace(SUBDIVISION_FLAG, 'x').replace(SHORT_GAP, ' ');
+  const isVisible = simplified === withoutHidden(simplified) && label.split('\n').length <= MAX_LABEL_LINES;
+  return isVisible ? label : withoutHidden(label);
+}
+
+const withoutHidden = (text: string): string => clean(text.replace(/\p{Variation_Selector}{2,}/gu, ''));
+
 function buttonOf(json: Record<string, unknown> | null, isInline: boolean): Button {
   const { label, data = null, url = null } = json ?? {};
   require(isText(label, MAX_LABEL_BYTES), 'a label');
   require(isInline ? (data === null) !== (url === null) : data === null && url === null, 'one action');
   if (data !== null) {
     require(isText(data, MAX_DATA_BYTES), 'callback data');
-    return { label: clean(label), data };
+    return { label: visible(label), data };
   }
-  if (url === null) return { label: clean(label) };
+  if (url === null) return { label: visible(label) };
   const parsed = isText(url, MAX_URL_BYTES) && WEB_URL.test(url) && parseUrl(url);
   require(!!parsed, 'a web address');
-  return { label: clean(label), url: parsed };
+  return { label: visible(label), url: parsed };
 }
 
 /** Returns undefined for a keyboard that is malformed, or of an unknown kind. */

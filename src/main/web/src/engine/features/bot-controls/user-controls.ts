@@ -8,6 +8,7 @@ import { contextBytes } from '../../protocol/e2ee/sealed';
 import { hash } from '../../protocol/records';
 import { checkMessage, controlOf, type WireMessage } from '../../protocol/wire';
 import { identitiesOf, isPreconditionFailure } from '../../sync/e2ee/audiences';
+import { problemOf } from '../../sync/node/problems';
 import { identityOf } from '../../sync/people';
 import { postMessage, signMessage } from '../../sync/post';
 import type { UserContext } from '../feature';
@@ -33,7 +34,7 @@ function encodePress(target: MessageId, data: string): Uint8Array {
 }
 
 export function botControls({ session, people, audiences, contents }: UserContext): BotControls {
-  const { store, self, env } = session;
+  const { api, store, self, env } = session;
 
   async function openAnswer(wire: WireMessage, press: MessageId): Promise<BotAnswer | undefined> {
     checkMessage(wire, self);
@@ -70,23 +71,28 @@ export function botControls({ session, people, audiences, contents }: UserContex
     await postMessage(session, chat, signed, { identities });
   }
 
+  const postWithCurrentKey: typeof post = async (chat, bot, content, onAnswer) => {
+    try {
+      await post(chat, bot, content, onAnswer);
+    } catch (e) {
+      if (!isPreconditionFailure(e)) throw e;
+      // The bot has a new encryption key.
+      await people.ask(bot, 0);
+      await post(chat, bot, content, onAnswer);
+    }
+  };
+
   return {
     menuOf: (bot, isDialog) => menuIn(identityOf(store.tables.person.at(bot).value), isDialog),
-    replyKeyboardIn: chat => store.tables.chat.get(chat)?.replyKeyboard?.id,
+    replyKeyboardIn: (chat, bots) =>
+      store.tables.chat.get(chat)?.replyKeyboards?.findLast(({ author }) => bots.includes(author))?.id,
     async load(chat, id) {
       const stored = await store.db.message(store.tables.chat.requiredNumber(chat), id);
       return stored && contents.message(chat, stored);
     },
-    async press(chat, { id, author: { address: bot } }, data, onAnswer) {
-      const content = encodePress(id, data);
-      try {
-        await post(chat, bot, content, onAnswer);
-      } catch (e) {
-        if (!isPreconditionFailure(e)) throw e;
-        // The bot has a new encryption key.
-        await people.ask(bot, 0);
-        await post(chat, bot, content, onAnswer);
-      }
-    },
+    press: (chat, { id, author }, data, onAnswer) =>
+      postWithCurrentKey(chat, author.address, encodePress(id, data), onAnswer).catch(e => {
+        throw new Refusal(api.isClockWrong ? { code: 'clock', ms: api.clockErrorMs } : problemOf(env, e));
+      }),
   };
 }

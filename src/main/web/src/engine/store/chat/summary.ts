@@ -15,8 +15,8 @@ export interface SummaryFields {
   readonly time: Time;
   /** In a dialog, the message that has set the timer, and any that were signed for a later time. */
   readonly timers?: readonly Pick<Posted, 'id' | 'ts' | 'content'>[] | undefined;
-  /** The newest text that has set or removed a reply keyboard. */
-  readonly replyKeyboard?: { readonly id: MessageId; readonly hlc: string } | undefined;
+  /** Each author's newest text that has set or removed a reply keyboard, oldest first. Only those of bots count. */
+  readonly replyKeyboards?: readonly Pick<Posted, 'id' | 'hlc' | 'author'>[] | undefined;
   /** The messages whose pictures or voice messages the device has yet to fetch. */
   readonly unfetched?: readonly MessageId[] | undefined;
 }

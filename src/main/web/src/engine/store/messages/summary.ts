@@ -158,10 +158,11 @@ export class Summary {
   }
 
   private noteReplyKeyboard({ after, view: { content } }: Saved): void {
-    const { id, hlc } = after;
-    const isNewer = compareHlc(hlc, this.chat.replyKeyboard?.hlc ?? '0') > 0;
-    if (isNewer && content?.type === TEXT && content.keyboard?.kind && this.isVisible(after))
-      this.change({ replyKeyboard: { id, hlc } });
+    if (content?.type !== TEXT || !content.keyboard?.kind || !this.isVisible(after)) return;
+    const { id, hlc, author } = after;
+    const all = [...(this.chat.replyKeyboards ?? []), { id, hlc, author }].sort((a, b) => compareHlc(a.hlc, b.hlc));
+    const newest = all.filter(one => one === all.findLast(other => other.author === one.author));
+    this.change({ replyKeyboards: newest.slice(-KEPT) });
   }
 
   private noteTimer({ after: { id, ts }, view: { content } }: Saved): void {
