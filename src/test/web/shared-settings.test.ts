@@ -310,9 +310,3 @@ test('previews are on by default, and both choices reach another device', async 
   phone.change({ notifyWithText: true });
   await until(() => ada.settings.value.notifyWithText, 'that previews are on');
 });
-
-test('the tombstone with which 1.0.0-rc.1 turned previews off keeps them off', () => {
-  const field = SETTING_FIELDS.find(({ key }) => key === Buffer.from('notification_text').toString('hex'))!;
-  assert.deepEqual(field.write({}, { value: '' } as Entry, 0), { notifyWithText: false });
-  assert.equal(field.read({}, 0), undefined);
-});

@@ -29,7 +29,6 @@ const GATE = [
   'stories',
   'successions',
   'talk',
-  'upgrade',
   'wait',
   'words',
   'workarounds',

@@ -15,7 +15,7 @@ export interface ResponseItem extends Answer {
 }
 
 /**
- * Decodes a response. The short form takes precedence, since 1.0.0-rc.1 reads only that. Undefined if both forms are
+ * Decodes a response. The short form takes precedence. Undefined if both forms are
  * malformed.
  */
 export function decodeResponseItem(control: Uint8Array): ResponseItem | undefined {

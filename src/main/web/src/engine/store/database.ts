@@ -10,7 +10,6 @@ import { encryptedFiles } from '../protocol/files/item';
 import { DatabaseConnection } from './database-connection';
 import type { Change, Chat, Documents, DocumentType, Message, Outgoing } from './documents';
 import { deleteUnsent, markSent } from './files';
-import { upgradeDocument } from './legacy';
 import type { RowCipher, Sealed } from './row-cipher';
 import { documentRow, openMessage, openWaiting, Rows, shredCopies, type Waiting, waitingTag } from './rows';
 import { isTooOld, type Schema, type StoredDocument, upgrade, VERSION, type Write } from './schema';
@@ -32,8 +31,7 @@ const PAGE = 500;
 const VERY_LAST = LAST + LAST;
 
 function found<T extends DocumentType>(cipher: RowCipher, row: StoredDocument): Found<T> {
-  const [id, stored] = cipher.open<[string, unknown]>(row);
-  const value = upgradeDocument(row.type, stored) as Documents[T];
+  const [id, value] = cipher.open<[string, Documents[T]]>(row);
   return { number: required(row.number, 'number'), id, value };
 }
 

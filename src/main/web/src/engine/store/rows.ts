@@ -6,7 +6,6 @@ import { LAST, orderOf } from '../protocol/cursors';
 import { encryptedFiles, storedFileName } from '../protocol/files/item';
 import type { Change, Chat, DocumentType, Message, SignedCopy } from './documents';
 import { deleteNamed } from './files';
-import { upgradeChanges } from './legacy';
 import { OUTBOX_SLOT, type RowCipher, type Sealed } from './row-cipher';
 import type { StoredChanges, StoredDocument, StoredMessage, StoredSigned, Write, WriteTransaction } from './schema';
 import { blockRow } from './search/blocks';
@@ -27,9 +26,9 @@ export interface Waiting {
 export const isNeverShown = ({ type, closed, erased }: Message): boolean =>
   closed ? type !== TEXT : erased?.hasDisappeared === true;
 
-export const openMessage = (cipher: RowCipher, row: Sealed): Message => upgradeChanges(cipher.open<Message>(row));
+export const openMessage = (cipher: RowCipher, row: Sealed): Message => cipher.open<Message>(row);
 
-export const openWaiting = (cipher: RowCipher, row: Sealed): Waiting => upgradeChanges(cipher.open<Waiting>(row));
+export const openWaiting = (cipher: RowCipher, row: Sealed): Waiting => cipher.open<Waiting>(row);
 
 function messageRow(cipher: RowCipher, chat: number, message: Message, due: Time | undefined): StoredMessage {
   return {

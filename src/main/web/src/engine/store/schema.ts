@@ -115,7 +115,7 @@ type UpgradeTransaction = IDBPTransaction<Schema, (typeof STORES)[number][], 've
 type Step = (db: IDBPDatabase<Schema>, tx: UpgradeTransaction) => void;
 
 /** The oldest version that is upgraded. */
-const OLDEST = 8;
+const OLDEST = 9;
 
 /**
  * The schema migrations. The first creates the oldest supported version. Append one to change the schema, or when
@@ -143,7 +143,7 @@ const STEPS: readonly Step[] = [
     signed.createIndex('slot', 'slot');
     db.createObjectStore('search', { keyPath: ['chat', 'last'] }).createIndex('slot', 'slot');
   },
-  // Only the shape of some rows changes: see `legacy.ts`. The new version makes tabs with older code reload.
+  // No store changes. Version 9 drops restores and the publications of events, which are now fetched again.
   () => undefined,
 ];
 

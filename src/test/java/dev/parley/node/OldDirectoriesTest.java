@@ -49,7 +49,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 class OldDirectoriesTest {
 
-  private static final int FIRST_FORMAT = 10;
+  private static final int FIRST_FORMAT = 12;
 
   @TempDir Path data;
 

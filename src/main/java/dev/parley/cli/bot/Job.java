@@ -2,8 +2,6 @@ package dev.parley.cli.bot;
 
 import dev.parley.client.Recipient;
 import dev.parley.client.content.Poll;
-import io.vertx.core.json.JsonObject;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,22 +40,5 @@ record Job(
 
   Job withFile(String name, Text caption) {
     return new Job(kind, chat, caption, target, poll, name);
-  }
-
-  /** Parses a job that version 1.0.0-rc.1 has queued. */
-  static Job of(JsonObject json) {
-    Text text = new Text(json.getString("text"), json.getBoolean("markdown"));
-    Poll poll = null;
-    if (json.containsKey("options")) {
-      List<String> options = json.getJsonArray("options").stream().map(String.class::cast).toList();
-      poll = Poll.of(text.words(), options).withSeveral(json.getBoolean("several"));
-    }
-    return new Job(
-        Kind.valueOf(json.getString("kind")),
-        Recipient.parse(json.getString("chat")),
-        text,
-        json.getInteger("target"),
-        poll,
-        json.getString("file"));
   }
 }

@@ -2,7 +2,6 @@ package dev.parley.cli.bot;
 
 import static dev.parley.client.Procedures.await;
 
-import dev.parley.base.MalformedException;
 import dev.parley.base.failure.FailureText;
 import dev.parley.cli.shell.Printable;
 import dev.parley.client.Recipient;
@@ -58,32 +57,7 @@ final class SendQueue implements Outbox.Listener {
     this.client = client;
     this.numbers = numbers;
     this.outbox = new OutboxImpl(client, this, root.child("outbox").store(), this::resolve);
-    root.atomically(() -> migrate(root.child("queue")));
     await(outbox.start());
-  }
-
-  /**
-   * Migrates the queue of 1.0.0-rc.1, which stored each job, its file and its journal under the
-   * job's number.
-   */
-  private void migrate(Document queue) {
-    for (String number : queue.json().fieldNames()) {
-      Document stored = queue.child(number);
-      Document file = stored.child("file");
-      Document journal = stored.child("journal");
-      Job job = Job.of(stored.json());
-      try {
-        List<FileUpload> files = filesOf(job, file.store().read().view());
-        Outbox.Entry entry =
-            new OutboxImpl.EntryImpl(
-                idOf(Integer.parseInt(number)), job.chat(), contentOf(job, files));
-        outbox.importEntry(entry, files, journal.json());
-      } catch (MalformedException e) {
-        logDropped(Integer.parseInt(number), job.chat(), e);
-      }
-      List.of(stored, file, journal).forEach(Document::delete);
-    }
-    queue.delete();
   }
 
   /** Accepts a job without a file. A message that is too long is sent as a file. */

@@ -50,10 +50,6 @@ final class ChatJson {
     JsonObject json = RecordJson.message(ChatMessages.read(message).message());
     // Reports a repeat under the id and the HLC timestamp of its first attempt.
     json.put("msg_id", message.id().toHex()).put("hlc", Long.toString(message.hlc()));
-    // Omits the all-zero signature of a message that 1.0.0-rc.1 restored from an archive.
-    if (json.getString("sig").matches("0+")) {
-      List.of("origin", "sig", "sig_version").forEach(json::remove);
-    }
     return EncryptionFormat.put(putContent(json, message), ChatMessages.protection(message));
   }
 

@@ -14,7 +14,6 @@ import dev.parley.protocol.Hash;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.json.JsonObject;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -95,7 +94,6 @@ public final class OutboxImpl implements Outbox {
         .procedures()
         .run(
             () -> {
-              store.migrate();
               for (Recipient chat : store.chats()) {
                 schedule(Lane.main(chat));
                 schedule(Lane.uploads(chat));
@@ -147,15 +145,6 @@ public final class OutboxImpl implements Outbox {
     } else {
       listener.delayed(entry, delay.cause);
     }
-  }
-
-  /**
-   * Stores a job from the gateway's queue of 1.0.0-rc.1, before {@link #start}. Blocks.
-   *
-   * @param journal the job's signed attempt; empty if it has none
-   */
-  public void importEntry(Entry entry, List<FileUpload> files, JsonObject journal) {
-    store.importEntry(entry, files, journal);
   }
 
   private static Hash randomId() {

@@ -151,26 +151,6 @@ final class OutboxStore {
     this.index = root.child("queues");
   }
 
-  /**
-   * Migrates the format of 1.0.0-rc.1, which kept all entries in the root document, keyed by id.
-   */
-  void migrate() {
-    storage.write(
-        () -> {
-          for (Map.Entry<String, Object> old : read(root)) {
-            JsonObject json = ((JsonObject) old.getValue()).put("id", old.getKey());
-            append(Recipient.parse(json.getString("chat")), json, List.of());
-          }
-          return root.update(old -> Bytes.EMPTY);
-        });
-  }
-
-  /** See {@link OutboxImpl#importEntry}. */
-  void importEntry(Entry entry, List<FileUpload> files, JsonObject journal) {
-    JsonObject json = toJson(entry.content(), files).put("id", entry.id().toHex()).mergeIn(journal);
-    storage.write(() -> append(entry.chat(), json, files));
-  }
-
   Entry add(
       Recipient chat,
       Content content,

@@ -90,10 +90,7 @@ final class ContentItems {
                     Instant.ofEpochMilli(in.getLong()), Duration.ofMinutes(in.getInt())));
   }
 
-  /**
-   * Parses a response. The short form of a vote takes precedence, since 1.0.0-rc.1 reads only that
-   * form.
-   */
+  /** Parses a response. The short form of a vote takes precedence. */
   Optional<Content.Response> response(Hash target) {
     return first(VOTE, VOTE_BYTES)
         .map(in -> shortResponse(target, in))

@@ -122,14 +122,6 @@ public final class RecordJson {
   }
 
   /**
-   * Whether a record has the signature of its author. One that 1.0.0-rc.1 restored from an archive
-   * has none.
-   */
-  public static boolean isSigned(SignedRecord record) {
-    return SIGNATURES.verify(record);
-  }
-
-  /**
    * Parses and verifies a message.
    *
    * @throws MalformedException if it is invalid, or not signed by its author

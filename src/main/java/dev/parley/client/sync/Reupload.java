@@ -87,9 +87,7 @@ final class Reupload {
     boolean allAccepted = true;
     for (Hash group : missing.isEmpty() ? List.<Hash>of() : groups) {
       List<MemberOp> missingOps =
-          client.knownGroupOps(group).stream()
-              .filter(op -> missing.contains(op.key()) && RecordJson.isSigned(op))
-              .toList();
+          client.knownGroupOps(group).stream().filter(op -> missing.contains(op.key())).toList();
       if (!missingOps.isEmpty()) {
         List<List<JsonObject>> units =
             OpsToReupload.of(

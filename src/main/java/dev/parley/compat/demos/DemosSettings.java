@@ -19,19 +19,6 @@ final class DemosSettings {
   private static final int MAX = 1_000_000;
   private static final int MAX_PORT = 65_534;
 
-  /** The settings that both servers had in earlier versions. */
-  private static final List<String> REMOVED_LIMITS =
-      List.of(
-          "message_limit",
-          "connections",
-          "connections_per_ip",
-          "arriving_limit",
-          "unsent_limit",
-          "connection_rate",
-          "ip_rate",
-          "ping_after",
-          "offline_limit");
-
   private final Settings settings;
   private final String table;
 
@@ -87,8 +74,6 @@ final class DemosSettings {
   }
 
   private MailRetention keeping() {
-    settings.declareRemoved(table + "recipient_limit");
-    settings.declareRemoved(table + "names");
     MailRetention defaults = MailRetention.DEFAULT;
     return new MailRetention(
         days("keep_days", defaults.letters(), 1),
@@ -103,7 +88,6 @@ final class DemosSettings {
   }
 
   private SignalingServerOptions signaling() {
-    settings.declareRemoved(table + "bridge");
     settings.declareVariableAlias(table + "port", "RPC_SIGNALING_PORT");
     SignalingServerOptions defaults = SignalingServerOptions.DEFAULT;
     return new SignalingServerOptions(
@@ -117,7 +101,6 @@ final class DemosSettings {
   }
 
   private SocketOptions sockets(SocketOptions defaults) {
-    REMOVED_LIMITS.forEach(name -> settings.declareRemoved(table + name));
     String host = settings.text(table + "host", defaults.host());
     if (host.isBlank()) {
       throw settings.wrong(table + "host", "must be a host name or an IP address");

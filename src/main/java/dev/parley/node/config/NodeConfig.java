@@ -39,9 +39,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * The settings of a node: built-in defaults, then a TOML file, then {@code PARLEY_…} variables,
@@ -73,22 +71,6 @@ public record NodeConfig(
 
   /** The tables that configure the whole process, which an embedded node leaves alone. */
   private static final List<String> PROCESS_TABLES = List.of("log", "cluster");
-
-  private static final List<String> REMOVED =
-      List.of(
-          "http.max_in_flight",
-          "http.request_timeout",
-          "http.limits.address_burst",
-          "http.limits.ip_burst",
-          "http.limits.address_streams",
-          "http.limits.ip_streams",
-          "p2p.connections",
-          "p2p.mdns",
-          "p2p.shared_networks",
-          "store.flush_interval",
-          "store.queue",
-          "store.readers",
-          "store.write_buffer_mb");
 
   /** A token bucket holds the requests of this many seconds. */
   private static final int BURST_SECONDS = 5;
@@ -156,9 +138,6 @@ public record NodeConfig(
     options(settings);
     flatten("", DatabindCodec.mapper().valueToTree(json), Settings.JSON, settings);
     settings.refuseUnknown();
-    settings
-        .removedInUse()
-        .ifPresent(removed -> LoggerFactory.getLogger(NodeConfig.class).warn(removed.text()));
     return options(settings);
   }
 
@@ -233,8 +212,7 @@ public record NodeConfig(
   static void readEnvironment(Map<String, String> environment, Settings settings) {
     settings.readVariableAliases(environment);
     Set<String> variables = new TreeSet<>();
-    for (String name :
-        Stream.concat(settings.known().stream(), settings.removed().stream()).toList()) {
+    for (String name : settings.known()) {
       String variable = variable(name);
       variables.add(variable);
       String value = environment.get(variable);
@@ -278,7 +256,6 @@ public record NodeConfig(
   }
 
   private static NodeOptions options(Settings settings) {
-    REMOVED.forEach(settings::declareRemoved);
     Path data = settings.path("data", Path.of("./data"));
     List<ExtensionProvider> providers = ExtensionProvider.all();
     List<String> roles = roleNames(settings, providers);

@@ -14,11 +14,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,9 +40,6 @@ public final class Settings {
   private final Set<String> changed = new TreeSet<>();
 
   private final List<IgnoredSettings> ignored = new ArrayList<>();
-
-  /** The names of settings that only earlier versions had. */
-  private final Set<String> removed = new TreeSet<>();
 
   /** Environment variables of other software, by the name of the setting that they set. */
   private final Map<String, String> variableAliases = new LinkedHashMap<>();
@@ -238,16 +233,7 @@ public final class Settings {
   }
 
   List<IgnoredSettings> ignored() {
-    return Stream.concat(removedInUse().stream(), ignored.stream()).toList();
-  }
-
-  /** Declares a setting that no longer exists. Its value is ignored with a warning. */
-  public void declareRemoved(String name) {
-    removed.add(name);
-  }
-
-  Set<String> removed() {
-    return Set.copyOf(removed);
+    return List.copyOf(ignored);
   }
 
   /**
@@ -269,15 +255,6 @@ public final class Settings {
         });
   }
 
-  /** Returns the warning about the removed settings that a source still has. */
-  Optional<IgnoredSettings> removedInUse() {
-    List<String> found = removed.stream().filter(this::has).toList();
-    String advice = "removed in this version; see /docs/reference/changes";
-    return found.isEmpty()
-        ? Optional.empty()
-        : Optional.of(new IgnoredSettings(found, Set.of(Access.values()), advice));
-  }
-
   /** Returns the names of the settings read so far. */
   Set<String> known() {
     return Set.copyOf(known);
@@ -291,7 +268,7 @@ public final class Settings {
   /** Rejects settings that were never read, so that no typo is ignored. */
   void refuseUnknown() {
     for (Map.Entry<String, Entry> entry : entries.entrySet()) {
-      if (!known.contains(entry.getKey()) && !removed.contains(entry.getKey())) {
+      if (!known.contains(entry.getKey())) {
         String name = entry.getKey();
         String meant =
             isTable(name)

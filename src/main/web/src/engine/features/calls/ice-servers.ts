@@ -1,7 +1,7 @@
 /** Fetches the STUN and TURN servers. Only a node names them, since a caller's own server would learn IP addresses. */
 import { timeoutSignal } from '../../base/environment';
 import { tolerate } from '../../base/errors';
-import { Api, hasCode } from '../../sync/node/api';
+import { Api } from '../../sync/node/api';
 import type { Session } from '../../sync/session';
 
 const MAX_URLS = 8;
@@ -18,11 +18,7 @@ export const isTurn = (url: string): boolean => /^turn/i.test(url);
 
 /** Returns a node's server; undefined if it has none. */
 export async function fetchIceServer(api: Api): Promise<IceServer | undefined> {
-  // A node of an earlier version does not know the path.
-  const response = await api
-    .get<Partial<IceServer>>('/ice')
-    .catch(e => (hasCode(e, 'not_found') ? undefined : Promise.reject(e)));
-  const { urls, username = '', credential = '' } = response ?? {};
+  const { urls, username = '', credential = '' } = await api.get<Partial<IceServer>>('/ice');
   const valid = Array.isArray(urls) ? urls.slice(0, MAX_URLS).filter(url => ICE_URL.test(url)) : [];
   return valid.length > 0 ? { urls: valid, username, credential } : undefined;
 }

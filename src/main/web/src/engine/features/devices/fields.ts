@@ -239,25 +239,12 @@ const LANGUAGE_FIELD: Field<Partial<Settings>> = {
   },
 };
 
-const [TRUE, FALSE] = [hex(utf8('true')), hex(utf8('false'))];
-
-/** Message previews. Both choices are explicit, because 1.0.0-rc.1 reads and writes a tombstone as "off". */
-const PREVIEWS_FIELD: Field<Partial<Settings>> = {
-  kind: Kind.setting,
-  key: hex(utf8('notification_text')),
-  read: ({ notifyWithText }) => (notifyWithText === undefined ? undefined : notifyWithText ? TRUE : FALSE),
-  write(settings, { value }) {
-    if (![TRUE, FALSE, ''].includes(value)) throw new Malformed('an unknown choice');
-    return { ...settings, notifyWithText: value === TRUE };
-  },
-};
-
 export const SETTING_FIELDS: readonly Field<Partial<Settings>>[] = [
   setting('read_receipts', 'tellReads', plain(true, false)),
   setting('enter_sends', 'enterSends', plain(true, false)),
   setting('single_keys', 'singleKeys', plain(true, false)),
   setting('relay_calls', 'relayCalls', plain(true, false)),
-  PREVIEWS_FIELD,
+  setting('notification_text', 'notifyWithText', plain(true, false)),
   LANGUAGE_FIELD,
   setting('skin_tone', 'skinTone', plain(0, 1, 2, 3, 4, 5)),
   setting('theme', 'theme', [

@@ -36,7 +36,7 @@ export interface NewEvent extends Schedule {
 export interface CalendarEvent extends NewEvent {
   /** The text of the message, which clients without this feature show. */
   readonly text: string;
-  /** Whether the event is encoded as a poll with a date, as 1.0.0-rc.1 and the Java client write it. */
+  /** Whether the event is encoded as a poll with a date, as the Java client writes it. */
   readonly isPoll?: true;
   /** Whether the author was told that later members will see the event. */
   readonly isPublishable?: true | undefined;

@@ -19,7 +19,6 @@ import dev.parley.crypto.SigningKey;
 import dev.parley.node.TestNetwork;
 import dev.parley.protocol.Role;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -187,37 +186,5 @@ class SendQueueTest {
     run(
         TestNetwork.url(club.network.first()),
         queue -> await().until(() -> root.child("outbox").child("queues").json().isEmpty()));
-  }
-
-  @Test
-  void the_jobs_that_the_first_release_candidate_has_queued_are_sent() {
-    TelegramIds numbers = new TelegramIds(root, key);
-    Document queue = root.child("queue");
-    JsonObject job =
-        JsonObject.of(
-            "kind",
-            "MESSAGE",
-            "chat",
-            toAda.toString(),
-            "target",
-            0,
-            "text",
-            "tpyo",
-            "markdown",
-            false,
-            "file",
-            "a.txt");
-    queue.child(numbers.next(new TelegramIds.Target(toAda, null, true))).set(job);
-    queue.child(1).child("file").setBytes(new byte[] {7});
-    queue
-        .child(numbers.next(new TelegramIds.Target(toAda, null, true)))
-        .set(job.put("kind", "EDIT").put("target", 1).put("text", "typo").putNull("file"));
-    queue.set(JsonObject.of("1", 5, "2", 4));
-
-    List<ChatMessage> all = readAfterRestart();
-
-    assertThat(all).map(ChatMessage::text).containsExactly("typo", "end");
-    assertThat(await(ada.read(all.get(0).downloads().get(0)))).containsExactly(7);
-    assertThat(queue.json()).isEmpty();
   }
 }

@@ -13,16 +13,13 @@ import dev.parley.client.content.Content;
 import dev.parley.client.files.FileUpload;
 import dev.parley.client.store.TestStorage;
 import dev.parley.crypto.SigningKey;
-import dev.parley.protocol.Bytes;
 import io.vertx.core.Promise;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -254,24 +251,6 @@ class OutboxTest {
         });
 
     assertThat(delivered()).map(ChatMessage::text).containsExactly("kept");
-  }
-
-  @Test
-  void the_texts_that_the_first_release_candidate_has_queued_are_sent() {
-    String stored =
-        String.format(
-            Locale.ROOT,
-            """
- {"%s": {"chat": "%s", "written": 1, "concern": "ACCEPTED", "encrypted": true,
-         "paths": [], "msg_type": 0, "text": "old", "control": ""}}""",
-            "ab".repeat(32),
-            ben.address);
-    ada.storage
-        .document("outbox")
-        .update(none -> Bytes.of(stored.getBytes(StandardCharsets.UTF_8)));
-
-    assertThat(delivered()).map(ChatMessage::text).containsExactly("old");
-    assertThat(delivered()).hasSize(1);
   }
 
   @Test

@@ -15,7 +15,6 @@ import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.client.store.History;
 import dev.parley.client.store.StoredMessage;
-import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.NodeId;
@@ -25,20 +24,13 @@ import dev.parley.protocol.records.Message;
 import dev.parley.protocol.records.Signed;
 import dev.parley.protocol.records.SigningString;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -54,7 +46,6 @@ class StoredResponsesTest {
   private static final Signature UNSIGNED = Signature.parse("01".repeat(Signature.LENGTH));
   private static final Poll DAYS = Poll.of("Day?", List.of("Sat", "Sun"));
   private static final StoredMessage POLL = message(ADA, Content.Text.of(DAYS), 0);
-  private static final SigningKey KEY = SigningKey.of(HexFormat.of().parseHex("01".repeat(32)));
 
   @Test
   void unknown_responses_are_stored_but_neither_shown_nor_reported_and_hide_no_vote() {
@@ -95,22 +86,6 @@ class StoredResponsesTest {
         .filteredOn(one -> !storage.history().has(one.chat(), one.id()))
         .containsExactlyInAnyOrder(
             oldVote, weeks.get(0), weeks.get(1), weeks.get(2), weeks.get(100));
-  }
-
-  @Test
-  void a_vote_that_an_earlier_version_has_stored_counts_and_can_be_replaced(@TempDir Path directory)
-      throws Exception {
-    try (Connection connection =
-            DriverManager.getConnection("jdbc:sqlite:" + directory.resolve("key.db"));
-        Statement statement = connection.createStatement()) {
-      statement.executeUpdate(Files.readString(Path.of("src/test/resources/device-with-vote.sql")));
-    }
-    ChatStorageImpl storage = ChatStorageImpl.beside(directory.resolve("key"), KEY, keys -> keys);
-    assertThat(voters(storage)).containsExactly(List.of(), List.of(BEN));
-
-    add(storage, List.of(vote(0, 2)));
-
-    assertThat(voters(storage)).containsExactly(List.of(BEN), List.of());
   }
 
   private static List<List<Address>> voters(ChatStorageImpl storage) {

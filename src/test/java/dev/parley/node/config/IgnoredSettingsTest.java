@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.crypto.HexSecretFile;
 import dev.parley.protocol.Access;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -103,23 +101,5 @@ class IgnoredSettingsTest {
     assertThat(
             ignored(Access.PRIVATE, cluster + " roles=http p2p.kademlia=false backup.directory=b"))
         .isEmpty();
-  }
-
-  @Test
-  void a_removed_setting_is_named_and_has_no_effect(@TempDir Path directory) throws IOException {
-    Path file =
-        Files.writeString(
-            directory.resolve("node.toml"),
-            "p2p.shared_networks = ['::1']\n[demos.l2ps]\nping_after = '1s'");
-
-    NodeConfig config = NodeConfig.load(file, Map.of("PARLEY_STORE_QUEUE", "1"), Map.of());
-
-    assertThat(config.ignoredAt(Access.PRIVATE))
-        .singleElement()
-        .asString()
-        .contains("demos.l2ps.ping_after, p2p.shared_networks, store.queue: removed");
-    assertThat(config.options().store().queueLimit()).isGreaterThan(1);
-    assertThat(NodeOptions.fromJson(JsonObject.of("store.queue", 1)).store().queueLimit())
-        .isGreaterThan(1);
   }
 }
