@@ -1,22 +1,19 @@
 // The steps that depend on the two releases. Each release brings this file up to date.
-import { confirm, press, readWords, sees } from '../user.mjs';
+import { confirm, newGroup, press, readWords } from '../user.mjs';
 
 /** Screens as the previous release has them. */
 export const previous = {
   async foundClub({ page, name }) {
     await page.getByLabel('Your name').fill(name);
     await page.getByLabel('Name of your team or club').fill('Riverside');
-    await press(page, 'Create network');
+    await press(page, 'Create club');
     await page.locator('.chat-header').getByRole('heading', { name: 'General' }).waitFor();
   },
 
   /** Creates a private group, and returns its link. */
   async createGroup({ page }, title) {
     await press(page, 'New chat');
-    await press(page, 'New group');
-    await page.getByRole('switch', { name: /^Open to everybody/ }).uncheck();
-    await page.getByLabel('Group name').fill(title);
-    await press(page, 'Create group');
+    await newGroup(page, title);
     await page.locator('.chat-header').getByRole('heading', { name: title }).waitFor();
     await page.locator('.log').getByRole('button', { name: 'Invite with a link' }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Copy link' }).click();
@@ -28,10 +25,10 @@ export const previous = {
   /** Sends an event, and answers it. */
   async planEvent(device, title) {
     await device.openForm('Event');
-    await device.page.getByLabel('What and where').fill(title);
+    await device.page.getByLabel('Title').fill(title);
     await device.page.getByLabel('Starts').fill(startIn(7));
     await confirm(device.page, 'Send event');
-    await device.vote('Maybe');
+    await event(device.page, title).getByRole('button', { name: 'Maybe' }).click();
   },
 
   async recoveryWords({ page }) {
@@ -41,14 +38,15 @@ export const previous = {
 
   async logIn({ page }, words) {
     await press(page, 'I’m already a member');
-    await press(page, /recovery words/i);
+    await press(page, 'Other ways to log in');
+    await press(page, 'Enter recovery words');
     await page.getByLabel('Recovery words').fill(words);
     await press(page, 'Restore account');
   },
 };
 
-/** Whether the next release migrates the databases of nodes and of browsers, and has records that cause a ban. */
-export const differences = { nodeDatabase: true, browserDatabase: true, ban: true };
+/** Whether the next release migrates the databases of nodes and of browsers. */
+export const differences = { nodeDatabase: true, browserDatabase: true };
 
 const startIn = days => new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 16);
 
@@ -56,17 +54,8 @@ const event = (scope, name) => scope.getByRole('group', { name }).first();
 
 /** Features that the previous release lacks. */
 export const next = {
-  /** Writes a record that the previous node rejects: the push hint of a mention. */
-  async writeUnknownRecord({ page }, text) {
-    await page.locator('#composer').pressSequentially('@B');
-    await page.getByRole('option', { name: 'Ben' }).click();
-    await page.keyboard.insertText(text);
-    await press(page, 'Send');
-    await sees(page, text);
-  },
-
-  /** Writes content that the previous web client drops: the answer to a weekly event. */
-  async writeUnknownContent(device) {
+  /** Plans an event. The previous web client drops its publication for a newcomer. */
+  async planEvent(device) {
     const { page } = device;
     await device.openForm('Event');
     await page.getByLabel('Title').fill('Training');
@@ -82,5 +71,10 @@ export const next = {
     await event(upcoming, earlierTitle).getByRole('button', { name: 'Maybe 1' }).waitFor();
     await event(upcoming, 'Training').getByRole('button', { name: 'Yes 1' }).waitFor();
     await page.keyboard.press('Escape');
+  },
+
+  async checkNewcomer({ page }) {
+    await press(page, 'Upcoming');
+    await event(page.getByRole('dialog'), 'Training').waitFor();
   },
 };

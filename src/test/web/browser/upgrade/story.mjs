@@ -1,5 +1,6 @@
 // A club lives through an upgrade, on the machines of src/test/debian/upgrade. Ada's page is open, Ben's is closed, and
-// Cem's is offline with unsent messages. Dan uses the terminal, and Eve was removed.
+// Cem's is offline with unsent messages. Dan uses the terminal, Eve was removed, and Fay joins while the
+// versions differ.
 import assert from 'node:assert/strict';
 import { eventually } from '../../wait.mjs';
 import { expect } from '../expect.mjs';
@@ -10,6 +11,7 @@ import { first, linkIn, second } from './server.mjs';
 
 const { UPGRADE, EXPORT, DOWNGRADE, ROLLBACK, IMPORT } = process.env;
 const [ada, ben, cem] = [new Device('Ada', first), new Device('Ben', first), new Device('Cem', second)];
+const fay = new Device('Fay', second);
 
 /** What was sent to the group. Everybody must have each exactly once. */
 const [texts, files] = [[], []];
@@ -61,18 +63,20 @@ async function install() {
   await ada.startFromCache();
 }
 
+async function joinCrew(device) {
+  await device.open(link);
+  await start(device.page, device.name);
+  await device.page.locator('.chat-header').getByRole('heading', { name: 'Crew' }).waitFor();
+  await device.startFromCache();
+}
+
 async function join() {
   for (const name of ['Dan', 'Eve']) {
     await second.newKey(name);
     await eventually(() => second.chat(name, `join --node ${second.url} --name ${name} '${link}'`));
   }
   groupId = JSON.parse(await dan('inbox --json | grep Crew')).chat_id;
-  for (const device of [ben, cem]) {
-    await device.open(link);
-    await start(device.page, device.name);
-    await device.page.locator('.chat-header').getByRole('heading', { name: 'Crew' }).waitFor();
-    await device.startFromCache();
-  }
+  for (const device of [ben, cem]) await joinCrew(device);
   await first.run(`mkdir -p /etc/parley-bot; echo 'OPTIONS=--join ${link} --name Monitor' >/etc/parley-bot/alerts.env`);
   await first.run('systemctl enable --now parley-bot@alerts');
   await eventually(async () => {
@@ -121,7 +125,6 @@ async function upgradeUnderOpenPage() {
   await ada.acceptUpdate();
   await hasEverything(ada, 2);
   await sharesFile(ada, 'plan.txt', 'The plan');
-  await next.writeUnknownRecord(ada, noted('before the rollback'));
   await says(ada, 'A new page at a new server');
   await shows(() => first.curl(`${botApi}/getUpdates`), /The plan/);
   await ada.close();
@@ -171,10 +174,14 @@ async function runMixedVersions() {
   await shows(() => dan(`read ${groupId}`), /Bot at a new server/);
   await shows(() => first.doctor(), /A peer is outdated/);
 
-  await next.writeUnknownContent(ada);
-  await next.writeUnknownRecord(ada, noted('are you coming?'));
-  if (differences.ban) await shows(() => second.run('journalctl -u parley'), /is banned/);
+  await next.planEvent(ada);
+  await joinCrew(fay);
+  await ada.page
+    .locator('.log')
+    .getByText(/Fay.* joined/)
+    .waitFor();
   await says(ada, 'Ada while the versions differ');
+  await sees(fay.page, 'Ada while the versions differ');
   await danSays('Dan while the versions differ');
   await first.enter('parley doctor || true');
 }
@@ -193,6 +200,8 @@ async function comeBack() {
   for (const device of [ben, cem]) await hasEverything(device, 3);
   await ben.updateByRestart();
   await cem.acceptUpdate();
+  await fay.page.reload();
+  await fay.acceptUpdate();
   for (const device of [ben, cem]) await device.openChat('Crew');
   await expect(ben.page.locator('#composer')).toHaveValue('A draft');
   for (const device of [ada, ben, cem]) await says(device, `${device.name} after the upgrade`);
@@ -208,6 +217,7 @@ async function checkEverything() {
     await sees(device.page, 'Hello, club');
     assert.deepEqual(device.errors, []);
   }
+  await next.checkNewcomer(fay);
   const checkOnce = (screen, all) =>
     assert.deepEqual(
       all.filter(text => screen.split(text).length !== 2),
