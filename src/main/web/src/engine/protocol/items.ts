@@ -42,7 +42,6 @@ export interface Markup {
   readonly markdown?: boolean | undefined;
   /** The mentions, in text order. */
   readonly mentions?: readonly Mention[] | undefined;
-  /** Only bots write this, so `encodeMarkup` omits it. */
   readonly keyboard?: EncodedKeyboard | undefined;
 }
 

@@ -14,10 +14,7 @@ export interface ResponseItem extends Answer {
   readonly hash: string;
 }
 
-/**
- * Decodes a response. The short form takes precedence. Undefined if both forms are
- * malformed.
- */
+/** Decodes a response. The short form takes precedence. Undefined if both forms are malformed. */
 export function decodeResponseItem(control: Uint8Array): ResponseItem | undefined {
   const short = findItem(control, Item.shortResponse, SHORT_PAYLOAD_BYTES + HASH_BYTES);
   if (short) {

@@ -136,12 +136,12 @@ final class RunningBot implements AutoCloseable {
     return update;
   }
 
-  /** Kills it. */
   /** Sends a POSIX signal, such as STOP or CONT. */
   void signal(String name) throws IOException, InterruptedException {
     new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid()).start().waitFor();
   }
 
+  /** Kills the gateway. */
   @Override
   public void close() {
     await(process.destroyForcibly().onExit());
