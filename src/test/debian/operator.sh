@@ -2,7 +2,7 @@
 # What an operator does and sees on the machines of machines.sh. Each new machine gets the file $package.
 
 source src/test/blocks.sh
-steps=0
+steps=0 at_terminal=$PWD/src/test/debian/at-terminal
 
 new_machine() {
   make_machine "$1"
@@ -32,7 +32,7 @@ step() {
 # enter MACHINE COMMAND [ANSWER…]: a step at the terminal.
 enter() {
   step "$1# $2"
-  printf '%s\n' "${@:3}" | on "$1" "$2" 2>&1 | tee "$work/screen" | sed 's/^/  | /'
+  printf '%s\n' "${@:3}" | wrapper=$at_terminal on "$1" "$2" 2>&1 | tee "$work/screen" | sed 's/^/  | /'
 }
 
 shows() {
@@ -73,6 +73,6 @@ show_logs() {
   (($1 != 0)) || return 0
   for machine in "${!init[@]}"; do
     echo "The log of $machine:"
-    on "$machine" 'journalctl --no-pager -n 40 -u parley -u "parley-turn*"' || true
+    on "$machine" 'journalctl --no-pager -n 40 -u parley -u "parley-turn*" -u "parley-bot@*"' || true
   done
 }

@@ -89,7 +89,7 @@ export class Device {
     await this.page
       .locator('input[type=file]')
       .setInputFiles({ name, mimeType: 'text/plain', buffer: contentOf(name) });
-    await this.page.getByRole('button', { name: /^Remove/ }).waitFor();
+    await this.page.getByRole('list', { name: 'Attachments' }).getByText(name).waitFor();
   }
 
   async checkFile(name) {
