@@ -19,6 +19,8 @@ const areBots = page =>
 /** Adds a text with a keyboard to the dialog with Ada, and makes her a bot. */
 const keyboard = (kind, rows, text = 'Which boat?') =>
   steps(
+    // Unlike `areBots`, this outlasts the change of the chat when the text is read.
+    page => page.evaluate(() => void (window.people.ada.bot = true)),
     chat('Ada'),
     page =>
       page.evaluate(content => void window.parley.arrive(window.people.ada, window.parley.opened.value.id, content), {
@@ -26,11 +28,10 @@ const keyboard = (kind, rows, text = 'Which boat?') =>
         text,
         keyboard: { kind, rows: Buffer.from(JSON.stringify(rows)).toString('base64') },
       }),
-    areBots,
     page => page.locator('.bot-keyboard').waitFor(),
   );
 
-const buttons = (...labels) => labels.map(label => ({ label, data: `You chose ${label}` }));
+const buttons = (...labels) => labels.map(label => ({ label, data: `You chose ${label.slice(0, 16)}` }));
 const BOATS = [
   buttons('The eight', 'A double'),
   buttons(...'Mon Tue Wed Thu Fri Sat Sun'.split(' ')),

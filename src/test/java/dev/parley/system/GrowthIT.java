@@ -46,7 +46,8 @@ class GrowthIT {
       assertThat(strangers.errors()).anyMatch(error -> error.contains("more than 131072 records"));
       try (JarNode second = nodes.start(nodes.copy("behind"), first)) {
         assertThat(LargeNodes.sessions(first, second).get(0)).contains("differences=10 ");
-        assertThat(second.messages()).isEqualTo(RECORDS + LargeNodes.MISSING);
+        // The sender may log the session before the receiver has committed its records.
+        await().until(() -> second.messages() == RECORDS + LargeNodes.MISSING);
         assertThat(first.log() + second.log()).doesNotContain("rebuil", "OutOfMemory");
       }
     } finally {
