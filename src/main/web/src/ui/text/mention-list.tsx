@@ -29,7 +29,11 @@ export function MentionList({ writing: { completion, active, choose } }: { writi
             <Icon name={description === undefined ? 'group' : 'keyboard'} />
           )}
           {person ? <Name person={person} /> : <bdi class="name">{text}</bdi>}
-          {!person && <small class="quiet truncated">{description ?? t('mention.all')}</small>}
+          {!person && (
+            <small class="quiet truncated" dir="auto">
+              {description ?? t('mention.all')}
+            </small>
+          )}
         </li>
       ))}
     </ul>
