@@ -1,4 +1,5 @@
 // Takes the README's picture: node readme-picture.mjs. It shows the real page, with the sample's people.
+// Install the fonts first. On Debian they are fonts-inter, fonts-sil-charis and fonts-noto-color-emoji.
 import { fileURLToPath } from 'node:url';
 import { chat } from './screens/steps.mjs';
 import { close, openSample, savePictures } from './studio.mjs';
