@@ -138,6 +138,14 @@ public final class BotCommand extends Command implements Callable<Void> {
     return Files.exists(beside) || Files.notExists(keyPath()) ? beside : null;
   }
 
+  /**
+   * Whether a gateway has made its files. Opening them earlier would create them, and if root does
+   * that, a service can never read them.
+   */
+  boolean hasStarted() {
+    return !Files.notExists(besideKey(".lock"));
+  }
+
   private Path besideKey(String suffix) {
     return keyPath().resolveSibling(keyPath().getFileName() + suffix);
   }

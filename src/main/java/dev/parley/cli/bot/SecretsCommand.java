@@ -17,9 +17,10 @@ abstract class SecretsCommand extends Command implements Runnable {
 
   @Override
   public final void run() {
-    BotCommand.Stored stored = bot.stored();
-    if (!stored.printer().hasRun()) {
-      throw new Failure("this bot has not been ready yet; start it, or wait and read its log");
+    BotCommand.Stored stored = bot.hasStarted() ? bot.stored() : null;
+    if (stored == null || !stored.printer().hasRun()) {
+      throw new Failure(
+          "this bot has not been ready yet; check --key, start it, or wait and read its log");
     }
     run(stored.secrets(), stored.printer());
   }
