@@ -198,35 +198,42 @@ test('a newcomer who can read an event also learns of a cancellation from while 
   await eventAt(cem, one => one.occurrences[1]!.isCancelled);
 });
 
-test('after an upgrade, a device finds the events and answers that the earlier version has skipped', async () => {
-  const [ada, ben] = await Promise.all([person('Ada'), person('Ben')]);
-  const id = await ada.groups.create('group', 'Crew', [addressOf(ben)]);
-  await until(() => rowOf(ben, id)?.role, 'the group');
-  await ben.people.accept(id);
-  await (await openGroup(ada, id)).send(eventFormat.encode(TRAINING));
-  const { events, view, first } = await eventAt(ada);
-  await events.answer(view, first, 'yes');
-  const isAnswered = (one: EventView) => one.occurrences[0]!.answers.yes.length === 1;
-  await eventAt(ben, isAnswered);
-  await say(await openGroup(ada, id), 'See you');
-  await until(() => rowOf(ben, id)?.unread === 2, 'the text');
-  await idle(ben);
-  await closeTabs(ben);
-  const db = await Database.open(env, databaseOf(ben), () => undefined);
-  const { number } = (await db.get('chat', id))!;
-  await db.withRows(number, async rows => rows.put({ ...(await rows.get(view.id))!, changes: [] }, undefined));
-  await db.write(({ tx }) => tx.objectStore('search').clear());
-  db.close();
-  await editDocuments(ben, 'node', node => ({ ...node, processedWith: undefined }));
+for (const isStored of [false, true])
+  test(`after an upgrade, a device finds an answer that the earlier version has ${isStored ? 'stored as unknown' : 'dropped'}`, async () => {
+    const [ada, ben] = await Promise.all([person('Ada'), person('Ben')]);
+    const id = await ada.groups.create('group', 'Crew', [addressOf(ben)]);
+    await until(() => rowOf(ben, id)?.role, 'the group');
+    await ben.people.accept(id);
+    await (await openGroup(ada, id)).send(eventFormat.encode(TRAINING));
+    const { events, view, first } = await eventAt(ada);
+    await events.answer(view, first, 'yes');
+    const isAnswered = (one: EventView) => one.occurrences[0]!.answers.yes.length === 1;
+    await eventAt(ben, isAnswered);
+    await say(await openGroup(ada, id), 'See you');
+    await until(() => rowOf(ben, id)?.unread === 2, 'the text');
+    await idle(ben);
+    await closeTabs(ben);
+    const db = await Database.open(env, databaseOf(ben), () => undefined);
+    const { number } = (await db.get('chat', id))!;
+    await db.withRows(number, async rows => {
+      const event = (await rows.get(view.id))!;
+      await rows.put({ ...event, changes: [] }, undefined);
+      const { id, author, ts, hlc, content } = event.changes![0]!;
+      if (isStored)
+        await rows.put({ id, author, ts, hlc, type: content.type, text: '', control: '', encrypted: true }, undefined);
+    });
+    await db.write(({ tx }) => tx.objectStore('search').clear());
+    db.close();
+    await editDocuments(ben, 'node', node => ({ ...node, processedWith: undefined }));
 
-  const upgraded = await browser(localNode, databaseOf(ben));
+    const upgraded = await browser(localNode, databaseOf(ben));
 
-  await eventAt(upgraded, isAnswered);
-  await idle(upgraded);
-  assert.equal(rowOf(upgraded, id)!.unread, 2);
-  await closeTabs(upgraded);
-  await eventAt(await browser(localNode, databaseOf(ben)), isAnswered);
-});
+    await eventAt(upgraded, isAnswered);
+    await idle(upgraded);
+    assert.equal(rowOf(upgraded, id)!.unread, 2);
+    await closeTabs(upgraded);
+    await eventAt(await browser(localNode, databaseOf(ben)), isAnswered);
+  });
 
 /** A group of Ada, in which Ben, who is no admin, has planned an event. */
 async function plannedByBen(event = TRAINING) {

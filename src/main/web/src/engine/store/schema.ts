@@ -143,7 +143,7 @@ const STEPS: readonly Step[] = [
     signed.createIndex('slot', 'slot');
     db.createObjectStore('search', { keyPath: ['chat', 'last'] }).createIndex('slot', 'slot');
   },
-  // No store changes. Version 9 drops restores and the publications of events, which are now fetched again.
+  // No store changes. Version 9 ignores restores and the publications of events, which are now fetched again.
   () => undefined,
 ];
 

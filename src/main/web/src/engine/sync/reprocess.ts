@@ -2,15 +2,17 @@
  * Catches up on what an earlier version of the web client has skipped.
  *
  * A browser runs its cached client at least once after its node was upgraded. That client drops the records that it
- * cannot decode, yet adds them to its inventory, so no comparison would ever fetch them again.
+ * cannot decode, or stores those of an unknown type as hidden rows. It adds both to its inventory, so no comparison
+ * would ever fetch them again.
  */
 import type { ChatId } from '../../model';
-import { contentIn, TEXT } from '../protocol/content';
+import { contentIn, messageKind, TEXT } from '../protocol/content';
 import { orderOf } from '../protocol/cursors';
 import { withRecheck } from '../store/chat-state';
 import type { Message } from '../store/documents';
 import { retainInInventory } from '../store/inventory';
 import type { Messages } from '../store/messages/messages';
+import type { Rows } from '../store/rows';
 import { VERSION } from '../store/schema';
 import type { Store } from '../store/store';
 
@@ -35,12 +37,22 @@ async function reprocessMessages({ db, tables }: Store, messages: Messages, id: 
   if (number === undefined) return;
   const processed = new Set<string>();
   for await (const page of db.allPages(number)) {
-    const readable = page.filter(({ closed }) => !closed);
+    const misplaced = page.filter(isMisplaced);
+    if (misplaced.length > 0) await db.withRows(number, rows => deleteRows(rows, misplaced));
+    const readable = page.filter(one => !one.closed && !isMisplaced(one));
     for (const message of readable) processed.add(orderOf(message));
     const extended = readable.filter(hasExtensions).map(message => message.id);
     if (extended.length > 0) await messages.reindex(id, extended);
   }
   await retainInInventory(db, number, processed);
+}
+
+/** Whether a row has a message that this version does not store as a row. */
+const isMisplaced = ({ type, closed }: Message): boolean =>
+  !closed && ['target', 'none'].includes(messageKind(type).stored);
+
+async function deleteRows(rows: Rows, messages: readonly Message[]): Promise<void> {
+  for (const { id } of messages) if (await rows.get(id)) await rows.delete(id);
 }
 
 /** Whether a text has extension items. Only those can gain a meaning in a later version. */
