@@ -16,9 +16,9 @@ at() {
   ip netns exec "$world-$1" env -i PATH="$PATH" HOME="$work" "${@:2}"
 }
 
-# on MACHINE COMMAND: runs a shell command as root in a booted machine. With $wrapper, that program runs it.
+# on MACHINE COMMAND: runs a shell command as root in a booted machine.
 on() {
-  ${wrapper:+"$wrapper"} nsenter --all --target "${init[$1]}" env -i HOME=/root LANG=C.UTF-8 DEBIAN_FRONTEND=teletype \
+  nsenter --all --target "${init[$1]}" env -i HOME=/root LANG=C.UTF-8 DEBIAN_FRONTEND=teletype \
     PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin sh -c "cd /root && $2"
 }
 

@@ -2,7 +2,7 @@
 # What an operator does and sees on the machines of machines.sh. Each new machine gets the file $package.
 
 source src/test/blocks.sh
-steps=0 at_terminal=$PWD/src/test/debian/at-terminal
+steps=0
 
 new_machine() {
   make_machine "$1"
@@ -10,6 +10,8 @@ new_machine() {
   ln "$work/$1/srv/parley.deb" "$work/$1/root/parley_1.deb"
   # Packages ask their questions line by line also under sudo.
   echo 'Defaults env_keep += "DEBIAN_FRONTEND"' >"$work/$1/etc/sudoers.d/teletype"
+  # From Debian 13 on, debconf would insist on a terminal, but the answers come from a pipe.
+  sed -i '/-t STDIN || die/d' "$work/$1/usr/share/perl5/Debconf/FrontEnd/Teletype.pm"
   boot "$1"
   check "$1" '! command -v java'
 }
@@ -32,7 +34,7 @@ step() {
 # enter MACHINE COMMAND [ANSWER…]: a step at the terminal.
 enter() {
   step "$1# $2"
-  printf '%s\n' "${@:3}" | wrapper=$at_terminal on "$1" "$2" 2>&1 | tee "$work/screen" | sed 's/^/  | /'
+  printf '%s\n' "${@:3}" | on "$1" "$2" 2>&1 | tee "$work/screen" | sed 's/^/  | /'
 }
 
 shows() {

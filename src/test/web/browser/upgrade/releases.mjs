@@ -54,7 +54,7 @@ const event = (scope, name) => scope.getByRole('group', { name }).first();
 
 /** Features that the previous release lacks. */
 export const next = {
-  /** Plans an event. The previous web client drops its publication for a newcomer. */
+  /** Plans an event. The previous web client ignores its publication for a newcomer. */
   async planEvent(device) {
     const { page } = device;
     await device.openForm('Event');

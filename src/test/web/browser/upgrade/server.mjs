@@ -61,6 +61,8 @@ export class Server {
       maxBuffer: 2 ** 26,
       timeout: 600_000,
     });
+    // A command may end without reading its input.
+    running.child.stdin.on('error', () => undefined);
     running.child.stdin.end(answers.map(answer => `${answer}\n`).join(''));
     return (await running).stdout;
   }

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { eventually } from '../../wait.mjs';
 import { expect } from '../expect.mjs';
-import { confirm, row, sees, start, write } from '../user.mjs';
+import { confirm, press, row, sees, start, write } from '../user.mjs';
 import { Device } from './device.mjs';
 import { differences, next, previous } from './releases.mjs';
 import { first, linkIn, second } from './server.mjs';
@@ -63,22 +63,22 @@ async function install() {
   await ada.startFromCache();
 }
 
-async function joinCrew(device) {
-  await device.open(link);
-  await start(device.page, device.name);
-  await device.page.locator('.chat-header').getByRole('heading', { name: 'Crew' }).waitFor();
-  await device.startFromCache();
-}
-
 async function join() {
   for (const name of ['Dan', 'Eve']) {
     await second.newKey(name);
     await eventually(() => second.chat(name, `join --node ${second.url} --name ${name} '${link}'`));
   }
   groupId = JSON.parse(await dan('inbox --json | grep Crew')).chat_id;
-  for (const device of [ben, cem]) await joinCrew(device);
+  for (const device of [ben, cem]) {
+    await device.open(link);
+    await start(device.page, device.name);
+    await device.page.locator('.chat-header').getByRole('heading', { name: 'Crew' }).waitFor();
+    await device.startFromCache();
+  }
   await first.run(`mkdir -p /etc/parley-bot; echo 'OPTIONS=--join ${link} --name Monitor' >/etc/parley-bot/alerts.env`);
   await first.run('systemctl enable --now parley-bot@alerts');
+  // In the previous release, an early `show` could create the bot's files as root.
+  await eventually(() => first.run('test -e /var/lib/parley-bot/alerts/bot.json.lock'));
   await eventually(async () => {
     const screen = await first.run('parley bot --key /var/lib/parley-bot/alerts/bot.json show');
     hook = /hook=(\S+) .*Crew/.exec(screen)[1];
@@ -157,6 +157,21 @@ async function rollBack(before) {
   else await hasEverything(ada, 2);
 }
 
+/** Since Eve's removal, the group's link only works for members of the club. */
+async function joinLate(device) {
+  await device.open(linkIn(await first.run('parley network invite')));
+  await start(device.page, device.name);
+  await device.openChat('General');
+  await device.startFromCache();
+  await device.page.goto(device.server.url + new URL(link).hash);
+  await press(device.page, /^Join/);
+  await device.page.locator('.chat-header').getByRole('heading', { name: 'Crew' }).waitFor();
+  await ada.page
+    .locator('.log')
+    .getByText(new RegExp(`${device.name}.* joined`))
+    .waitFor();
+}
+
 async function runMixedVersions() {
   await second.run('systemctl start parley');
   await upgrade(first);
@@ -175,11 +190,7 @@ async function runMixedVersions() {
   await shows(() => first.doctor(), /A peer is outdated/);
 
   await next.planEvent(ada);
-  await joinCrew(fay);
-  await ada.page
-    .locator('.log')
-    .getByText(/Fay.* joined/)
-    .waitFor();
+  await joinLate(fay);
   await says(ada, 'Ada while the versions differ');
   await sees(fay.page, 'Ada while the versions differ');
   await danSays('Dan while the versions differ');
@@ -200,7 +211,6 @@ async function comeBack() {
   for (const device of [ben, cem]) await hasEverything(device, 3);
   await ben.updateByRestart();
   await cem.acceptUpdate();
-  await fay.page.reload();
   await fay.acceptUpdate();
   for (const device of [ben, cem]) await device.openChat('Crew');
   await expect(ben.page.locator('#composer')).toHaveValue('A draft');
