@@ -56,6 +56,8 @@ async function comeBack(link) {
   await page.goto(link);
   await page.getByLabel('Your name').fill('Ada');
   await page.getByLabel('Your name').press('Enter');
+  await page.getByRole('heading', { name: 'Welcome back' }).waitFor();
+  await press(page, 'Done');
   await page.getByText('General').filter({ visible: true }).first().waitFor();
 }
 
