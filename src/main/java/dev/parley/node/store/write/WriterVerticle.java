@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
@@ -205,7 +206,12 @@ public final class WriterVerticle extends VerticleBase {
   }
 
   private void wakeEventFeed() {
-    vertx.eventBus().send(addresses.arrivals(), null, LOCAL);
+    try {
+      vertx.eventBus().send(addresses.arrivals(), null, LOCAL);
+    } catch (RejectedExecutionException e) {
+      // A closing Vert.x stops all verticles at once. The write has succeeded nevertheless.
+      LOG.debug("the event feed has stopped before the writer");
+    }
   }
 
   private Outcomes apply(Submission submission) throws RocksDBException {
