@@ -19,7 +19,7 @@ import { lazy } from '../shared/lazy';
 import { nameOf } from '../shared/person';
 import { t } from '../shared/texts';
 import { hasMouse } from '../shared/viewport';
-import { MentionList, MentionMarks } from '../text/mention-list';
+import { CompletionList, MentionMarks } from '../text/completion-list';
 import { useWriting } from '../text/use-writing';
 import { joined, NOTHING } from '../text/written';
 import { AttachButton } from './attach-button';
@@ -159,7 +159,7 @@ function Form({ chat, onSend }: Props): JSX.Element {
         send();
       }}
     >
-      <MentionList writing={writing} />
+      <CompletionList writing={writing} />
       {answered && <ReplyBar message={answered} />}
       {edited && <EditBar chat={chat} message={edited} />}
       {!edited && files.attached.length + files.waiting.length > 0 && (

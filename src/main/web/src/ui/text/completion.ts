@@ -7,8 +7,8 @@ import { filterPeople } from '../shared/filter-people';
 import { nameOf } from '../shared/person';
 import { ALL } from './plain-text';
 
-export const MENTION_LIST = 'mention-list';
-export const optionId = (index: number): string => `${MENTION_LIST}-${index}`;
+export const COMPLETION_LIST = 'completion-list';
+export const optionId = (index: number): string => `${COMPLETION_LIST}-${index}`;
 
 const MAX_OPTIONS = 5;
 /** The characters that may precede a mention. An `@` inside a word belongs to an e-mail address. */

@@ -2,7 +2,7 @@ import { useRef, useState } from 'preact/hooks';
 import { endsInCodeBlock } from '../../engine/protocol/conversation/markdown';
 import type { Chat, Written } from '../../model';
 import { useParley } from '../shared/context';
-import { type Completion, completionAt, MENTION_LIST, optionId, withTypedAll } from './completion';
+import { type Completion, completionAt, COMPLETION_LIST, optionId, withTypedAll } from './completion';
 import { replaceRange, toggleMarker } from './field-edits';
 import { retyped } from './written';
 import { UI_FEATURES } from '../../registry/ui';
@@ -84,7 +84,7 @@ export function useWriting(chat: Chat, onChange: (written: Written) => void, onT
     ref: field,
     value: written.text,
     'aria-autocomplete': completion && 'list',
-    'aria-controls': completion && MENTION_LIST,
+    'aria-controls': completion && COMPLETION_LIST,
     'aria-activedescendant': completion && optionId(active),
     onInput: (): void => {
       const { value, selectionEnd } = field.current!;

@@ -1,4 +1,4 @@
-/** The composer's autocomplete list and highlights for mentions. */
+/** The composer's autocomplete list, and its highlights for mentions. */
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Written } from '../../model';
@@ -6,17 +6,17 @@ import { PersonFlag } from '../components/flag';
 import { Icon } from '../components/icon';
 import { Name } from '../shared/person';
 import { t } from '../shared/texts';
-import { MENTION_LIST, optionId } from './completion';
+import { COMPLETION_LIST, optionId } from './completion';
 import type { Writing } from './use-writing';
 
-/** The autocomplete list for mentions and commands. The focus stays in the field, so that a phone keeps its keyboard open. */
-export function MentionList({ writing: { completion, active, choose } }: { writing: Writing }): JSX.Element | null {
+/** Lists mentions or commands. The focus stays in the field, so that a phone keeps its keyboard open. */
+export function CompletionList({ writing: { completion, active, choose } }: { writing: Writing }): JSX.Element | null {
   useLayoutEffect(() => void document.getElementById(optionId(active))?.scrollIntoView({ block: 'nearest' }), [active]);
   if (!completion) return null;
   return (
     <ul
-      id={MENTION_LIST}
-      class="mention-list"
+      id={COMPLETION_LIST}
+      class="completion-list"
       role="listbox"
       aria-label={completion.label ?? t('mention.list')}
       onMouseDown={event => event.preventDefault()}
