@@ -11,7 +11,7 @@ import { DatabaseConnection } from './database-connection';
 import type { Change, Chat, Documents, DocumentType, Message, Outgoing } from './documents';
 import { deleteUnsent, markSent } from './files';
 import type { RowCipher, Sealed } from './row-cipher';
-import { documentRow, openMessage, openWaiting, Rows, shredCopies, type Waiting, waitingTag } from './rows';
+import { documentRow, Rows, shredCopies, type Waiting, waitingTag } from './rows';
 import { isTooOld, type Schema, type StoredDocument, upgrade, VERSION, type Write } from './schema';
 import { LOCK, Transactions } from './transactions';
 import type { Lock, Vault } from './vault';
@@ -35,7 +35,8 @@ function found<T extends DocumentType>(cipher: RowCipher, row: StoredDocument): 
   return { number: required(row.number, 'number'), id, value };
 }
 
-const messagesIn = (cipher: RowCipher, rows: readonly Sealed[]): Message[] => rows.map(row => openMessage(cipher, row));
+const messagesIn = (cipher: RowCipher, rows: readonly Sealed[]): Message[] =>
+  rows.map(row => cipher.open<Message>(row));
 
 type Listeners = Pick<OpenDBCallbacks<Schema>, 'blocking' | 'terminated'>;
 
@@ -219,7 +220,7 @@ export class Database {
   waitingChanges(chat: number, target: MessageId): Promise<readonly Change[]> {
     return this.transactions.read(async cipher => {
       const row = await this.db.get('changes', waitingTag(cipher, chat, target));
-      return row ? openWaiting(cipher, row).changes : [];
+      return row ? cipher.open<Waiting>(row).changes : [];
     });
   }
 
@@ -252,16 +253,16 @@ export class Database {
       const rowOf = (id: string) => this.db.getFromIndex('messages', 'tag', cipher.tag('message', id));
       let row = await rowOf(id);
       const waiting = !row && (await this.db.get('changes', waitingTag(cipher, chat, id)));
-      const { storedAs } = waiting ? openWaiting(cipher, waiting) : {};
+      const { storedAs } = waiting ? cipher.open<Waiting>(waiting) : {};
       if (storedAs) row = await rowOf(storedAs);
-      return row?.chat === chat ? openMessage(cipher, row) : undefined;
+      return row?.chat === chat ? cipher.open<Message>(row) : undefined;
     });
   }
 
   anyMessage(id: string): Promise<Message | undefined> {
     return this.transactions.read(async cipher => {
       const row = await this.db.getFromIndex('messages', 'tag', cipher.tag('message', id));
-      return row && openMessage(cipher, row);
+      return row && cipher.open<Message>(row);
     });
   }
 
@@ -349,7 +350,7 @@ async function cleanUpAfter(write: Write, outgoing: Outgoing): Promise<void> {
   if (!isSent) shredCopies(write, chat);
   if (files) {
     const row = signed && (await tx.objectStore('messages').index('tag').get(cipher.tag('message', signed.id)));
-    if (row && !openMessage(cipher, row).erased) await markSent(tx, id);
+    if (row && !cipher.open<Message>(row).erased) await markSent(tx, id);
     else await deleteUnsent(tx, id).then(() => shredCopies(write, chat));
   }
   const withdrawn = isSent ? withdraws : announced ? encryptedFiles(required(files, 'files')).map(({ id }) => id) : [];

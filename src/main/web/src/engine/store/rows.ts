@@ -6,7 +6,7 @@ import { LAST, orderOf } from '../protocol/cursors';
 import { encryptedFiles, storedFileName } from '../protocol/files/item';
 import type { Change, Chat, DocumentType, Message, SignedCopy } from './documents';
 import { deleteNamed } from './files';
-import { OUTBOX_SLOT, type RowCipher, type Sealed } from './row-cipher';
+import { OUTBOX_SLOT, type RowCipher } from './row-cipher';
 import type { StoredChanges, StoredDocument, StoredMessage, StoredSigned, Write, WriteTransaction } from './schema';
 import { blockRow } from './search/blocks';
 import { filterOf, haveSameFilter } from './search/filter';
@@ -25,10 +25,6 @@ export interface Waiting {
 /** Messages that are never shown are sorted after `LAST`, so that no page of a chat has to skip them. */
 export const isNeverShown = ({ type, closed, erased }: Message): boolean =>
   closed ? type !== TEXT : erased?.hasDisappeared === true;
-
-export const openMessage = (cipher: RowCipher, row: Sealed): Message => cipher.open<Message>(row);
-
-export const openWaiting = (cipher: RowCipher, row: Sealed): Waiting => cipher.open<Waiting>(row);
 
 function messageRow(cipher: RowCipher, chat: number, message: Message, due: Time | undefined): StoredMessage {
   return {
@@ -135,7 +131,7 @@ export class Rows {
     const stored = await this.messages.index('tag').get(this.cipher.tag('message', id));
     if (stored?.chat !== this.number) return undefined;
     this.places.set(id, stored.order);
-    return openMessage(this.cipher, stored);
+    return this.cipher.open<Message>(stored);
   }
 
   async hasUndecrypted(): Promise<boolean> {
@@ -146,7 +142,7 @@ export class Rows {
   async newest(fits: (message: Message) => boolean): Promise<Message | undefined> {
     let cursor = await this.messages.openCursor(IDBKeyRange.bound([this.number, ''], [this.number, LAST]), 'prev');
     for (let read = 0; cursor && read < LOOK_BACK; read++, cursor = await cursor.continue()) {
-      const message = openMessage(this.cipher, cursor.value);
+      const message = this.cipher.open<Message>(cursor.value);
       if (fits(message)) return message;
     }
     return undefined;
@@ -155,7 +151,7 @@ export class Rows {
   /** Up to `limit` messages after a sort position. */
   async after(order: string, limit: number): Promise<Message[]> {
     const rows = await this.messages.getAll(IDBKeyRange.bound([this.number, order], [this.number, LAST], true), limit);
-    return rows.map(row => openMessage(this.cipher, row));
+    return rows.map(row => this.cipher.open<Message>(row));
   }
 
   /**
@@ -210,12 +206,12 @@ export class Rows {
 
   async waiting(target: MessageId): Promise<Waiting> {
     const stored = await this.tx.objectStore('changes').get(waitingTag(this.cipher, this.number, target));
-    return stored ? openWaiting(this.cipher, stored) : { target, changes: [] };
+    return stored ? this.cipher.open<Waiting>(stored) : { target, changes: [] };
   }
 
   async allWaiting(): Promise<Waiting[]> {
     const all = await this.tx.objectStore('changes').index('chat').getAll(this.number);
-    return all.map(row => openWaiting(this.cipher, row));
+    return all.map(row => this.cipher.open<Waiting>(row));
   }
 
   async putWaiting(waiting: Waiting, due?: Time): Promise<void> {

@@ -2,7 +2,6 @@
 import { LAST } from '../../protocol/cursors';
 import type { Database } from '../database';
 import type { Message } from '../documents';
-import { openMessage } from '../rows';
 import { eachFilter, orderAt } from './blocks';
 import { hasAll, hashesOf } from './filter';
 
@@ -39,6 +38,6 @@ export function messagesAt(db: Database, chat: number, orders: readonly string[]
   return db.read(async (raw, cipher) => {
     const { store } = raw.transaction('messages');
     const rows = await Promise.all(orders.map(order => store.get([chat, order])));
-    return rows.flatMap(row => (row ? openMessage(cipher, row) : []));
+    return rows.flatMap(row => (row ? cipher.open<Message>(row) : []));
   });
 }
