@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.ServerSocket;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -25,7 +25,10 @@ public final class FreePort {
 
   public static int next() {
     while (NEXT.get() < FIRST_EPHEMERAL) {
-      try (ServerSocket socket = new ServerSocket(NEXT.getAndIncrement())) {
+      // It does not listen, since a starting child process would then keep the port in use.
+      try (Socket socket = new Socket()) {
+        socket.setReuseAddress(true);
+        socket.bind(new InetSocketAddress(NEXT.getAndIncrement()));
         return socket.getLocalPort();
       } catch (IOException e) {
         // Another program uses it.
@@ -36,7 +39,8 @@ public final class FreePort {
 
   /**
    * Waits until a local port refuses connections. Java closes a listener only at the next select of
-   * its event loop, and accepts until then.
+   * its event loop, and accepts until then. Also, a child process that another test is starting
+   * holds a copy of each socket for a moment.
    */
   public static void awaitRefusal(int port) {
     await()

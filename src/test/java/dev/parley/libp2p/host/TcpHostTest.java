@@ -126,6 +126,7 @@ class TcpHostTest {
     Multiaddr address = bob.addresses().get(0);
     said(ann, address);
     onLoop(bob, bob::close);
+    FreePort.awaitRefusal(address.port());
 
     host(address.toString(), KeyType.ED25519);
 
