@@ -10,7 +10,6 @@ import io.vertx.core.spi.tracing.TagExtractor;
 import io.vertx.core.spi.tracing.VertxTracer;
 import io.vertx.core.tracing.TracingPolicy;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RequestSpan {
 
-  private static final TagExtractor<Map<String, String>> TAGS = new MapTags();
+  private static final TagExtractor<List<Tag>> TAGS = new ListedTags();
 
   private final ContextInternal context;
   private final VertxTracer<Object, ?> tracer;
@@ -58,7 +57,9 @@ public final class RequestSpan {
             context,
             SpanKind.RPC,
             isMounted ? TracingPolicy.PROPAGATE : TracingPolicy.ALWAYS,
-            route == null ? Map.of() : Map.of("http.request.method", method, "http.route", route),
+            route == null
+                ? List.of()
+                : List.of(new Tag("http.request.method", method), new Tag("http.route", route)),
             route == null ? "HTTP" : method + " " + route,
             isMounted ? List.of() : request.headers(),
             TAGS);
@@ -74,32 +75,34 @@ public final class RequestSpan {
 
   /** Ends the span of a request that got a response. */
   public void end(int status) {
-    end(Map.of("http.response.status_code", Integer.toString(status)));
+    end(List.of(new Tag("http.response.status_code", Integer.toString(status))));
   }
 
   /** Ends the span of a request that got no response. */
   public void abandon() {
-    end(Map.of());
+    end(List.of());
   }
 
-  private void end(Map<String, String> tags) {
+  private void end(List<Tag> tags) {
     tracer.sendResponse(context, tags, span, null, TAGS);
   }
 
-  private static final class MapTags implements TagExtractor<Map<String, String>> {
+  private record Tag(String name, String value) {}
+
+  private static final class ListedTags implements TagExtractor<List<Tag>> {
     @Override
-    public int len(Map<String, String> tags) {
+    public int len(List<Tag> tags) {
       return tags.size();
     }
 
     @Override
-    public String name(Map<String, String> tags, int index) {
-      return List.copyOf(tags.keySet()).get(index);
+    public String name(List<Tag> tags, int index) {
+      return tags.get(index).name;
     }
 
     @Override
-    public String value(Map<String, String> tags, int index) {
-      return List.copyOf(tags.values()).get(index);
+    public String value(List<Tag> tags, int index) {
+      return tags.get(index).value;
     }
   }
 }
