@@ -6,6 +6,7 @@ import dev.parley.base.Backoff;
 import dev.parley.base.failure.FailureText;
 import dev.parley.cli.shell.Printable;
 import dev.parley.client.ClosedException;
+import dev.parley.libp2p.peers.Reach;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -17,7 +18,6 @@ import io.vertx.core.http.RequestOptions;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.SocketAddress;
-import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -176,14 +176,12 @@ final class OutgoingWebhook {
     }
   }
 
-  /** Whether an address is loopback, or in a range of RFC 1918, 6598 or 4193. */
-  static boolean isPrivate(InetAddress address) {
-    byte[] bytes = address.getAddress();
-    boolean isSharedOrUniqueLocal =
-        address instanceof Inet4Address
-            ? bytes[0] == 100 && (bytes[1] & 0xc0) == 0x40
-            : (bytes[0] & 0xfe) == 0xfc;
-    return address.isLoopbackAddress() || address.isSiteLocalAddress() || isSharedOrUniqueLocal;
+  /** Excludes link-local addresses, at which clouds serve a machine's credentials. */
+  private static boolean isPrivate(InetAddress address) {
+    return switch (Reach.of(address)) {
+      case SAME_MACHINE, SAME_NETWORK -> !address.isLinkLocalAddress();
+      case NOWHERE, ANYWHERE -> false;
+    };
   }
 
   /** Delivers updates until the thread is interrupted. */

@@ -68,7 +68,7 @@ public enum Reach {
         || address.isWebSocket() && address.value(AddressProtocol.HTTP_PATH) == null;
   }
 
-  static Reach of(InetAddress ip) {
+  public static Reach of(InetAddress ip) {
     if (ip.isAnyLocalAddress() || ip.isMulticastAddress()) {
       return NOWHERE;
     }

@@ -1,5 +1,6 @@
 package dev.parley.node.certificates;
 
+import dev.parley.libp2p.peers.Reach;
 import dev.parley.node.bus.Warning.Code;
 import dev.parley.node.http.tls.HttpsOptions;
 import io.netty.util.NetUtil;
@@ -131,19 +132,7 @@ final class Diagnosis {
    */
   private boolean hasPublicAddressLike(InetAddress used) {
     return ownAddresses.stream()
-        .anyMatch(own -> own.getClass() == used.getClass() && isPublic(own));
-  }
-
-  private static boolean isPublic(InetAddress address) {
-    byte[] bytes = address.getAddress();
-    if (address instanceof Inet6Address) {
-      return (bytes[0] & 0xe0) == 0x20;
-    }
-    boolean isCarrierNat = bytes[0] == 100 && (bytes[1] & 0xc0) == 64;
-    return !(isCarrierNat
-        || address.isLoopbackAddress()
-        || address.isLinkLocalAddress()
-        || address.isSiteLocalAddress());
+        .anyMatch(own -> own.getClass() == used.getClass() && Reach.of(own) == Reach.ANYWHERE);
   }
 
   CertificateFailure refused(@Nullable String detail) {
