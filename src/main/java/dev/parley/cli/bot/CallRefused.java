@@ -36,16 +36,22 @@ final class CallRefused extends RuntimeException {
       return new CallRefused(503, "the gateway is stopping");
     } else if (failure instanceof MalformedException || failure instanceof FileException) {
       return badRequest(String.valueOf(failure.getMessage()));
-    } else if (failure instanceof RefusedException refused
-        && refused.reason() != RefusedException.Reason.NODE_SYNCING) {
-      return badRequest(String.valueOf(failure.getMessage()));
-    } else if (failure instanceof RefusedException
-        || failure instanceof StorageException
-        || Retries.isTemporary(failure)) {
+    } else if (failure instanceof RefusedException refused) {
+      return new CallRefused(statusOf(refused.reason()), failure.getMessage());
+    } else if (failure instanceof StorageException || Retries.isTemporary(failure)) {
       return new CallRefused(503, failure.getMessage());
     } else if (failure instanceof ApiException || failure instanceof NoEncryptionException) {
       return new CallRefused(403, failure.getMessage());
     }
     return null;
+  }
+
+  private static int statusOf(RefusedException.Reason reason) {
+    return switch (reason) {
+      // Telegram's bots take a 403 as the sign to stop writing to a chat.
+      case NOT_A_MEMBER -> 403;
+      case NODE_SYNCING -> 503;
+      default -> 400;
+    };
   }
 }

@@ -113,6 +113,23 @@ class GatewayIT {
   }
 
   @Test
+  void a_message_to_a_replaced_account_is_forbidden_as_one_to_a_deactivated_user()
+      throws IOException {
+    RunningBot bot = readyBot("Echo");
+    Address mara = club.person("Mara", Role.MEMBER).address();
+    bot.call("sendMessage", "chat_id", mara.toString(), "text", "before");
+
+    await(ada.network().replace(mara));
+
+    JsonObject refusal =
+        await()
+            .until(
+                () -> bot.attempt("sendMessage", "chat_id", mara.toString(), "text", "after"),
+                response -> !response.getBoolean("ok"));
+    assertThat(refusal.getInteger("error_code")).as(refusal.encode()).isEqualTo(403);
+  }
+
+  @Test
   void a_bot_that_has_lost_its_key_returns_by_a_replacement_link() throws IOException {
     RunningBot lost = readyBot("Echo");
     lost.call("sendMessage", "chat_id", lost.chatId("Alerts"), "text", "before");
