@@ -48,6 +48,7 @@ function boatBot({ API, TOKEN }) {
   program.command('once', context => context.reply('Just once', { reply_markup: times.clone().oneTime() }));
   program.hears('*Evening*', context => context.reply('See you then', { reply_markup: { remove_keyboard: true } }));
   program.callbackQuery('silent', context => silentPresses.push(context.update.update_id));
+  program.callbackQuery('done', context => context.deleteMessage());
   program.callbackQuery('twice', async context => {
     await context.answerCallbackQuery({ text: 'It is taken', show_alert: true });
     await ada.getByText('It is taken').waitFor();
@@ -95,6 +96,26 @@ test('each tap is a press, the bot edits its keyboard, and a link shows its host
   );
 });
 
+test('a button ignores a tap that was meant for the one that it has just replaced', async () => {
+  const keyboard = label => ({ reply_markup: new InlineKeyboard().text(label, 'silent').text('Done', 'done') });
+  const { message_id: id } = await bot.api.sendMessage(chat, 'Swap', keyboard('Keep it'));
+  await button('Keep it').tap({ trial: true });
+  await button('Keep it').evaluate(one => {
+    const tap = new MutationObserver(() => {
+      tap.disconnect();
+      one.click();
+    });
+    tap.observe(one, { characterData: true, subtree: true });
+  });
+
+  await bot.api.editMessageReplyMarkup(chat, id, keyboard('Drop it'));
+  await button(/^Drop it/).tap({ trial: true });
+  await button('Done').tap();
+
+  await expect(button('Done')).toHaveCount(0);
+  assert.deepEqual(silentPresses, []);
+});
+
 test('the buttons work by keyboard, and an answer is shown under the bot’s name', async () => {
   await row(ada, 'Book a seat').focus();
   await ada.keyboard.press('Tab');
@@ -103,6 +124,7 @@ test('the buttons work by keyboard, and an answer is shown under the bot’s nam
   await ada.keyboard.press('Enter');
   await button('Who am I?').waitFor();
   await ada.keyboard.press('Shift+Tab');
+  await button('Who am I?').tap({ trial: true });
   await ada.keyboard.press('Space');
 
   await expect(ada.locator('.bot-panel')).toHaveText(/^Bot\s*bot\s+Only you can see this\s*You are Ada$/);
@@ -162,6 +184,10 @@ test('the page says that a bot is silent, and does not queue a press while it is
   await ada.getByRole('img', { name: 'Waiting for the bot' }).waitFor();
   await ada.getByText('has not answered.').waitFor();
   assert.equal(silentPresses.length, 1);
+
+  await bot.api.sendMessage(chat, 'Sorry, I was busy');
+  await sees(ada, 'Sorry, I was busy');
+  await expect(ada.getByText('has not answered.')).toHaveCount(0);
 });
 
 test('the page does not call a press unsent if only the node’s response was lost', async () => {

@@ -8,7 +8,7 @@ import { currentOf } from '../changes/current';
 import { canReact, whyReadOnly } from '../chat/read-only';
 import { IconButton } from '../components/button';
 import { ErrorMessage, useAction } from '../shared/action';
-import { useClickGuard } from '../shared/click-guard';
+import { useIsSettled } from '../shared/click-guard';
 import { useParley } from '../shared/context';
 import { Name, nameOf } from '../shared/person';
 import { t } from '../shared/texts';
@@ -42,7 +42,7 @@ export function BotBar({ chat, onSend }: Props): JSX.Element {
 }
 
 function PressNotice({ chat }: { chat: Chat }): JSX.Element {
-  const shown = notice.value?.chat === chat.id ? notice.value : undefined;
+  const shown = notice.value?.chat === chat.id && !notice.value.isOutdated?.(chat) ? notice.value : undefined;
   return (
     <div role="status">
       {shown && (
@@ -93,7 +93,7 @@ function ReplyKeyboard({ chat, onSend, message, bot, keyboard }: KeyboardProps):
     chat.messages.value.some(({ own, time, content }) => own && time > message.time && content.type === 'text');
   const [chosen, setChosen] = useState<boolean>();
   const isOpen = chosen ?? !isUsed;
-  const clickable = useClickGuard();
+  const clickable = useIsSettled(message.id);
   const { problem, run } = useAction();
   const send = async (text: string): Promise<void> => {
     if (!(await run(() => chat.send({ text })))) return;

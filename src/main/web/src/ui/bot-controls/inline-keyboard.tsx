@@ -4,6 +4,7 @@ import { type Button, parseKeyboard } from '../../engine/features/bot-controls/c
 import type { BodyProps } from '../chat/feature';
 import { canReact } from '../chat/read-only';
 import { Icon } from '../components/icon';
+import { useIsSettled } from '../shared/click-guard';
 import { nameOf } from '../shared/person';
 import { t } from '../shared/texts';
 import { press, waiting } from './presses';
@@ -29,6 +30,8 @@ export function InlineKeyboard(props: BodyProps): JSX.Element | null {
 function InlineButton({ context, message, isTabbable, button }: BodyProps & { button: Button }): JSX.Element {
   const { label, data = '', url } = button;
   const tabIndex = isTabbable ? 0 : -1;
+  // Another member's press can make the bot replace a button under the user's finger.
+  const isSettled = useIsSettled(label);
   if (url) {
     return (
       <a href={url.href} title={url.href} target="_blank" rel="noopener noreferrer" tabIndex={tabIndex}>
@@ -46,9 +49,11 @@ function InlineButton({ context, message, isTabbable, button }: BodyProps & { bu
       type="button"
       tabIndex={tabIndex}
       disabled={!isBotHere || !canReact(context, message)}
+      // Unlike `disabled`, this keeps the focus.
+      aria-disabled={!isSettled}
       aria-label={label ? undefined : t('bot.blank')}
       aria-busy={isWaiting}
-      onClick={() => void press(context, message, data)}
+      onClick={() => isSettled && void press(context, message, data)}
     >
       <bdi>{label}</bdi>
       {isWaiting && <Icon name="clock" inline label={t('bot.waiting')} />}

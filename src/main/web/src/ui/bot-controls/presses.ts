@@ -1,6 +1,6 @@
 /** The state of the user's presses: which buttons wait, and what the bot has answered. */
 import { signal } from '@preact/signals';
-import type { ChatId, Message, MessageId, Person } from '../../model';
+import type { Chat, ChatId, Message, MessageId, Person, Time } from '../../model';
 import { currentOf } from '../changes/current';
 import type { FeatureContext } from '../chat/feature';
 import { describeProblem } from '../shared/descriptions';
@@ -23,6 +23,8 @@ export interface Notice {
   readonly bot?: Person;
   /** Whether the answer stays until the user closes it. */
   readonly isAlert?: boolean;
+  /** Hides the notice. Reactive. */
+  readonly isOutdated?: (chat: Chat) => boolean;
 }
 
 export const waiting = signal<readonly Press[]>([]);
@@ -40,19 +42,29 @@ function showAnswer(answer: Notice): void {
   if (!answer.isAlert) setTimeout(() => dismiss(answer), ANSWER_SHOWN_MS);
 }
 
+/** Many bots never answer a press. They only edit or delete its message, or write another one. */
+function hasReacted(chat: Chat, pressed: Message, since: Time): boolean {
+  const current = currentOf(chat, pressed);
+  if (!current || current.edited !== pressed.edited) return true;
+  return chat.messages.value.some(({ author, time }) => author.address === pressed.author.address && time > since);
+}
+
 export async function press({ parley, chat }: FeatureContext, message: Message, data: string): Promise<void> {
   const bot = message.author;
   const pending = { message: message.id, data };
-  const silence = { chat: chat.id, text: t('bot.noAnswer', { name: nameOf(bot) }) };
+  const since = chat.conversation.peek().last?.time ?? message.time;
+  const silence: Notice = {
+    chat: chat.id,
+    text: t('bot.noAnswer', { name: nameOf(bot) }),
+    isOutdated: open => hasReacted(open, message, since),
+  };
   const stopWaiting = (): void => {
     clearTimeout(timer);
     waiting.value = waiting.peek().filter(one => one !== pending);
   };
   const timer = setTimeout(() => {
     stopWaiting();
-    // Many bots only edit or delete their message, and never answer.
-    const current = currentOf(chat, message);
-    if (current && current.edited === message.edited) notice.value = silence;
+    if (!hasReacted(chat, message, since)) notice.value = silence;
   }, TIMEOUT_MS);
   const wasOnline = navigator.onLine;
   dismiss();

@@ -3,24 +3,28 @@ import { useEffect, useState } from 'preact/hooks';
 const CLICK_GUARD_MS = 500;
 
 /**
+ * False for half a second after the component appeared or `shown` changed. A click in that time was meant for what was
+ * there before.
+ */
+export function useIsSettled(shown: string | number): boolean {
+  const [settled, setSettled] = useState<string | number>();
+  useEffect(() => {
+    const timer = setTimeout(() => setSettled(shown), CLICK_GUARD_MS);
+    return () => clearTimeout(timer);
+  }, [shown]);
+  return settled === shown;
+}
+
+/**
  * Clickjacking protection: false for half a second after the component appeared or the window got the focus. A click
  * meant for another page must not reveal or delete a key.
  */
 export function useClickGuard(): boolean {
-  const [clickable, setClickable] = useState(false);
+  const [focusCount, setFocusCount] = useState(0);
   useEffect(() => {
-    let timer = 0;
-    const wait = (): void => {
-      setClickable(false);
-      clearTimeout(timer);
-      timer = window.setTimeout(() => setClickable(true), CLICK_GUARD_MS);
-    };
-    wait();
-    addEventListener('focus', wait);
-    return () => {
-      clearTimeout(timer);
-      removeEventListener('focus', wait);
-    };
+    const count = (): void => setFocusCount(before => before + 1);
+    addEventListener('focus', count);
+    return () => removeEventListener('focus', count);
   }, []);
-  return clickable;
+  return useIsSettled(focusCount);
 }
