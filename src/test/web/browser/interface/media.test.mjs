@@ -45,6 +45,21 @@ test('a voice message plays after a tap, is sought and sped up, and stops for an
   });
 });
 
+test('a sound plays although the browser fails to open it at first', async () => {
+  await visit('', {}, async page => {
+    await chat('Ada')(page);
+    const row = await receiveBytes(page, VOICE, tone(30));
+    await row.locator('audio').evaluate(audio => {
+      const fail = () => audio.src && audio.dispatchEvent(new Event('error'));
+      audio.addEventListener('loadstart', fail, { once: true });
+    });
+
+    await button(row, 'Play voice message').click();
+
+    await hasPlayed(row);
+  });
+});
+
 test('attack: a file that is not what it says reaches no decoder, and can be saved', async () => {
   await visit('', {}, async page => {
     await chat('Ada')(page);

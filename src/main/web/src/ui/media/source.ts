@@ -17,10 +17,15 @@ export interface Source {
 /** Opens a media source, whose URL is valid until `signal` aborts. */
 export type Opener = (signal: AbortSignal) => Promise<Source | Failure>;
 
+/** WebKitGTK fails to open about one in ten large blobs while the machine is busy. */
+const BLOB_RETRIES = 4;
+
 export function blobSource(blob: Blob, signal: AbortSignal): Source {
   const url = URL.createObjectURL(blob);
   signal.addEventListener('abort', () => URL.revokeObjectURL(url));
-  return { url, recover: async () => 'unplayable' };
+  let retries = BLOB_RETRIES;
+  const source: Source = { url, recover: async () => (retries-- > 0 ? source : 'unplayable') };
+  return source;
 }
 
 /** The size limit for playing a stored file from a blob, which covers the longest voice message. */
