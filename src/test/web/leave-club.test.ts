@@ -5,7 +5,7 @@ import { MINUTE } from 'engine/base/time';
 import { eventFormat, withText } from 'engine/features/events/format';
 import type { Chat, ChatId, Parley } from 'model';
 import { ada, admin, gone, inGeneral, member, messageIn, node } from './club';
-import { addressOf, closeAll, connected, dialog, environmentOf, openGroup, restored, say } from './people';
+import { addressOf, closeAll, connected, dialog, environmentOf, openGroup, restored, rowOf, say } from './people';
 import { eventually, idle, until } from './wait.mjs';
 
 after(closeAll);
@@ -44,6 +44,19 @@ async function newDeviceOf(one: Parley): Promise<Parley> {
   await connected(device);
   return device;
 }
+
+test('the chat list names a leaver to somebody who joins the group later', async () => {
+  const coach = await member('Last coach');
+  const id = await teamOf(coach, 'listed');
+  await say(await openGroup(coach, id), 'Goodbye');
+  await coach.colleagues.leave({ deletesData: false });
+  const newcomer = await member('Newcomer');
+  await idle(newcomer);
+
+  await newcomer.listed.join(id);
+
+  await eventually(() => assert.equal(rowOf(newcomer, id)?.last?.author.name, 'Last coach'));
+});
 
 for (const kind of ['closed', 'listed']) {
   test(`a ${kind} group keeps a leaver’s texts, events, changes, deletes and name, but does not list her`, async () => {

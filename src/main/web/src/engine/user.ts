@@ -229,6 +229,7 @@ export class User extends Replica {
       watchTransfers(this, end),
       watchGroups(session, status, chats, contacts.groups),
       watchPeople(session, status, people, () => [...contacts.coMembers.value, ...this.waiting.value]),
+      watchPeople(session, status, people, () => list.unknownAuthors()),
       watchDueGroups(this),
       watchHousekeeping(this),
       ...BACKGROUND_JOBS.map(start => start(this, end)),

@@ -52,6 +52,12 @@ export class ChatList {
     return this.session.store.tables;
   }
 
+  /** Returns the authors of groups' previews whom this device does not know, such as former members. Reactive. */
+  unknownAuthors(): Address[] {
+    const { chat, person } = this.tables;
+    return chat.all().flatMap(({ peer, last }) => (last && !peer && !person.at(last.author).peek() ? last.author : []));
+  }
+
   /** Fetches the chat list whenever it is stale. Returns a stop function. */
   start(board: StatusBoard): () => void {
     const { env } = this.session;
