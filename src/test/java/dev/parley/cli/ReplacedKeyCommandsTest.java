@@ -102,6 +102,16 @@ class ReplacedKeyCommandsTest {
   }
 
   @Test
+  void a_name_means_the_latest_key_of_a_person_who_loses_two() {
+    String ada = person("ada", Role.ADMIN);
+    run("dora", "chat send " + ada + " before");
+    String next = joinWithNewKey("next", run("ada", "network replace --yes dora"));
+    run("next", "chat name dora");
+
+    assertThat(run("ada", "network replace --yes dora").err()).contains(next).doesNotContain(dora);
+  }
+
+  @Test
   void an_admin_removes_a_thief_with_the_people_whom_the_thief_has_invited() throws IOException {
     person("ada", Role.ADMIN);
     run("ada", "network add --admin " + dora);

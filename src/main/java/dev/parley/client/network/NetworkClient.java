@@ -159,13 +159,23 @@ public final class NetworkClient {
     return names;
   }
 
-  /** Returns the names of the former members who use the most storage at the node. Admins only. */
+  /**
+   * Returns the names of the former members who use the most storage at the node, without the keys
+   * that have a successor. Admins only.
+   */
   public Future<Map<Address, String>> formerNames() {
     return procedures.call(
         () -> {
           String path = "/network/storage?limit=10000&standing=former";
           StorageUsage usage = await(client.requests().get(path, NetworkResponses::storage));
-          return namesOf(usage.authors().stream().map(StorageUsage.Author::address).toList());
+          KeyChanges changes =
+              KeyChanges.of(
+                  Removal.orNoneIfFlooded(() -> lists.rosterOps(lists.requireNetwork().id())));
+          return namesOf(
+              usage.authors().stream()
+                  .map(StorageUsage.Author::address)
+                  .filter(key -> changes.nextKey(key).isEmpty())
+                  .toList());
         });
   }
 

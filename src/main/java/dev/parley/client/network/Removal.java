@@ -380,7 +380,7 @@ final class Removal {
     return orNoneIfFlooded(() -> lists.links(network.id(), wanted));
   }
 
-  private static <T> List<T> orNoneIfFlooded(Supplier<List<T>> read) {
+  static <T> List<T> orNoneIfFlooded(Supplier<List<T>> read) {
     return unlessFlooded(read).orElse(List.of());
   }
 
