@@ -252,7 +252,8 @@ final class TelegramJson {
   private static JsonObject withContent(
       JsonObject json, String words, @Nullable Attachment file, int index) {
     if (!words.isEmpty()) {
-      json.put(file == null ? "text" : "caption", words);
+      // As Telegram does, since a phone's keyboard often ends a word with a space.
+      json.put(file == null ? "text" : "caption", words.stripTrailing());
     }
     List<JsonObject> commands =
         COMMAND

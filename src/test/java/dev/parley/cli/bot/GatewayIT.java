@@ -164,8 +164,9 @@ class GatewayIT {
     RunningBot bot = readyBot("Echo");
     long chat = bot.chatId("Alerts");
 
-    Hash question = write(Outgoing.of("/start@Echo now"));
+    Hash question = write(Outgoing.of("/start@Echo now "));
     JsonObject heard = bot.nextUpdate().getJsonObject("message");
+    assertThat(heard.getString("text")).isEqualTo("/start@Echo now");
     assertThat(heard.getJsonObject("chat"))
         .isEqualTo(JsonObject.of("id", chat, "type", "group", "title", "Alerts"));
     assertThat(heard.getJsonObject("from").getString("first_name")).isEqualTo("Ada");
