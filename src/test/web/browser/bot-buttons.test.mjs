@@ -6,7 +6,7 @@ import { createServer } from 'node:http';
 import { after, test } from 'node:test';
 import { Menu } from '@grammyjs/menu';
 import { Bot, InlineKeyboard, InputFile, Keyboard, webhookCallback } from 'grammy';
-import { PHONE } from './browser.mjs';
+import { DESKTOP, PHONE } from './browser.mjs';
 import { expect } from './expect.mjs';
 import { addBot, firstAdmin } from './gateway.mjs';
 import { choose, press, row, sees, write } from './user.mjs';
@@ -43,6 +43,7 @@ function boatBot({ API, TOKEN }) {
   const times = new Keyboard().text('Morning').text('*Evening*').row();
   const program = new Bot(TOKEN, { client: { apiRoot: API } });
   program.use(boats);
+  program.hears('/start', context => context.reply('Welcome'));
   program.command('book', context => context.reply('Book a seat', { reply_markup: boats }));
   program.command('when', context => context.reply('When?', { reply_markup: times }));
   program.command('once', context => context.reply('Just once', { reply_markup: times.clone().oneTime() }));
@@ -59,6 +60,18 @@ function boatBot({ API, TOKEN }) {
 
 const button = name => ada.getByRole('button', { name, exact: true });
 const composer = () => ada.getByRole('textbox', { name: 'Message', exact: true });
+
+/** Taps a button as soon as anything in its keyboard has a new label. */
+const tapWhenChanged = locator =>
+  locator.evaluate(one => {
+    const observer = new MutationObserver(() => {
+      observer.disconnect();
+      one.click();
+      window.hasTapped = true;
+    });
+    window.hasTapped = false;
+    observer.observe(one.closest('.bot-keyboard'), { characterData: true, subtree: true });
+  });
 
 test('a slash lists the commands, and Enter sends a complete one', async () => {
   ada = await firstAdmin({ hasTouch: true });
@@ -85,9 +98,10 @@ test('a slash lists the commands, and Enter sends a complete one', async () => {
   await sees(ada, 'Book a seat');
 });
 
-test('each tap is a press, the bot edits its keyboard, and a link shows its host', async () => {
+test('each tap is a press, however quick, the bot edits its keyboard, and a link shows its host', async () => {
+  await button('Seats: 0').tap({ trial: true });
+  await tapWhenChanged(button('Seats: 0'));
   await button('Seats: 0').tap();
-  await button('Seats: 1').tap();
 
   await button('Seats: 2').waitFor();
   await expect(ada.getByRole('link', { name: 'Rules club.example' })).toHaveAttribute(
@@ -96,25 +110,28 @@ test('each tap is a press, the bot edits its keyboard, and a link shows its host
   );
 });
 
-test('a button ignores a tap that was meant for the one that it has just replaced', async () => {
-  const keyboard = label => ({ reply_markup: new InlineKeyboard().text(label, 'silent').text('Done', 'done') });
-  const { message_id: id } = await bot.api.sendMessage(chat, 'Swap', keyboard('Keep it'));
-  await button('Keep it').tap({ trial: true });
-  await button('Keep it').evaluate(one => {
-    const tap = new MutationObserver(() => {
-      tap.disconnect();
-      one.click();
+for (const [change, rows] of [
+  ['replaced', ['Drop it', 'Info', 'Done']],
+  ['moved', ['Keep it', 'Done']],
+]) {
+  test(`a button ignores a tap in the moment after it was ${change}`, async () => {
+    const keyboard = labels => ({
+      reply_markup: InlineKeyboard.from(
+        labels.map(label => [InlineKeyboard.text(label, label === 'Done' ? 'done' : 'silent')]),
+      ),
     });
-    tap.observe(one, { characterData: true, subtree: true });
+    const { message_id: id } = await bot.api.sendMessage(chat, 'Swap', keyboard(['Keep it', 'Info', 'Done']));
+    await button('Keep it').tap({ trial: true });
+    await tapWhenChanged(button('Keep it'));
+
+    await bot.api.editMessageReplyMarkup(chat, id, keyboard(rows));
+    await ada.waitForFunction(() => window.hasTapped);
+    await button('Done').tap();
+
+    await expect(button('Done')).toHaveCount(0);
+    assert.deepEqual(silentPresses, []);
   });
-
-  await bot.api.editMessageReplyMarkup(chat, id, keyboard('Drop it'));
-  await button(/^Drop it/).tap({ trial: true });
-  await button('Done').tap();
-
-  await expect(button('Done')).toHaveCount(0);
-  assert.deepEqual(silentPresses, []);
-});
+}
 
 test('the buttons work by keyboard, and an answer is shown under the bot’s name', async () => {
   await row(ada, 'Book a seat').focus();
@@ -130,13 +147,16 @@ test('the buttons work by keyboard, and an answer is shown under the bot’s nam
   await expect(ada.locator('.bot-panel')).toHaveText(/^Bot\s*bot\s+Only you can see this\s*You are Ada$/);
 });
 
-test('a later answer does not replace an open alert', async () => {
+test('an answer moves no button, and a later one does not replace an open alert', async () => {
   const { message_id: id } = await bot.api.sendMessage(chat, 'Twice', {
     reply_markup: new InlineKeyboard().text('Take it', 'twice'),
   });
+  await button('Take it').tap({ trial: true });
+  const before = await button('Take it').boundingBox();
   await button('Take it').tap();
 
   await expect(ada.locator('.bot-answer')).toHaveText(/^It is taken\s+Try another$/);
+  await expect.poll(() => button('Take it').boundingBox()).toStrictEqual(before);
   await bot.api.deleteMessage(chat, id);
 });
 
@@ -220,4 +240,29 @@ test('a one-time keyboard collapses after a reply, and opens again', async () =>
   await expect(button('Morning')).toHaveCount(0);
   await button(/^Replies that/).tap();
   await button('Morning').waitFor();
+});
+
+test('another bot neither removes a reply keyboard, nor hides it for longer than its own lasts', async () => {
+  await ada.setViewportSize(DESKTOP);
+  const { API, TOKEN, CHAT } = await addBot(ada, 'Weather');
+  const { api } = new Bot(TOKEN, { client: { apiRoot: API } });
+  await api.sendMessage(CHAT, 'Forecast?', { reply_markup: new Keyboard().text('Wind') });
+  await button('Wind').waitFor();
+
+  await api.sendMessage(CHAT, 'Calm', { reply_markup: { remove_keyboard: true } });
+
+  await expect(button('Wind')).toHaveCount(0);
+  await button(/^Replies that .?Bot/).waitFor();
+});
+
+test('a new dialog with a bot offers to start it', async () => {
+  await ada.locator('.message > .flag').nth(-2).click();
+  await ada
+    .getByRole('dialog')
+    .getByRole('button', { name: /message/i })
+    .click();
+  await button('Start').tap();
+
+  await sees(ada, 'Welcome');
+  await expect(button('Start')).toHaveCount(0);
 });

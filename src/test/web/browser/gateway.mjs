@@ -40,13 +40,14 @@ export function serve(program, words, options) {
 }
 
 /** Runs the command that "Add a bot" shows for the open group, and returns what it prints. */
-export async function addBot(page) {
+export async function addBot(page, name = 'Bot') {
   await page.locator('.chat-header h1 button').click();
   await press(page, 'Add a bot');
   await press(page, 'Create a link');
   await press(page, 'Copy command');
   await page.getByText('Copied').last().waitFor();
-  const command = await page.evaluate(() => navigator.clipboard.readText());
+  const copied = await page.evaluate(() => navigator.clipboard.readText());
+  const command = copied.replace('bot.json', `${name}.json`).replace('--name Bot', `--name ${name}`);
   await page.keyboard.press('Escape');
 
   const parley = [java, ...javaFlags, 'dev.parley.cli.Main'].map(word => `'${word}'`).join(' ');

@@ -11,8 +11,8 @@ export function sampleBotControls(scenes: ReadonlyMap<string, Scene>): BotContro
   const messagesIn = (chat: string) => scenes.get(chat)!.messages;
   return {
     menuOf: () => ({ username: 'Boats', commands: COMMANDS }),
-    replyKeyboardIn: chat =>
-      messagesIn(chat).findLast(({ content }) => content.type === 'text' && content.keyboard?.kind)?.id,
+    replyKeyboardsIn: chat =>
+      messagesIn(chat).flatMap(({ id, content }) => (content.type === 'text' && content.keyboard?.kind ? id : [])),
     load: async (chat, id) => messagesIn(chat).find(one => one.id === id),
     press: async (_chat, _message, data, onAnswer) => onAnswer({ text: data, isAlert: true }),
   };

@@ -152,7 +152,7 @@ export const COVERAGE = {
     change: 'cancellation',
   } satisfies Decisions<Events>,
   botControls: {
-    ...all(LOCAL, 'menuOf', 'replyKeyboardIn', 'load'),
+    ...all(LOCAL, 'menuOf', 'replyKeyboardsIn', 'load'),
     press: GATEWAY,
   } satisfies Decisions<BotControls>,
   calls: {

@@ -1,12 +1,12 @@
-/** What bots show above the composer: the answer to a press, and the reply keyboard. Both name their bot. */
+/** What bots show above the composer: the answer to a press, the reply keyboard, and the button that starts a dialog. */
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { BotControls } from '../../engine/features/bot-controls/api';
 import { type Keyboard, parseKeyboard } from '../../engine/features/bot-controls/codecs';
 import type { Chat, Message, MessageId, Person } from '../../model';
 import { currentOf } from '../changes/current';
-import { canReact, whyReadOnly } from '../chat/read-only';
-import { IconButton } from '../components/button';
+import { canReact, canReply, whyReadOnly } from '../chat/read-only';
+import { Button, IconButton } from '../components/button';
 import { ErrorMessage, useAction } from '../shared/action';
 import { useIsSettled } from '../shared/click-guard';
 import { useParley } from '../shared/context';
@@ -29,14 +29,15 @@ export function BotBar({ chat, onSend }: Props): JSX.Element {
     commandCompleter.value = controls && (typed => completeCommand(controls, chat, typed));
     return () => void (commandCompleter.value = undefined);
   }, [controls, chat]);
-  const id = controls?.replyKeyboardIn(
+  const ids = controls?.replyKeyboardsIn(
     chat.id,
     botsIn(chat).map(({ address }) => address),
   );
   return (
     <>
       <PressNotice chat={chat} />
-      {controls && id && <LatestKeyboard key={id} chat={chat} controls={controls} id={id} onSend={onSend} />}
+      {controls && ids && <LatestKeyboard chat={chat} controls={controls} ids={ids} onSend={onSend} />}
+      <StartButton chat={chat} onSend={onSend} />
     </>
   );
 }
@@ -44,7 +45,7 @@ export function BotBar({ chat, onSend }: Props): JSX.Element {
 function PressNotice({ chat }: { chat: Chat }): JSX.Element {
   const shown = notice.value?.chat === chat.id && !notice.value.isOutdated?.(chat) ? notice.value : undefined;
   return (
-    <div role="status">
+    <div class="bot-notice" role="status">
       {shown && (
         <div class="bot-panel">
           {shown.bot ? (
@@ -66,17 +67,45 @@ function PressNotice({ chat }: { chat: Chat }): JSX.Element {
   );
 }
 
-function LatestKeyboard({ controls, id, ...props }: Props & { controls: BotControls; id: MessageId }) {
+/** Bots that were written for Telegram expect `/start` from a new account, also after a lost phone. */
+function StartButton({ chat, onSend }: Props): JSX.Element | null {
+  const parley = useParley();
+  const { problem, run } = useAction();
+  const belongsToThisAccount = (message: Message): boolean =>
+    message.content.type === 'text' && ((message.originalAuthor ?? message.author).isMe || chat.can(message).react);
+  const isNew =
+    chat.earlier.value !== 'loading' && !chat.later.value && !chat.messages.value.some(belongsToThisAccount);
+  if (!chat.conversation.value.peer || !isNew || !canReply({ parley, chat })) return null;
+  const start = async (): Promise<void> => {
+    if (await run(() => chat.send({ text: '/start' }))) onSend();
+  };
+  return (
+    <div class="request-bar stack">
+      <ErrorMessage of={problem} />
+      <Button look="soft" onClick={() => void start()}>
+        {t('bot.start')}
+      </Button>
+    </div>
+  );
+}
+
+/** Shows the newest reply keyboard that its own bot has not removed. */
+function LatestKeyboard({ controls, ids, ...props }: Props & { controls: BotControls; ids: readonly MessageId[] }) {
   const { chat } = props;
   const parley = useParley();
-  const loaded = useLoad(() => controls.load(chat.id, id), []).value;
-  const message = loaded && currentOf(chat, loaded);
-  const encoded = message?.content.type === 'text' ? message.content.keyboard : undefined;
-  const keyboard = encoded && parseKeyboard(encoded);
-  const bot = botsIn(chat).find(({ address }) => address === message?.author.address);
-  if (!message || !bot || !keyboard?.rows.length || keyboard.kind === 'inline') return null;
-  if (whyReadOnly(chat.conversation.value) || !canReact({ parley, chat }, message)) return null;
-  return <ReplyKeyboard key={encoded?.rows} {...props} message={message} bot={bot} keyboard={keyboard} />;
+  const loaded = useLoad(() => Promise.all(ids.map(id => controls.load(chat.id, id))), [ids.join()]).value ?? [];
+  if (whyReadOnly(chat.conversation.value)) return null;
+  for (const stored of [...loaded].reverse()) {
+    const message = stored && currentOf(chat, stored);
+    const encoded = message?.content.type === 'text' ? message.content.keyboard : undefined;
+    const keyboard = encoded && parseKeyboard(encoded);
+    const bot = botsIn(chat).find(({ address }) => address === message?.author.address);
+    if (message && bot && keyboard?.rows.length && keyboard.kind !== 'inline' && canReact({ parley, chat }, message))
+      return (
+        <ReplyKeyboard key={message.id + encoded?.rows} {...props} message={message} bot={bot} keyboard={keyboard} />
+      );
+  }
+  return null;
 }
 
 interface KeyboardProps extends Props {

@@ -1,5 +1,6 @@
 /** The callback and URL buttons in a bot's bubble. */
 import type { JSX } from 'preact';
+import { useRef } from 'preact/hooks';
 import { type Button, parseKeyboard } from '../../engine/features/bot-controls/codecs';
 import type { BodyProps } from '../chat/feature';
 import { canReact } from '../chat/read-only';
@@ -10,16 +11,21 @@ import { t } from '../shared/texts';
 import { press, waiting } from './presses';
 import { botsIn, rowClass } from './state';
 
+/** For this long after a press, a new label counts as its result, as that of a counter. */
+const OWN_CHANGE_MS = 2_000;
+
+/** An edit can move or replace a button under the user's finger, so such a button ignores taps for a moment. */
 export function InlineKeyboard(props: BodyProps): JSX.Element | null {
   const { content, author } = props.message;
   const keyboard = content.type === 'text' && content.keyboard && parseKeyboard(content.keyboard);
+  const isInPlace = useIsSettled(keyboard ? keyboard.rows.map(row => row.length).join() : '');
   if (!keyboard || keyboard.kind !== 'inline') return null;
   return (
     <div class="bot-keyboard" role="group" aria-label={t('bot.buttons', { name: nameOf(author) })}>
       {keyboard.rows.map(row => (
         <div class={rowClass(row)}>
           {row.map(button => (
-            <InlineButton {...props} button={button} />
+            <InlineButton {...props} button={button} isInPlace={isInPlace} />
           ))}
         </div>
       ))}
@@ -27,11 +33,22 @@ export function InlineKeyboard(props: BodyProps): JSX.Element | null {
   );
 }
 
-function InlineButton({ context, message, isTabbable, button }: BodyProps & { button: Button }): JSX.Element {
+interface ButtonProps extends BodyProps {
+  button: Button;
+  isInPlace: boolean;
+}
+
+function InlineButton({ context, message, isTabbable, button, isInPlace }: ButtonProps): JSX.Element {
   const { label, data = '', url } = button;
   const tabIndex = isTabbable ? 0 : -1;
-  // Another member's press can make the bot replace a button under the user's finger.
-  const isSettled = useIsSettled(label);
+  const pressedAt = useRef(-Infinity);
+  const isExpected = useIsSettled(label) || performance.now() - pressedAt.current < OWN_CHANGE_MS;
+  const isClickable = isInPlace && isExpected;
+  const onClick = (): void => {
+    if (!isClickable) return;
+    pressedAt.current = performance.now();
+    void press(context, message, data);
+  };
   if (url) {
     return (
       <a href={url.href} title={url.href} target="_blank" rel="noopener noreferrer" tabIndex={tabIndex}>
@@ -50,10 +67,10 @@ function InlineButton({ context, message, isTabbable, button }: BodyProps & { bu
       tabIndex={tabIndex}
       disabled={!isBotHere || !canReact(context, message)}
       // Unlike `disabled`, this keeps the focus.
-      aria-disabled={!isSettled}
+      aria-disabled={!isClickable}
       aria-label={label ? undefined : t('bot.blank')}
       aria-busy={isWaiting}
-      onClick={() => isSettled && void press(context, message, data)}
+      onClick={onClick}
     >
       <bdi>{label}</bdi>
       {isWaiting && <Icon name="clock" inline label={t('bot.waiting')} />}

@@ -11,8 +11,8 @@ declare module '../../../model/features' {
 export interface BotControls {
   /** Returns the commands that a bot offers in dialogs or in groups. Reactive. */
   menuOf(bot: Address, isDialog: boolean): CommandMenu;
-  /** Returns the id of the newest text by which one of these bots has set or removed a reply keyboard. Reactive. */
-  replyKeyboardIn(chat: ChatId, bots: readonly Address[]): MessageId | undefined;
+  /** Returns each bot's newest text that has set or removed a reply keyboard, oldest first. Reactive. */
+  replyKeyboardsIn(chat: ChatId, bots: readonly Address[]): readonly MessageId[];
   /** Loads a message that may be outside the window of the open chat. */
   load(chat: ChatId, id: MessageId): Promise<Message | undefined>;
   /**

@@ -84,8 +84,8 @@ export function botControls({ session, people, audiences, contents }: UserContex
 
   return {
     menuOf: (bot, isDialog) => menuIn(identityOf(store.tables.person.at(bot).value), isDialog),
-    replyKeyboardIn: (chat, bots) =>
-      store.tables.chat.get(chat)?.replyKeyboards?.findLast(({ author }) => bots.includes(author))?.id,
+    replyKeyboardsIn: (chat, bots) =>
+      store.tables.chat.get(chat)?.replyKeyboards?.flatMap(({ id, author }) => (bots.includes(author) ? id : [])) ?? [],
     async load(chat, id) {
       const stored = await store.db.message(store.tables.chat.requiredNumber(chat), id);
       return stored && contents.message(chat, stored);
