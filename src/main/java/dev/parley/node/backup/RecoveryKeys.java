@@ -70,7 +70,7 @@ public record RecoveryKeys(Hash network, PrivateKey node, @Nullable SigningKey r
     if (network == null) {
       throw new BackupException(
           data
-              + " is not the data directory of a private network's node, so it has no keys to save");
+              + " is not the data directory of a private network's node, so it has no keys to save. Give the right one with --data");
     }
     try {
       return new RecoveryKeys(network, HostKeyFile.load(keyFile), RootKeyFile.read(data));

@@ -53,7 +53,9 @@ public record AccessPolicy(@Nullable String reason, @Nullable Multiaddr bootstra
       throw new CannotStartException(
           CannotStartException.Reason.ACCESS,
           String.format(
-              Locale.ROOT, "access is local, but %s. Start with --private or --open", reason));
+              Locale.ROOT,
+              "access is local, but %s. Set access to private or open (--private, --open)",
+              reason));
     }
     return wanted == Access.PRIVATE || reason != null ? Access.PRIVATE : Access.LOCAL;
   }
