@@ -61,15 +61,6 @@ public final class PortUnavailableException extends BindException {
         .compose(Future::failedFuture);
   }
 
-  /** Creates the exception for a port that is among the {@link ReservedPorts}. */
-  public static PortUnavailableException reservedInProcess(String host, int port) {
-    return new PortUnavailableException(
-        host,
-        port,
-        Reason.OTHER,
-        new BindException("the port is in use by another server of this process"));
-  }
-
   private static Reason probe(String host, int port) {
     InetAddress address = new InetSocketAddress(host, port).getAddress();
     if (address == null) {

@@ -1,7 +1,7 @@
 package dev.parley.node.certificates;
 
 import dev.parley.base.netty.Channels;
-import dev.parley.base.netty.PortUnavailableException;
+import dev.parley.base.netty.ExclusiveAddress;
 import dev.parley.node.http.server.ConnectionSettings;
 import dev.parley.node.http.server.FormerUrls;
 import dev.parley.node.http.server.RequestDecoder;
@@ -10,6 +10,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
@@ -52,17 +53,16 @@ final class RedirectServer {
 
   /** Listens until the calling verticle is undeployed, and returns the port. */
   Future<Integer> listen(String host, int port) {
-    return vertx
-        .createHttpServer(
-            new HttpServerOptions()
-                .setHttp2ClearTextEnabled(false)
-                .setTracingPolicy(TracingPolicy.IGNORE))
-        .connectionHandler(this::admit)
-        .exceptionHandler(ignored -> {})
-        .requestHandler(this::answer)
-        .listen(port, host)
-        .recover(failure -> PortUnavailableException.diagnose(vertx, host, port, failure))
-        .map(server -> server.actualPort());
+    HttpServer server =
+        vertx
+            .createHttpServer(
+                new HttpServerOptions()
+                    .setHttp2ClearTextEnabled(false)
+                    .setTracingPolicy(TracingPolicy.IGNORE))
+            .connectionHandler(this::admit)
+            .exceptionHandler(ignored -> {})
+            .requestHandler(this::answer);
+    return ExclusiveAddress.listen(vertx, server, host, port).map(HttpServer::actualPort);
   }
 
   /** Sets the responses to challenges, by token. Thread-safe. */

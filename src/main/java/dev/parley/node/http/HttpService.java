@@ -1,8 +1,6 @@
 package dev.parley.node.http;
 
-import dev.parley.base.netty.PortUnavailableException;
-import dev.parley.base.netty.ReservedPorts;
-import dev.parley.protocol.NodeId;
+import dev.parley.base.netty.ExclusiveAddress;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
@@ -13,6 +11,7 @@ import io.vertx.core.Deployable;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.net.SocketAddress;
 import io.vertx.ext.web.Router;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -23,23 +22,17 @@ public final class HttpService {
 
   private final Vertx vertx;
   private final HttpOptions options;
-  private final String nodeId;
   private final MeterRegistry meters;
   private final ApiFactory factory;
   private final MountedApi mounted;
   private final JvmGcMetrics garbageCollections = new JvmGcMetrics();
   private final List<HttpVerticle> verticles = new CopyOnWriteArrayList<>();
-  private final List<Integer> reserved = new CopyOnWriteArrayList<>();
-  private @Nullable Integer listenOn;
-  private @Nullable Integer secureOn;
   private @Nullable MonitoringVerticle operations;
   private final List<String> deployments = new CopyOnWriteArrayList<>();
 
-  private HttpService(
-      Vertx vertx, HttpOptions options, NodeId node, MeterRegistry meters, ApiFactory factory) {
+  private HttpService(Vertx vertx, HttpOptions options, MeterRegistry meters, ApiFactory factory) {
     this.vertx = vertx;
     this.options = options;
-    this.nodeId = node.toString();
     this.meters = meters;
     this.factory = factory;
     this.mounted = new MountedApi(vertx, factory);
@@ -52,8 +45,8 @@ public final class HttpService {
 
   /** Starts the server. */
   public static Future<HttpService> open(
-      Vertx vertx, HttpOptions options, NodeId node, MeterRegistry meters, ApiFactory factory) {
-    return new HttpService(vertx, options, node, meters, factory).open();
+      Vertx vertx, HttpOptions options, MeterRegistry meters, ApiFactory factory) {
+    return new HttpService(vertx, options, meters, factory).open();
   }
 
   /** A new router with the API, for the server of an application. */
@@ -85,7 +78,6 @@ public final class HttpService {
   public Future<Void> close() {
     factory.close();
     garbageCollections.close();
-    release();
     return mounted.close().compose(closed -> Future.join(undeployAll())).mapEmpty();
   }
 
@@ -109,20 +101,25 @@ public final class HttpService {
     if (!options.hasPort()) {
       return Future.succeededFuture();
     }
-    try {
-      listenOn = options.listens() ? reserve(options.host(), options.port()) : null;
-      secureOn =
-          options.https().isOn() ? reserve(options.https().host(), options.https().port()) : null;
-    } catch (PortUnavailableException e) {
-      return Future.failedFuture(e);
-    }
+    Future<SocketAddress> plain = addressIf(options.listens(), options.host(), options.port());
+    Future<SocketAddress> secure =
+        addressIf(options.https().isOn(), options.https().host(), options.https().port());
     DeploymentOptions instances = new DeploymentOptions().setInstances(options.instances());
-    return vertx.deployVerticle(this::verticle, instances).onSuccess(deployments::add).mapEmpty();
+    return Future.all(plain, secure)
+        .compose(
+            resolved ->
+                vertx.deployVerticle(() -> verticle(plain.result(), secure.result()), instances))
+        .onSuccess(deployments::add)
+        .mapEmpty();
   }
 
-  private HttpVerticle verticle() {
+  private Future<SocketAddress> addressIf(boolean listens, String host, int port) {
+    return listens ? ExclusiveAddress.resolve(vertx, host, port) : Future.succeededFuture();
+  }
+
+  private HttpVerticle verticle(@Nullable SocketAddress plain, @Nullable SocketAddress secure) {
     HttpVerticle verticle =
-        new HttpVerticle(factory, options, meters, verticles.size(), listenOn, secureOn);
+        new HttpVerticle(factory, options, meters, verticles.size(), plain, secure);
     verticles.add(verticle);
     return verticle;
   }
@@ -137,26 +134,5 @@ public final class HttpService {
     }
     operations = new MonitoringVerticle(factory, options);
     return deploy(operations);
-  }
-
-  /**
-   * Reserves a port for this node. In Vert.x, all servers with the same port share its requests, so
-   * two nodes would get each other's. A negative number means a free port that all servers with
-   * this number share, so each node needs a number of its own.
-   */
-  private int reserve(String host, int port) throws PortUnavailableException {
-    int number = port == 0 ? -1 : port;
-    while (ReservedPorts.of(vertx).putIfAbsent(number, nodeId) != null) {
-      if (port != 0) {
-        throw PortUnavailableException.reservedInProcess(host, port);
-      }
-      number--;
-    }
-    reserved.add(number);
-    return number;
-  }
-
-  private void release() {
-    reserved.forEach(number -> ReservedPorts.of(vertx).removeIfPresent(number, nodeId));
   }
 }

@@ -23,6 +23,7 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.net.SocketAddress;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -43,8 +44,8 @@ final class HttpVerticle extends VerticleBase {
   private final MeterRegistry meters;
   private final HttpOptions options;
   private final int instance;
-  private final @Nullable Integer listenOn;
-  private final @Nullable Integer secureOn;
+  private final @Nullable SocketAddress listenOn;
+  private final @Nullable SocketAddress secureOn;
   private OpenConnections connections;
   private EventStreams streams;
   private OpenStreams http2Streams;
@@ -52,17 +53,16 @@ final class HttpVerticle extends VerticleBase {
   private @Nullable HttpServer secureServer;
 
   /**
-   * @param listenOn the HTTP port; null to disable it. All instances with the same negative number
-   *     share one free port
-   * @param secureOn the HTTPS port, with the same conventions
+   * @param listenOn the address for HTTP, which all instances share; null to disable it
+   * @param secureOn the same for HTTPS
    */
   HttpVerticle(
       ApiFactory factory,
       HttpOptions options,
       MeterRegistry meters,
       int instance,
-      @Nullable Integer listenOn,
-      @Nullable Integer secureOn) {
+      @Nullable SocketAddress listenOn,
+      @Nullable SocketAddress secureOn) {
     this.factory = factory;
     this.meters = meters;
     this.instance = instance;
@@ -124,12 +124,12 @@ final class HttpVerticle extends VerticleBase {
         .andThen(bound -> factory.setHttpsPort(httpsPort()));
   }
 
-  /** A negative port stands for a free one that all instances share. */
-  private Future<HttpServer> bind(HttpServer unbound, String host, int port) {
+  private Future<HttpServer> bind(HttpServer unbound, String host, SocketAddress address) {
+    // Vert.x marks a shared random port by a negative number.
+    int port = Math.max(address.port(), 0);
     return unbound
-        .listen(port, host)
-        .recover(
-            failure -> PortUnavailableException.diagnose(vertx, host, Math.max(port, 0), failure));
+        .listen(address)
+        .recover(failure -> PortUnavailableException.diagnose(vertx, host, port, failure));
   }
 
   private HttpServer create(

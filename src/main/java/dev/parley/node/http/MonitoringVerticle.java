@@ -2,7 +2,7 @@ package dev.parley.node.http;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.netty.PortUnavailableException;
+import dev.parley.base.netty.ExclusiveAddress;
 import dev.parley.node.http.server.ConnectionSettings;
 import dev.parley.node.http.server.EndpointRouter;
 import dev.parley.node.http.server.RequestPipeline;
@@ -34,11 +34,8 @@ final class MonitoringVerticle extends VerticleBase {
             .invalidRequestHandler(pipeline::refuseInvalid)
             .requestHandler(
                 EndpointRouter.forServer(vertx, pipeline.endpoints(), pipeline::handle));
-    String host = requireNonNull(options.operations()).host();
-    int port = options.operations().port();
-    return server
-        .listen(port, host)
-        .recover(failure -> PortUnavailableException.diagnose(vertx, host, port, failure));
+    HttpOptions.OperationsListener address = requireNonNull(options.operations());
+    return ExclusiveAddress.listen(vertx, server, address.host(), address.port());
   }
 
   int port() {

@@ -194,7 +194,7 @@ public final class HttpPart implements NodePart {
         .compose(
             wired -> {
               api = wired;
-              return HttpService.open(vertx, http, node.id(), meters, wired);
+              return HttpService.open(vertx, http, meters, wired);
             });
   }
 
@@ -260,8 +260,7 @@ public final class HttpPart implements NodePart {
       return Future.succeededFuture();
     }
     if (https.redirectPort() == port()) {
-      // Disable the redirect on a port that the node already uses: Vert.x would split its
-      // connections between both servers.
+      // Disable the redirect on a port that the node already uses.
       https = https.withPorts(https.host(), https.port(), 0);
     }
     URI outside = Objects.requireNonNullElse(options.membership().url(), https.url(httpsPort()));

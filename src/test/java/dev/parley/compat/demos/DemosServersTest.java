@@ -223,6 +223,6 @@ class DemosServersTest {
             JsonObject.of("signaling", port));
 
     assertThatThrownBy(() -> await(Parley.create(vertx, NodeOptions.fromJson(settings))))
-        .hasMessageContaining("is in use by another server");
+        .hasMessageContaining("the port is in use");
   }
 }

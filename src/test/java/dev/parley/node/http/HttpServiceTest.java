@@ -9,7 +9,10 @@ import dev.parley.libp2p.keys.KeyType;
 import dev.parley.libp2p.keys.PrivateKey;
 import dev.parley.node.bus.BusCodec;
 import dev.parley.protocol.NodeId;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServer;
+import java.net.BindException;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.security.SecureRandom;
@@ -60,7 +63,26 @@ class HttpServiceTest {
     HttpOptions options = HttpTestNode.options().listenOn("127.0.0.1", FreePort.next());
     open(options);
 
-    assertThatThrownBy(() -> open(options)).hasStackTraceContaining("is in use by another server");
+    assertThatThrownBy(() -> open(options)).hasStackTraceContaining("the port is in use");
+  }
+
+  @Test
+  void a_node_does_not_share_a_port_with_a_server_of_the_application() {
+    HttpOptions first = HttpTestNode.options().listenOn("127.0.0.1", FreePort.next());
+    HttpOptions second = HttpTestNode.options().listenOn("127.0.0.1", FreePort.next());
+    await(serveApplication(first));
+    open(second);
+
+    assertThatThrownBy(() -> open(first)).hasStackTraceContaining("the port is in use");
+    assertThatThrownBy(() -> await(serveApplication(second)))
+        .hasRootCauseInstanceOf(BindException.class);
+  }
+
+  private Future<HttpServer> serveApplication(HttpOptions at) {
+    return vertx
+        .createHttpServer()
+        .requestHandler(request -> request.response().end())
+        .listen(at.port(), at.host());
   }
 
   @Test

@@ -164,7 +164,7 @@ public final class HttpTestNode implements AutoCloseable {
             FormerUrls.none());
     ApiWiring api =
         new ApiWiring(vertx, all, new NodeDescription(id, "test", Map.of()), clock, meters);
-    return await(HttpService.open(vertx, options, id, meters, api));
+    return await(HttpService.open(vertx, options, meters, api));
   }
 
   /** Two instances on a free port, without limits on how often a test may call. */
@@ -308,7 +308,7 @@ public final class HttpTestNode implements AutoCloseable {
     ApiOptions all =
         new ApiOptions(options, push, turn, operators, accessControl, FormerUrls.none());
     api = new ApiWiring(vertx, all, node, clock, registry);
-    return await(HttpService.open(vertx, options, id, registry, api));
+    return await(HttpService.open(vertx, options, registry, api));
   }
 
   /** With the first requests, event loops load the classes that they run. */

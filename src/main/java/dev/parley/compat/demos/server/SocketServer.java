@@ -2,8 +2,8 @@ package dev.parley.compat.demos.server;
 
 import dev.parley.base.LateInit;
 import dev.parley.base.netty.Channels;
+import dev.parley.base.netty.ExclusiveAddress;
 import dev.parley.base.netty.NettyContext;
-import dev.parley.base.netty.PortUnavailableException;
 import dev.parley.compat.demos.server.ClientsByIp.Visitor;
 import dev.parley.compat.demos.server.SocketCounters.Reason;
 import dev.parley.compat.demos.server.SocketHandler.Handled;
@@ -21,6 +21,7 @@ import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.net.SocketAddress;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -48,6 +49,10 @@ public final class SocketServer {
   private static final int READ_BYTES = 16 * 1024;
   private static final int HEADER_BYTES = 8 * 1024;
   private static final int BACKLOG = 4_096;
+
+  /** The highest port to try. Like the original Demos server, the search skips 65535. */
+  private static final int LAST_PORT = 65_534;
+
   private static final int GOING_AWAY = 1001;
   private static final long UPGRADE_MILLIS = 10_000;
   private static final long GOODBYE_MILLIS = 5_000;
@@ -69,7 +74,6 @@ public final class SocketServer {
   private boolean stopping;
   private long looking;
   @LateInit private HttpServer server;
-  @LateInit private DemosPort port;
 
   private SocketServer(
       Vertx vertx,
@@ -101,7 +105,7 @@ public final class SocketServer {
 
   /** Returns the bound port, which is higher than the requested one if that was in use. */
   public int port() {
-    return port.number();
+    return server.actualPort();
   }
 
   /** Handles the messages that have been received, closes all sockets and stops. */
@@ -115,8 +119,7 @@ public final class SocketServer {
     Future.join(open.stream().map(Socket::ended).toList()).onComplete(done -> all.tryComplete());
     return all.future()
         .onComplete(done -> vertx.cancelTimer(timeoutTimer))
-        .eventually(server::close)
-        .eventually(port::release);
+        .eventually(server::close);
   }
 
   SocketLimits limits() {
@@ -184,31 +187,36 @@ public final class SocketServer {
   }
 
   private Future<SocketServer> listen() {
-    return DemosPort.firstFree(vertx, options.host(), options.port(), this::listenAt)
+    return listenFrom(options.port())
         .map(
-            found -> {
-              port = found;
+            listening -> {
+              server = listening;
               looking = vertx.setPeriodic(checkIntervalMillis(), timer -> checkTimeouts());
               return this;
             });
   }
 
-  private Future<Integer> listenAt(int number) {
+  /** Binds the first free port, beginning with the given one. */
+  private Future<HttpServer> listenFrom(int number) {
+    if (number > LAST_PORT) {
+      return Future.failedFuture(new IOException("no port is free"));
+    }
+    return listenAt(number)
+        .recover(
+            failure ->
+                number != 0 && number < LAST_PORT
+                    ? listenFrom(number + 1)
+                    : Future.failedFuture(failure));
+  }
+
+  private Future<HttpServer> listenAt(int number) {
     HttpServer candidate =
         vertx
             .createHttpServer(serverOptions())
             .connectionHandler(this::connected)
             .webSocketHandler(this::upgraded)
             .requestHandler(this::answerPlainly);
-    return candidate
-        .listen(number, options.host())
-        .recover(
-            failure -> PortUnavailableException.diagnose(vertx, options.host(), number, failure))
-        .map(
-            listening -> {
-              server = candidate;
-              return candidate.actualPort();
-            });
+    return ExclusiveAddress.listen(vertx, candidate, options.host(), number);
   }
 
   private HttpServerOptions serverOptions() {
