@@ -49,6 +49,7 @@ function boatBot({ API, TOKEN }) {
   program.command('once', context => context.reply('Just once', { reply_markup: times.clone().oneTime() }));
   program.hears('*Evening*', context => context.reply('See you then', { reply_markup: { remove_keyboard: true } }));
   program.callbackQuery('silent', context => silentPresses.push(context.update.update_id));
+  program.callbackQuery('take', context => context.answerCallbackQuery());
   program.callbackQuery('done', context => context.deleteMessage());
   program.callbackQuery('twice', async context => {
     await context.answerCallbackQuery({ text: 'It is taken', show_alert: true });
@@ -132,6 +133,32 @@ for (const [change, rows] of [
     assert.deepEqual(silentPresses, []);
   });
 }
+
+test('a press keeps its button live for one change of the label only, and a new message guards it too', async () => {
+  const keyboard = (label, data) => ({ reply_markup: new InlineKeyboard().text(label, data).text('Done', 'done') });
+  const { message_id: id } = await bot.api.sendMessage(chat, 'Seat', keyboard('Take seat', 'take'));
+  await button('Take seat').tap();
+  await bot.api.editMessageReplyMarkup(chat, id, keyboard('Free seat', 'silent'));
+  await tapWhenChanged(button(/^Free seat/));
+  await bot.api.editMessageReplyMarkup(chat, id, keyboard('Kick', 'silent'));
+  await ada.waitForFunction(() => window.hasTapped);
+
+  await button('Kick').tap({ trial: true });
+  await button('Kick').evaluate(one => {
+    const observer = new MutationObserver(() => {
+      if (!one.closest('.log').textContent.includes('Reminder')) return;
+      observer.disconnect();
+      one.click();
+    });
+    observer.observe(one.closest('.log'), { childList: true, subtree: true });
+  });
+  await bot.api.sendMessage(chat, 'Reminder');
+  await sees(ada, 'Reminder');
+  await button('Done').tap();
+
+  await expect(button('Done')).toHaveCount(0);
+  assert.deepEqual(silentPresses, []);
+});
 
 test('the buttons work by keyboard, and an answer is shown under the bot’s name', async () => {
   await row(ada, 'Book a seat').focus();

@@ -1,6 +1,7 @@
 /** The callback and URL buttons in a bot's bubble. */
+import { useComputed } from '@preact/signals';
 import type { JSX } from 'preact';
-import { useRef } from 'preact/hooks';
+import { useMemo, useRef } from 'preact/hooks';
 import { type Button, parseKeyboard } from '../../engine/features/bot-controls/codecs';
 import type { BodyProps } from '../chat/feature';
 import { canReact } from '../chat/read-only';
@@ -11,14 +12,16 @@ import { t } from '../shared/texts';
 import { press, waiting } from './presses';
 import { botsIn, rowClass } from './state';
 
-/** For this long after a press, a new label counts as its result, as that of a counter. */
-const OWN_CHANGE_MS = 2_000;
+/** For this long after a press, the next new label counts as its result, as that of a counter. */
+const OWN_CHANGE_MS = 5_000;
 
-/** An edit can move or replace a button under the user's finger, so such a button ignores taps for a moment. */
+/** An edit or a new message can move or replace a button under the user's finger. It then ignores taps for a moment. */
 export function InlineKeyboard(props: BodyProps): JSX.Element | null {
   const { content, author } = props.message;
-  const keyboard = content.type === 'text' && content.keyboard && parseKeyboard(content.keyboard);
-  const isInPlace = useIsSettled(keyboard ? keyboard.rows.map(row => row.length).join() : '');
+  const encoded = content.type === 'text' ? content.keyboard : undefined;
+  const keyboard = useMemo(() => encoded && parseKeyboard(encoded), [encoded]);
+  const newest = useComputed(() => props.context.chat.messages.value.at(-1)?.id).value;
+  const isInPlace = useIsSettled([newest, keyboard?.rows.map(row => row.length)].join());
   if (!keyboard || keyboard.kind !== 'inline') return null;
   return (
     <div class="bot-keyboard" role="group" aria-label={t('bot.buttons', { name: nameOf(author) })}>
@@ -41,12 +44,16 @@ interface ButtonProps extends BodyProps {
 function InlineButton({ context, message, isTabbable, button, isInPlace }: ButtonProps): JSX.Element {
   const { label, data = '', url } = button;
   const tabIndex = isTabbable ? 0 : -1;
-  const pressedAt = useRef(-Infinity);
-  const isExpected = useIsSettled(label) || performance.now() - pressedAt.current < OWN_CHANGE_MS;
-  const isClickable = isInPlace && isExpected;
+  const pressTimes = useRef<number[]>([]);
+  // Each press accounts for one change of the label.
+  const isOwnChange = useMemo(() => {
+    pressTimes.current = pressTimes.current.filter(time => performance.now() - time < OWN_CHANGE_MS);
+    return pressTimes.current.shift() !== undefined;
+  }, [label]);
+  const isClickable = (useIsSettled(label) || isOwnChange) && isInPlace;
   const onClick = (): void => {
     if (!isClickable) return;
-    pressedAt.current = performance.now();
+    pressTimes.current.push(performance.now());
     void press(context, message, data);
   };
   if (url) {
