@@ -108,7 +108,9 @@ class ReplacedKeyCommandsTest {
     String next = joinWithNewKey("next", run("ada", "network replace --yes dora"));
     run("next", "chat name dora");
 
-    assertThat(run("ada", "network replace --yes dora").err()).contains(next).doesNotContain(dora);
+    assertThat(run("ada", "network replace --yes dora").err())
+        .contains(next, "that is revoked")
+        .doesNotContain(dora);
   }
 
   @Test

@@ -62,6 +62,9 @@ final class ReplaceCommand extends Command implements Runnable {
     err()
         .println(
             old + " is locked out. Give the link only to its owner: it replaces that account.");
+    err()
+        .println(
+            "If the old key joined by an invite link, that is revoked, unless it needs approval.");
     List<NetworkMember> invited = invited(session, old);
     long fromMs =
         stolenFor == null ? Long.MAX_VALUE : session.link().client().nowMs() - stolenFor.toMillis();
