@@ -1,4 +1,4 @@
-/** What bots show above the composer: the answer to a press, the reply keyboard, and the button that starts a dialog. */
+/** What bots add to a chat: the answer to a press, the reply keyboard, and the button that starts a dialog. */
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { BotControls } from '../../engine/features/bot-controls/api';
