@@ -246,18 +246,22 @@ class ShellGuidesIT {
     String shown = shell.run(shell.block("new-token"));
     assertThat(shown).doesNotContain(hook, printed(bot, "token=(\\S+)\\s"));
     shell.set("HOOK", found(shown, "hook=(\\S+) chat_id=\\S+ title=\"Alerts\""));
-    shell.run("BUILD=1\n" + shell.block("--fail-with-body"));
+    shell.run("BUILD=1\n" + shell.block("--fail-with-body --data-binary \"Build"));
+    String step = found(shell.block("GITHUB_WORKFLOW"), "run: (.*)");
+    shell.run("GITHUB_WORKFLOW='Build 3' GITHUB_REPOSITORY=club/site\n" + step);
 
     shell.run(shell.block("--name CI"));
     shell.set("PARLEY_KEY_JSON", Files.readString(home.resolve("ci.json")));
     shell.set("TMPDIR", home.toString());
     shell.run("unset PARLEY_NODE; BUILD=2\n" + shell.block("mktemp"));
 
-    eventually("parley chat read $GROUP | grep -c 'Build [12] has failed' | grep -x 2");
+    eventually("parley chat read $GROUP | grep -c 'Build [123] has failed' | grep -x 3");
     shell.assertAllBlocksRanBut(
         "The backup has finished",
-        "grammy",
+        "I repeat what you write",
+        "InlineKeyboard",
         "ready api=",
+        "--replace",
         "Disk full",
         "OPTIONS=",
         "systemctl",
