@@ -48,7 +48,11 @@ export const emptyGroup = steps(
   see('only one here'),
 );
 
-export const noChats = page => page.evaluate(() => (window.parley.conversations.value = []));
+export const noChats = page =>
+  page.evaluate(() => {
+    const { conversations, requests } = window.parley;
+    conversations.value = requests.value = [];
+  });
 const qr = page => page.locator('svg.qr').waitFor();
 
 export default [
