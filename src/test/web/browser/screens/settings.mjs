@@ -88,7 +88,7 @@ export default [
   ['clear storage', '', steps(open('storage'), press(/^Rowing club.*kB|^Rowing club.*MB/), dialog)],
   ['backup', '', open('backup')],
   ['advanced', '', open('advanced')],
-  ['lock', '', steps(open('advanced'), page => page.getByRole('switch').click(), dialog)],
+  ['lock', '', steps(open('advanced'), page => page.getByRole('switch', { name: /^Lock/ }).click(), dialog)],
   ['log out', '', steps(open('advanced'), press('Log out on this device'), dialog)],
   ['help', '', open('help')],
   ['renewal', '', renew('keys_replaced')],
