@@ -45,9 +45,9 @@ export function BotBar({ chat, onSend }: Props): JSX.Element {
 function PressNotice({ chat }: { chat: Chat }): JSX.Element {
   const shown = notice.value?.chat === chat.id && !notice.value.isOutdated?.(chat) ? notice.value : undefined;
   return (
-    <div class="bot-notice" role="status">
+    <div role="status">
       {shown && (
-        <div class="bot-panel">
+        <div class="bot-panel bot-notice">
           {shown.bot ? (
             <p class="bot-heading">
               <Name person={shown.bot} /> <span class="quiet">{t('bot.onlyYou')}</span>
