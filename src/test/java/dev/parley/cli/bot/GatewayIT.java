@@ -208,7 +208,7 @@ class GatewayIT {
         "text",
         "Hello");
     assertThat(seen("Hello").id()).isEqualTo(answer.id());
-    assertThat(seen("/start@Echo now").reactions().counts()).hasSize(1);
+    assertThat(seen("/start@Echo now ").reactions().counts()).hasSize(1);
     assertThat(
             bot.attempt("editMessageText", "chat_id", chat, "message_id", number, "text", "x")
                 .getString("description"))
