@@ -74,6 +74,19 @@ const tapWhenChanged = locator =>
     observer.observe(one.closest('.bot-keyboard'), { characterData: true, subtree: true });
   });
 
+/** Waits until a button is live, and taps it as soon as the chat shows a text. */
+async function tapWhenShown(locator, text) {
+  await locator.tap({ trial: true });
+  await locator.evaluate((one, text) => {
+    const observer = new MutationObserver(() => {
+      if (!one.closest('.log').textContent.includes(text)) return;
+      observer.disconnect();
+      one.click();
+    });
+    observer.observe(one.closest('.log'), { childList: true, characterData: true, subtree: true });
+  }, text);
+}
+
 test('a slash lists the commands, and Enter sends a complete one', async () => {
   ada = await firstAdmin({ hasTouch: true });
   const variables = await addBot(ada);
@@ -134,7 +147,7 @@ for (const [change, rows] of [
   });
 }
 
-test('a press keeps its button live for one change of the label only, and a new message guards it too', async () => {
+test('a press keeps its button live for one change of the label only, and later messages guard it too', async () => {
   const keyboard = (label, data) => ({ reply_markup: new InlineKeyboard().text(label, data).text('Done', 'done') });
   const { message_id: id } = await bot.api.sendMessage(chat, 'Seat', keyboard('Take seat', 'take'));
   await button('Take seat').tap();
@@ -143,17 +156,12 @@ test('a press keeps its button live for one change of the label only, and a new 
   await bot.api.editMessageReplyMarkup(chat, id, keyboard('Kick', 'silent'));
   await ada.waitForFunction(() => window.hasTapped);
 
-  await button('Kick').tap({ trial: true });
-  await button('Kick').evaluate(one => {
-    const observer = new MutationObserver(() => {
-      if (!one.closest('.log').textContent.includes('Reminder')) return;
-      observer.disconnect();
-      one.click();
-    });
-    observer.observe(one.closest('.log'), { childList: true, subtree: true });
-  });
-  await bot.api.sendMessage(chat, 'Reminder');
+  await tapWhenShown(button('Kick'), 'Reminder');
+  const { message_id: later } = await bot.api.sendMessage(chat, 'Reminder');
   await sees(ada, 'Reminder');
+  await tapWhenShown(button('Kick'), 'Bring water');
+  await bot.api.editMessageText(chat, later, 'Reminder\nBring water');
+  await sees(ada, 'Bring water');
   await button('Done').tap();
 
   await expect(button('Done')).toHaveCount(0);

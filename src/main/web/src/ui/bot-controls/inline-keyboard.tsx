@@ -3,6 +3,7 @@ import { useComputed } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useMemo, useRef } from 'preact/hooks';
 import { type Button, parseKeyboard } from '../../engine/features/bot-controls/codecs';
+import type { Message, MessageId } from '../../model';
 import type { BodyProps } from '../chat/feature';
 import { canReact } from '../chat/read-only';
 import { Icon } from '../components/icon';
@@ -14,14 +15,23 @@ import { botsIn, rowClass } from './state';
 
 /** For this long after a press, the next new label counts as its result, as that of a counter. */
 const OWN_CHANGE_MS = 5_000;
+/** Messages that are further below a keyboard are off the screen, and do not move it. */
+const MAX_MESSAGES_IN_VIEW = 40;
 
-/** An edit or a new message can move or replace a button under the user's finger. It then ignores taps for a moment. */
+/** Returns a value that changes when the messages after the given one may have changed their height. */
+function layoutAfter(messages: readonly Message[], id: MessageId): string {
+  const next = messages.findIndex(one => one.id === id) + 1;
+  const later = messages.slice(next, next + MAX_MESSAGES_IN_VIEW);
+  return later.map(one => [one.id, one.content.type, one.edited, one.reactions?.length]).join();
+}
+
+/** An edit or a later message can move or replace a button under the user's finger. It then ignores taps for a moment. */
 export function InlineKeyboard(props: BodyProps): JSX.Element | null {
   const { content, author } = props.message;
   const encoded = content.type === 'text' ? content.keyboard : undefined;
   const keyboard = useMemo(() => encoded && parseKeyboard(encoded), [encoded]);
-  const newest = useComputed(() => props.context.chat.messages.value.at(-1)?.id).value;
-  const isInPlace = useIsSettled([newest, keyboard?.rows.map(row => row.length)].join());
+  const below = useComputed(() => layoutAfter(props.context.chat.messages.value, props.message.id)).value;
+  const isInPlace = useIsSettled([below, keyboard?.rows.map(row => row.length)].join());
   if (!keyboard || keyboard.kind !== 'inline') return null;
   return (
     <div class="bot-keyboard" role="group" aria-label={t('bot.buttons', { name: nameOf(author) })}>
