@@ -26,6 +26,9 @@ const reachableIn = ({ servers }: World) => servers.nodes.filter(node => servers
 const textsIn = ({ record }: World, room: Room): Text[] =>
   [...record.texts.values()].filter(text => text.room === room && !text.deletes.some(({ done }) => done));
 
+const othersTextsIn = ({ world, person }: Device, room: Room): Text[] =>
+  textsIn(world, room).filter(text => text.device.person !== person);
+
 /** Chooses for a running device, and a chat in which it lets its user write. */
 export const inChat =
   (
@@ -177,16 +180,19 @@ export const ACTIONS: Table<Chooser> = {
       return poll && { action: 'vote', device: device.name, text: poll.name, undo: rng.oneIn(3) };
     }),
   ],
+  press: [
+    6,
+    inChat((device, room, rng) => {
+      const text = rng.pick(othersTextsIn(device, room).slice(-6));
+      return text && { action: 'press', device: device.name, text: text.name };
+    }, isPage),
+  ],
   delete: [8, onText(names => ({ action: 'delete', ...names }), true)],
   "admin's delete": [10, onText(names => ({ action: 'delete', ...names }), false)],
   "junior admin's delete": [
     8,
     inChat((device, room, rng) => {
-      const text = rng.pick(
-        textsIn(device.world, room)
-          .filter(one => one.device.person !== device.person)
-          .slice(-6),
-      );
+      const text = rng.pick(othersTextsIn(device, room).slice(-6));
       return text && { action: 'delete', device: device.name, text: text.name };
     }, isJuniorAdmin),
   ],
@@ -205,11 +211,7 @@ export const ACTIONS: Table<Chooser> = {
     3,
     inChat(
       (device, room, rng) => {
-        const text = rng.pick(
-          textsIn(device.world, room)
-            .filter(one => one.device.person !== device.person)
-            .slice(-6),
-        );
+        const text = rng.pick(othersTextsIn(device, room).slice(-6));
         return text && { action: 'purge', device: device.name, text: text.name };
       },
       (device, room) => isNetworkAdminPage(device) && room.admin,

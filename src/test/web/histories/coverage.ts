@@ -11,7 +11,6 @@ import type { Action } from './steps';
 const LOCAL = 'It only reads, or changes only this device.';
 const INDIRECT = 'The setup, the oracle or another step does it.';
 const BROWSER = 'It needs a browser.';
-const GATEWAY = 'It needs a gateway, and no device stores its result.';
 const ONE_SECRET = 'The oracles assume that a key keeps its recovery words, and that a device keeps its account.';
 const ADMISSION =
   'The oracles assume that the network has one admin, and that links end only by expiry or a replacement.';
@@ -25,7 +24,6 @@ type Reason =
   | typeof LOCAL
   | typeof INDIRECT
   | typeof BROWSER
-  | typeof GATEWAY
   | typeof ONE_SECRET
   | typeof OLD_DIALOGS
   | typeof ADMISSION
@@ -153,7 +151,7 @@ export const COVERAGE = {
   } satisfies Decisions<Events>,
   botControls: {
     ...all(LOCAL, 'menuOf', 'replyKeyboardsIn', 'load'),
-    press: GATEWAY,
+    press: 'press',
   } satisfies Decisions<BotControls>,
   calls: {
     ...all(LOCAL, 'mayCall', 'callOf', 'recentIn', 'load'),

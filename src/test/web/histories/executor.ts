@@ -187,6 +187,9 @@ const USER_EXECUTORS = {
   async 'undo purge'(world, step) {
     skipUnless(await pageActions.undoPurge(networkAdmin(world, step), textOf(world, step)));
   },
+  async press(world, step) {
+    skipUnless(await pageActions.press(writer(world, step), textOf(world, step)));
+  },
   async read(world, step) {
     skipUnless(await pageActions.read(writer(world, step), roomOf(world, step)));
   },

@@ -73,6 +73,18 @@ export async function undoPurge(device: Device, text: Text): Promise<boolean> {
   return true;
 }
 
+/** The record keeps no press, so the oracle fails if any client shows one, or counts it as unread. */
+export async function press(device: Device, text: Text): Promise<boolean> {
+  const { room } = text;
+  const opened = await enterInPage(device, room);
+  const message = opened?.view.messages.value.find(one => nameIn(one) === text.name);
+  if (!opened || !message || message.own) return false;
+  await attempt(actionOf(device), `presses a button of ${text.name}`, { room, text }, async () =>
+    (await opened.parley.features.botControls()).press(opened.view.id, message, 'data', () => undefined),
+  );
+  return true;
+}
+
 /** Reads a chat to its end, and closes it. */
 export async function read(device: Device, room: Room): Promise<boolean> {
   const opened = await enterInPage(device, room);

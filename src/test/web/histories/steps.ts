@@ -38,6 +38,8 @@ export const ARGUMENTS = {
   edit: { device: name, text: word },
   reaction: { device: name, text: word, undo: flag },
   vote: { device: name, text: word, undo: flag },
+  /** Presses a button of `text`, as if its author were a bot. */
+  press: { device: name, text: word },
   pin: { device: name, text: word, undo: flag },
   delete: { device: name, text: word },
   'restore text': { device: name, text: word },
