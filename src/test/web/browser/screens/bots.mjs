@@ -16,11 +16,16 @@ const areBots = page =>
     messages.value = messages.value.map(one => ({ ...one, author: marked(one.author) }));
   });
 
+/** Unlike `areBots`, this outlasts the change of a chat when its texts are read. */
+const makeBots =
+  (...names) =>
+  page =>
+    page.evaluate(all => all.forEach(name => (window.people[name].bot = true)), names);
+
 /** Adds a text with a keyboard to the dialog with Ada, and makes her a bot. */
 const keyboard = (kind, rows, text = 'Which boat?') =>
   steps(
-    // Unlike `areBots`, this outlasts the change of the chat when the text is read.
-    page => page.evaluate(() => void (window.people.ada.bot = true)),
+    makeBots('ada'),
     chat('Ada'),
     page =>
       page.evaluate(content => void window.parley.arrive(window.people.ada, window.parley.opened.value.id, content), {
@@ -58,6 +63,7 @@ export default [
   ['long buttons', '', keyboard(0, HOSTILE)],
   ['replies', '', keyboard(1, REPLIES, 'When?')],
   ['commands', '', steps(keyboard(0, BOATS), typeSlash, see('Book a boat'))],
+  ['commands of several', '', steps(makeBots('ada', 'ken'), chat('Rowing club'), typeSlash, see('Book a boat'))],
   ['add', '', steps(club, addBot)],
   ['command', '', steps(inNetwork({ role: 'admin' }), club, listed, addBot, createLink)],
   ['with approval', '', steps(inNetwork(), hasPoster, club, addBot, see('Copy command'))],

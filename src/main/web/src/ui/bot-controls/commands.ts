@@ -15,8 +15,8 @@ export function completeCommand(controls: BotControls, chat: Chat, typed: string
     const { username, commands } = controls.menuOf(bot.address, !!chat.conversation.value.peer);
     return commands.map(({ command, description }) => ({
       text: bots.length > 1 ? `/${command}@${username}` : `/${command}`,
-      // The name shows that these are the bot's words, and not the client's.
-      description: `${nameOf(bot)}: ${description}`,
+      // The bot's name shows that these are its words, and not the client's.
+      command: { name: `/${command}`, description: `${nameOf(bot)}: ${description}` },
     }));
   });
   const options = all.filter(({ text }) => text.toLowerCase().startsWith(typed.toLowerCase())).slice(0, MAX_OPTIONS);

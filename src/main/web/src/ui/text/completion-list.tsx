@@ -6,7 +6,7 @@ import { PersonFlag } from '../components/flag';
 import { Icon } from '../components/icon';
 import { Name } from '../shared/person';
 import { t } from '../shared/texts';
-import { COMPLETION_LIST, optionId } from './completion';
+import { COMPLETION_LIST, type Option, optionId } from './completion';
 import type { Writing } from './use-writing';
 
 /** Lists mentions or commands. The focus stays in the field, so that a phone keeps its keyboard open. */
@@ -21,22 +21,34 @@ export function CompletionList({ writing: { completion, active, choose } }: { wr
       aria-label={completion.label ?? t('mention.list')}
       onMouseDown={event => event.preventDefault()}
     >
-      {completion.options.map(({ text, person, description }, index) => (
+      {completion.options.map((option, index) => (
         <li id={optionId(index)} role="option" aria-selected={index === active} onClick={() => choose(index)}>
-          {person ? (
-            <PersonFlag person={person} size={28} />
-          ) : (
-            <Icon name={description === undefined ? 'group' : 'keyboard'} />
-          )}
-          {person ? <Name person={person} /> : <bdi class="name">{text}</bdi>}
-          {!person && (
-            <small class="quiet truncated" dir="auto">
-              {description ?? t('mention.all')}
-            </small>
-          )}
+          <OptionContent {...option} />
         </li>
       ))}
     </ul>
+  );
+}
+
+function OptionContent({ text, person, command }: Option): JSX.Element {
+  if (person) {
+    return (
+      <>
+        <PersonFlag person={person} size={28} />
+        <Name person={person} />
+      </>
+    );
+  }
+  return (
+    <>
+      <Icon name={command ? 'keyboard' : 'group'} />
+      <span class="row-label">
+        <bdi class="name">{command?.name ?? text}</bdi>
+        <small class="truncated" dir="auto">
+          {command?.description ?? t('mention.all')}
+        </small>
+      </span>
+    </>
   );
 }
 

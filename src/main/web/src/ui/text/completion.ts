@@ -16,12 +16,18 @@ const BEFORE_AT = /[\s([{"“„«*_~]/;
 /** The list closes when more than this was typed after the `@`. */
 const TYPED_LENGTH = 64;
 
+/** An option with a `command` is plain text. Any other is a mention: of `person`, or else `@all`. */
+export interface Option {
+  readonly text: string;
+  readonly person?: Person;
+  readonly command?: { readonly name: string; readonly description: string };
+}
+
 export interface Completion {
   /** The text range that a chosen option replaces: the `@` and the letters after it. */
   readonly start: number;
   readonly end: number;
-  /** An option with a `description` is plain text. Any other is a mention: of `person`, or else `@all`. */
-  readonly options: readonly { readonly text: string; readonly person?: Person; readonly description?: string }[];
+  readonly options: readonly Option[];
   /** The accessible name of a list that has no mentions. */
   readonly label?: string;
 }
@@ -59,7 +65,7 @@ export function completionAt(
   const typed = fold(written.text.slice(start + 1, end));
   const others = chat.members.value.map(({ person }) => person).filter(one => one.address !== me && !one.blocked);
   const all = isAdmin(chat) && ALL.startsWith(`@${typed}`) ? [{ text: ALL }] : [];
-  const people: Completion['options'][number][] = [];
+  const people: Option[] = [];
   for (const person of filterPeople(others, typed)) {
     if (people.length + all.length === MAX_OPTIONS) break;
     if (` ${fold(person.name)}`.includes(` ${typed}`)) people.push({ text: `@${publicNameOf(person)}`, person });

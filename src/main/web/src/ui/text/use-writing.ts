@@ -49,9 +49,9 @@ export function useWriting(chat: Chat, onChange: (written: Written) => void, onT
   };
   const choose = (index: number): void => {
     const { start, end, options } = completion!;
-    const { text, person, description } = options[index]!;
+    const { text, person, command } = options[index]!;
     replaceRange(field.current!, start, written.text[end] === ' ' ? end + 1 : end, `${text} `);
-    if (description !== undefined) return;
+    if (command) return;
     const mention = { start, end: start + text.length, ...(person && { address: person.address }) };
     const others = latest.current.mentions.filter(other => other.end <= start || other.start >= mention.end);
     write({ ...latest.current, mentions: [...others, mention].sort((a, b) => a.start - b.start) });
