@@ -82,9 +82,18 @@ async function tapWhenShown(locator, text) {
       if (!one.closest('.log').textContent.includes(text)) return;
       observer.disconnect();
       one.click();
+      window.hasTapped = true;
     });
+    window.hasTapped = false;
     observer.observe(one.closest('.log'), { childList: true, characterData: true, subtree: true });
   }, text);
+}
+
+/** Updates arrive in order, so the bot has every earlier press once "Done" has deleted its message. */
+async function finish() {
+  await button('Done').tap();
+  // A button that waits for its answer has a longer name.
+  await expect(button(/^Done/)).toHaveCount(0);
 }
 
 test('a slash lists the commands, and Enter sends a complete one', async () => {
@@ -140,9 +149,8 @@ for (const [change, rows] of [
 
     await bot.api.editMessageReplyMarkup(chat, id, keyboard(rows));
     await ada.waitForFunction(() => window.hasTapped);
-    await button('Done').tap();
 
-    await expect(button('Done')).toHaveCount(0);
+    await finish();
     assert.deepEqual(silentPresses, []);
   });
 }
@@ -162,13 +170,42 @@ test('a press keeps its button live for one change of the label only, and later 
   await tapWhenShown(button('Kick'), 'Bring water');
   await bot.api.editMessageText(chat, later, 'Reminder\nBring water');
   await sees(ada, 'Bring water');
-  await button('Done').tap();
 
-  await expect(button('Done')).toHaveCount(0);
+  await finish();
   assert.deepEqual(silentPresses, []);
 });
 
+for (const [change, text, boat] of [
+  ['the text', 'Seat on Sunday', 'The eight'],
+  ['the label beside it', 'Seat on Saturday', 'A double'],
+]) {
+  test(`a button ignores a tap in the moment after its data has changed with ${change}`, async () => {
+    const keyboard = (label, data) => ({
+      reply_markup: new InlineKeyboard().text(label, 'take').text('Confirm', data).row().text('Done', 'done'),
+    });
+    const { message_id: id } = await bot.api.sendMessage(chat, 'Seat on Saturday', keyboard('The eight', 'take'));
+    await tapWhenShown(button('Confirm'), boat === 'The eight' ? text : boat);
+
+    await bot.api.editMessageText(chat, id, text, keyboard(boat, 'silent'));
+    await ada.waitForFunction(() => window.hasTapped);
+
+    await finish();
+    assert.deepEqual(silentPresses, []);
+  });
+}
+
+test('a button stays live while only the text changes, as with a progress report', async () => {
+  const options = { reply_markup: new InlineKeyboard().text('Cancel it', 'done') };
+  const { message_id: id } = await bot.api.sendMessage(chat, 'Uploading: 10%', options);
+  await tapWhenShown(button('Cancel it'), '20%');
+
+  await bot.api.editMessageText(chat, id, 'Uploading: 20%', options);
+
+  await expect(button(/^Cancel it/)).toHaveCount(0);
+});
+
 test('the buttons work by keyboard, and an answer is shown under the bot’s name', async () => {
+  await button('More').tap({ trial: true });
   await row(ada, 'Book a seat').focus();
   await ada.keyboard.press('Tab');
   await ada.keyboard.press('Tab');
@@ -288,6 +325,22 @@ test('another bot neither removes a reply keyboard, nor hides it for longer than
 
   await expect(button('Wind')).toHaveCount(0);
   await button(/^Replies that .?Bot/).waitFor();
+  await api.setMyCommands([{ command: 'forecast_for_the_coming_weekend', description: 'Wind and rain' }]);
+});
+
+test('a small phone shows a long command in full, and addresses it to its own bot', async () => {
+  await ada.getByRole('button', { name: /^Close/ }).click();
+  await ada.setViewportSize({ width: 320, height: 568 });
+  await composer().fill('/f');
+  const option = ada.getByRole('option', { name: /Weather.?: Wind and rain/ });
+  await option.waitFor();
+
+  const isCut = one => [one, ...one.querySelectorAll('*')].some(part => part.scrollWidth > part.clientWidth + 1);
+  await expect.poll(() => option.evaluate(isCut)).toBe(false);
+  await option.tap();
+  await expect(composer()).toHaveValue('/forecast_for_the_coming_weekend@Weather ');
+  await composer().clear();
+  await ada.setViewportSize(DESKTOP);
 });
 
 test('a new dialog with a bot offers to start it', async () => {

@@ -13,7 +13,7 @@ import { t } from '../shared/texts';
 import { press, waiting } from './presses';
 import { botsIn, rowClass } from './state';
 
-/** For this long after a press, the next new label counts as its result, as that of a counter. */
+/** For this long after a press, the next change of its button counts as its result, as that of a counter. */
 const OWN_CHANGE_MS = 5_000;
 /** Messages that are further below a keyboard are off the screen, and do not move it. */
 const MAX_MESSAGES_IN_VIEW = 40;
@@ -28,39 +28,47 @@ function layoutAfter(messages: readonly Message[], id: MessageId): string {
 /** An edit or a later message can move or replace a button under the user's finger. It then ignores taps for a moment. */
 export function InlineKeyboard(props: BodyProps): JSX.Element | null {
   const { content, author } = props.message;
-  const encoded = content.type === 'text' ? content.keyboard : undefined;
+  const { text, keyboard: encoded } = content.type === 'text' ? content : {};
   const keyboard = useMemo(() => encoded && parseKeyboard(encoded), [encoded]);
   const below = useComputed(() => layoutAfter(props.context.chat.messages.value, props.message.id)).value;
   const isInPlace = useIsSettled([below, keyboard?.rows.map(row => row.length)].join());
   if (!keyboard || keyboard.kind !== 'inline') return null;
   return (
     <div class="bot-keyboard" role="group" aria-label={t('bot.buttons', { name: nameOf(author) })}>
-      {keyboard.rows.map(row => (
-        <div class={rowClass(row)}>
-          {row.map(button => (
-            <InlineButton {...props} button={button} isInPlace={isInPlace} />
-          ))}
-        </div>
-      ))}
+      {keyboard.rows.map(row => {
+        const caption = [text, ...row.map(({ label }) => label)].join();
+        return (
+          <div class={rowClass(row)}>
+            {row.map(button => (
+              <InlineButton {...props} button={button} caption={caption} isInPlace={isInPlace} />
+            ))}
+          </div>
+        );
+      })}
     </div>
   );
 }
 
 interface ButtonProps extends BodyProps {
   button: Button;
+  /** What tells the user the subject of a button such as "Confirm": the message's text, and the labels in its row. */
+  caption: string;
   isInPlace: boolean;
 }
 
-function InlineButton({ context, message, isTabbable, button, isInPlace }: ButtonProps): JSX.Element {
+function InlineButton({ context, message, isTabbable, button, caption, isInPlace }: ButtonProps): JSX.Element {
   const { label, data = '', url } = button;
   const tabIndex = isTabbable ? 0 : -1;
+  // New data alone is no new meaning, since grammY changes that of a whole menu with any label. Nor is a new caption
+  // alone, such as a progress report.
+  const meaning = label + useMemo(() => caption, [data]);
   const pressTimes = useRef<number[]>([]);
-  // Each press accounts for one change of the label.
+  // Each press accounts for one change of the meaning.
   const isOwnChange = useMemo(() => {
     pressTimes.current = pressTimes.current.filter(time => performance.now() - time < OWN_CHANGE_MS);
     return pressTimes.current.shift() !== undefined;
-  }, [label]);
-  const isClickable = (useIsSettled(label) || isOwnChange) && isInPlace;
+  }, [meaning]);
+  const isClickable = (useIsSettled(meaning) || isOwnChange) && isInPlace;
   const onClick = (): void => {
     if (!isClickable) return;
     pressTimes.current.push(performance.now());
