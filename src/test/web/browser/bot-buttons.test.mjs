@@ -338,7 +338,7 @@ test('a small phone shows a long command in full, and addresses it to its own bo
   const isCut = one => [one, ...one.querySelectorAll('*')].some(part => part.scrollWidth > part.clientWidth + 1);
   await expect.poll(() => option.evaluate(isCut)).toBe(false);
   await option.tap();
-  await expect(composer()).toHaveValue('/forecast_for_the_coming_weekend@Weather ');
+  await expect(composer()).toHaveValue(/^\/forecast_for_the_coming_weekend@Weather_[0-9a-f]{4} $/);
   await composer().clear();
   await ada.setViewportSize(DESKTOP);
 });

@@ -32,6 +32,10 @@ import org.jspecify.annotations.Nullable;
 final class TelegramJson {
 
   private static final int MAX_ENTITIES = 100;
+
+  /** With its suffix, a username has at most 32 characters, as in Telegram. */
+  private static final int MAX_USERNAME_LETTERS = 27;
+
   private static final Pattern COMMAND =
       Pattern.compile("(?<!\\S)/\\w{1,64}+(?:@\\w{1,64}+)?+(?![\\w/])");
 
@@ -51,10 +55,18 @@ final class TelegramJson {
     return user(client.address()).put("username", username());
   }
 
-  /** Returns the username by which commands address this bot, as in {@code /help@username}. */
+  /**
+   * Returns the username by which commands address this bot, as in {@code /help@Boats_3fa2}. It
+   * ends in a part of the address, since two bots may have the same name, or names in another
+   * script.
+   */
   String username() {
     String letters = nameOf(client.address()).replace(' ', '_').replaceAll("\\W", "");
-    return letters.isEmpty() ? "bot" : letters;
+    String name =
+        letters.isEmpty()
+            ? "bot"
+            : letters.substring(0, Math.min(letters.length(), MAX_USERNAME_LETTERS));
+    return name + '_' + client.address().toHex().substring(0, 4);
   }
 
   private JsonObject user(Address user) {
