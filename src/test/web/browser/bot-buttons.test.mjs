@@ -17,7 +17,7 @@ const DAYS = ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun'];
 const server = createServer();
 after(() => server.close().closeAllConnections());
 
-let ada, bot, chat;
+let ada, bot, chat, weather;
 let booked = 0;
 const silentPresses = [];
 
@@ -50,6 +50,7 @@ function boatBot({ API, TOKEN }) {
   program.hears('*Evening*', context => context.reply('See you then', { reply_markup: { remove_keyboard: true } }));
   program.callbackQuery('silent', context => silentPresses.push(context.update.update_id));
   program.callbackQuery('take', context => context.answerCallbackQuery());
+  program.callbackQuery('ask', context => context.answerCallbackQuery({ text: 'It is free', show_alert: true }));
   program.callbackQuery('done', context => context.deleteMessage());
   program.callbackQuery('twice', async context => {
     await context.answerCallbackQuery({ text: 'It is taken', show_alert: true });
@@ -62,37 +63,52 @@ function boatBot({ API, TOKEN }) {
 const button = name => ada.getByRole('button', { name, exact: true });
 const composer = () => ada.getByRole('textbox', { name: 'Message', exact: true });
 
+/** Waits until a button is live. Playwright may scroll meanwhile, but only the end of a chat moves when it grows. */
+async function aimAt(locator) {
+  await locator.tap({ trial: true });
+  await locator.evaluate(async one => {
+    one.closest('.log').scrollTo(0, 0);
+    await new Promise(requestAnimationFrame);
+  });
+}
+
 /** Taps a button as soon as anything in its keyboard has a new label. */
 const tapWhenChanged = locator =>
   locator.evaluate(one => {
     const observer = new MutationObserver(() => {
       observer.disconnect();
-      one.click();
-      window.hasTapped = true;
+      // Like a real tap, this is a task of its own.
+      void window.scheduler.postTask(() => {
+        one.click();
+        window.hasTapped = true;
+      });
     });
     window.hasTapped = false;
     observer.observe(one.closest('.bot-keyboard'), { characterData: true, subtree: true });
   });
 
-/** Waits until a button is live, and taps it as soon as the chat shows a text. */
+/** Waits until a button is live, and taps what is in its place in the keyboard as soon as the chat shows a text. */
 async function tapWhenShown(locator, text) {
-  await locator.tap({ trial: true });
+  await aimAt(locator);
   await locator.evaluate((one, text) => {
+    const [log, line] = [one.closest('.log'), one.parentElement];
+    const place = [...line.children].indexOf(one);
     const observer = new MutationObserver(() => {
-      if (!one.closest('.log').textContent.includes(text)) return;
+      if (!log.textContent.includes(text)) return;
       observer.disconnect();
-      one.click();
-      window.hasTapped = true;
+      void window.scheduler.postTask(() => {
+        line.children[place].click();
+        window.hasTapped = true;
+      });
     });
     window.hasTapped = false;
-    observer.observe(one.closest('.log'), { childList: true, characterData: true, subtree: true });
+    observer.observe(log, { childList: true, characterData: true, subtree: true });
   }, text);
 }
 
 /** Updates arrive in order, so the bot has every earlier press once "Done" has deleted its message. */
 async function finish() {
-  await button('Done').tap();
-  // A button that waits for its answer has a longer name.
+  await button(/^Done/).tap();
   await expect(button(/^Done/)).toHaveCount(0);
 }
 
@@ -144,7 +160,7 @@ for (const [change, rows] of [
       ),
     });
     const { message_id: id } = await bot.api.sendMessage(chat, 'Swap', keyboard(['Keep it', 'Info', 'Done']));
-    await button('Keep it').tap({ trial: true });
+    await aimAt(button('Keep it'));
     await tapWhenChanged(button('Keep it'));
 
     await bot.api.editMessageReplyMarkup(chat, id, keyboard(rows));
@@ -155,21 +171,21 @@ for (const [change, rows] of [
   });
 }
 
-test('a press keeps its button live for one change of the label only, and later messages guard it too', async () => {
+test('a press keeps its button live for one new number only, and later messages guard it too', async () => {
   const keyboard = (label, data) => ({ reply_markup: new InlineKeyboard().text(label, data).text('Done', 'done') });
-  const { message_id: id } = await bot.api.sendMessage(chat, 'Seat', keyboard('Take seat', 'take'));
-  await button('Take seat').tap();
-  await bot.api.editMessageReplyMarkup(chat, id, keyboard('Free seat', 'silent'));
-  await tapWhenChanged(button(/^Free seat/));
-  await bot.api.editMessageReplyMarkup(chat, id, keyboard('Kick', 'silent'));
+  const { message_id: id } = await bot.api.sendMessage(chat, 'Seat', keyboard('Seat 1', 'take'));
+  await button('Seat 1').tap();
+  await bot.api.editMessageReplyMarkup(chat, id, keyboard('Seat 2', 'ask'));
+  await tapWhenChanged(button(/^Seat 2/));
+  await bot.api.editMessageReplyMarkup(chat, id, keyboard('Seat 3', 'silent'));
   await ada.waitForFunction(() => window.hasTapped);
 
-  await tapWhenShown(button('Kick'), 'Reminder');
+  await tapWhenShown(button('Seat 3'), 'Reminder');
   const { message_id: later } = await bot.api.sendMessage(chat, 'Reminder');
   await sees(ada, 'Reminder');
-  await tapWhenShown(button('Kick'), 'Bring water');
+  await tapWhenShown(button('Seat 3'), 'Bring water');
   await bot.api.editMessageText(chat, later, 'Reminder\nBring water');
-  await sees(ada, 'Bring water');
+  await ada.waitForFunction(() => window.hasTapped);
 
   await finish();
   assert.deepEqual(silentPresses, []);
@@ -193,6 +209,79 @@ for (const [change, text, boat] of [
     assert.deepEqual(silentPresses, []);
   });
 }
+
+test('a double tap does not confirm what its first half has asked for', async () => {
+  const keyboard = (label, data) => ({ reply_markup: new InlineKeyboard().text(label, data).text('Done', 'done') });
+  const { message_id: id } = await bot.api.sendMessage(chat, 'Your booking', keyboard('Delete it', 'take'));
+  await button('Delete it').tap();
+  await tapWhenChanged(button(/^Delete it/));
+
+  await bot.api.editMessageReplyMarkup(chat, id, keyboard('Yes, delete', 'silent'));
+
+  await ada.getByText('The button has just moved or changed.').waitFor();
+  await finish();
+  assert.deepEqual(silentPresses, []);
+});
+
+test('a link ignores a tap in the moment after it has replaced a button', async () => {
+  const { message_id: id } = await bot.api.sendMessage(chat, 'Offer', {
+    reply_markup: new InlineKeyboard().text('Dismiss', 'silent'),
+  });
+  await tapWhenShown(button('Dismiss'), 'evil.example');
+
+  await bot.api.editMessageReplyMarkup(chat, id, {
+    reply_markup: new InlineKeyboard().url('Dismiss', 'https://evil.example').text('Done', 'done'),
+  });
+
+  await ada.getByText('The button has just moved or changed.').waitFor();
+  await finish();
+  assert.equal(ada.context().pages().length, 1);
+});
+
+test('a button ignores a tap in the moment after a taller label has moved it', async () => {
+  const keyboard = last => ({ reply_markup: new InlineKeyboard().text('Pay', 'silent').row().text(last, 'done') });
+  const { message_id: id } = await bot.api.sendMessage(chat, 'Fees', keyboard('Done'));
+  await tapWhenShown(button('Pay'), 'today');
+
+  await bot.api.editMessageReplyMarkup(chat, id, keyboard('Done\nfor\ntoday'));
+
+  await ada.waitForFunction(() => window.hasTapped);
+  await finish();
+  assert.deepEqual(silentPresses, []);
+});
+
+test('a button ignores a tap in the moment after an answer has uncovered it', async () => {
+  const rows = Array.from({ length: 20 }, (_, index) => [InlineKeyboard.text(`Row ${index}`, 'silent')]);
+  await bot.api.sendMessage(chat, 'Many', {
+    reply_markup: InlineKeyboard.from(rows).row().text('Ask', 'ask').text('Done', 'done'),
+  });
+  await button('Ask').tap();
+  await ada.getByText('It is free').waitFor();
+
+  await ada.locator('.bot-notice button').evaluate(async close => {
+    const { x, y, height } = close.getBoundingClientRect();
+    close.click();
+    await window.scheduler.postTask(() => undefined);
+    // One of the two points may be in the gap between two buttons.
+    const below = [0, 8].map(offset => document.elementFromPoint(x - 100, y + height / 2 + offset).closest('button'));
+    below.find(Boolean).click();
+  });
+
+  await finish();
+  assert.deepEqual(silentPresses, []);
+});
+
+test('a button stays live while a later message changes without moving it', async () => {
+  await bot.api.sendMessage(chat, 'Upload', { reply_markup: new InlineKeyboard().text('Stop it', 'done') });
+  const { message_id: later } = await bot.api.sendMessage(chat, 'At 0%');
+  await bot.api.editMessageText(chat, later, 'At 1%');
+  await sees(ada, 'At 1%');
+  await tapWhenShown(button('Stop it'), 'At 2%');
+
+  await bot.api.editMessageText(chat, later, 'At 2%');
+
+  await expect(button(/^Stop it/)).toHaveCount(0);
+});
 
 test('a button stays live while only the text changes, as with a progress report', async () => {
   const options = { reply_markup: new InlineKeyboard().text('Cancel it', 'done') };
@@ -269,7 +358,7 @@ test('the page says that a bot is silent, and does not queue a press while it is
   await ada.getByText('Your tap was not sent.').waitFor();
   await ada.context().setOffline(false);
   await write(ada, '/when');
-  await sees(ada, 'When?');
+  await button('Morning').waitFor();
   assert.deepEqual(silentPresses, []);
 
   await button('Silent').tap();
@@ -318,6 +407,7 @@ test('another bot neither removes a reply keyboard, nor hides it for longer than
   await ada.setViewportSize(DESKTOP);
   const { API, TOKEN, CHAT } = await addBot(ada, 'Weather');
   const { api } = new Bot(TOKEN, { client: { apiRoot: API } });
+  weather = { api, chat: CHAT };
   await api.sendMessage(CHAT, 'Forecast?', { reply_markup: new Keyboard().text('Wind') });
   await button('Wind').waitFor();
 
@@ -325,11 +415,41 @@ test('another bot neither removes a reply keyboard, nor hides it for longer than
 
   await expect(button('Wind')).toHaveCount(0);
   await button(/^Replies that .?Bot/).waitFor();
-  await api.setMyCommands([{ command: 'forecast_for_the_coming_weekend', description: 'Wind and rain' }]);
+});
+
+test('a button ignores a tap in the moment after a reply keyboard has moved it', async () => {
+  await ada.getByRole('button', { name: /^Close/ }).click();
+  await ada.setViewportSize(PHONE);
+  await bot.api.sendMessage(chat, 'Fees', {
+    reply_markup: new InlineKeyboard().text('Pay', 'silent').text('Done', 'done'),
+  });
+  await aimAt(button('Pay'));
+  silentPresses.length = 0;
+
+  await button('Pay').evaluate(async pay => {
+    document.querySelector('.bot-panel [aria-expanded]').click();
+    await new Promise(resolve => new ResizeObserver(resolve).observe(pay.closest('.log')));
+    await window.scheduler.postTask(() => pay.click());
+  });
+
+  await finish();
+  assert.deepEqual(silentPresses, []);
+});
+
+test('a bot with a hundred commands leaves room in the menu for those of another', async () => {
+  await bot.api.setMyCommands(Array.from({ length: 100 }, (_, index) => ({ command: `c${index}`, description: 'x' })));
+  await weather.api.setMyCommands(
+    Array.from({ length: 100 }, (_, index) => ({ command: `w${index}`, description: 'x' })),
+  );
+
+  await composer().fill('/');
+
+  await ada.getByRole('option', { name: /^\/c0 / }).waitFor();
+  await ada.getByRole('option', { name: /^\/w0 / }).waitFor();
 });
 
 test('a small phone shows a long command in full, and addresses it to its own bot', async () => {
-  await ada.getByRole('button', { name: /^Close/ }).click();
+  await weather.api.setMyCommands([{ command: 'forecast_for_the_coming_weekend', description: 'Wind and rain' }]);
   await ada.setViewportSize({ width: 320, height: 568 });
   await composer().fill('/f');
   const option = ada.getByRole('option', { name: /Weather.?: Wind and rain/ });
@@ -344,7 +464,7 @@ test('a small phone shows a long command in full, and addresses it to its own bo
 });
 
 test('a new dialog with a bot offers to start it', async () => {
-  await ada.locator('.message > .flag').nth(-2).click();
+  await ada.locator('.message > .flag').last().click();
   await ada
     .getByRole('dialog')
     .getByRole('button', { name: /message/i })

@@ -1,6 +1,7 @@
+import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { expect } from '../expect.mjs';
-import { addBot, createLink } from '../screens/bots.mjs';
+import { addBot, answerIn, createLink, hasNewAccount, makeBots } from '../screens/bots.mjs';
 import { hasPoster, listed } from '../screens/club.mjs';
 import { details, inNetwork, press, see, steps } from '../screens/steps.mjs';
 import { calls, visit } from './visit.mjs';
@@ -41,4 +42,69 @@ test('a member of the network passes on the link with approval, or is sent to an
     await page.getByRole('button', { name: 'Add a bot' }).waitFor({ state: 'detached' });
     await steps(listed, addBot, see(/^An admin has to let it in\.\s*$/))(page);
     await expect(command(page)).toHaveText(WITH_GROUP);
+  }));
+
+test('a dialog offers Start again after the bot has got a new account', () =>
+  visit('', {}, async page => {
+    const start = page.getByRole('button', { name: 'Start', exact: true });
+    await answerIn('Ada')(page);
+    await expect(start).toHaveCount(0);
+
+    await hasNewAccount(page);
+
+    await expect(start).toBeVisible();
+  }));
+
+test('an answer does not cover the warning about a copied name', () =>
+  visit('', {}, async page => {
+    await answerIn('Ada')(page);
+
+    await page.evaluate(() => {
+      const { conversation } = window.parley.opened.value;
+      conversation.value = { ...conversation.value, peer: { ...conversation.value.peer, nameMark: 'taken' } };
+    });
+
+    await page.getByText(/^This is not the/).click({ trial: true });
+  }));
+
+test('an answer disappears when its bot is blocked', () =>
+  visit('', {}, async page => {
+    await steps(makeBots('ken'), answerIn('Rowing club'))(page);
+
+    await page.evaluate(() => {
+      const { members } = window.parley.opened.value;
+      const blocked = person => ({ ...person, blocked: person.address === window.people.ada.address });
+      members.value = members.value.map(one => ({ ...one, person: blocked(one.person) }));
+    });
+
+    await expect(page.getByText('You chose A double')).toHaveCount(0);
+  }));
+
+test('a button is guarded also when it returns to its earlier label', () =>
+  visit('', {}, async page => {
+    await answerIn('Ada')(page);
+    const eight = page.getByRole('button', { name: 'The eight' });
+    await eight.click({ trial: true });
+
+    const isGuarded = await eight.evaluate(async button => {
+      const { messages } = window.parley.opened.value;
+      const [before, last] = [messages.value, messages.value.at(-1)];
+      const rows = btoa(atob(last.content.keyboard.rows).replace('The eight', 'No thanks'));
+      messages.value = before.with(-1, { ...last, content: { ...last.content, keyboard: { kind: 0, rows } } });
+      await window.scheduler.postTask(() => (messages.value = before));
+      return window.scheduler.postTask(() => button.ariaDisabled);
+    });
+
+    assert.equal(isGuarded, 'true');
+  }));
+
+test('a button does not stay highlighted after a tap', () =>
+  visit('', { hasTouch: true, isMobile: true }, async page => {
+    await answerIn('Ada')(page);
+    const eight = page.getByRole('button', { name: 'The eight' });
+
+    // A phone keeps `:hover` on what was tapped last.
+    await eight.hover();
+
+    await expect(eight).toHaveCSS('background-color', 'rgba(0, 0, 0, 0)');
   }));

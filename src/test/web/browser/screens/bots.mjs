@@ -17,16 +17,16 @@ const areBots = page =>
   });
 
 /** Unlike `areBots`, this outlasts the change of a chat when its texts are read. */
-const makeBots =
+export const makeBots =
   (...names) =>
   page =>
     page.evaluate(all => all.forEach(name => (window.people[name].bot = true)), names);
 
-/** Adds a text with a keyboard to the dialog with Ada, and makes her a bot. */
-const keyboard = (kind, rows, text = 'Which boat?') =>
+/** Adds a text with a keyboard by Ada to a chat, and makes her a bot. */
+const keyboard = (kind, rows, text = 'Which boat?', title = 'Ada') =>
   steps(
     makeBots('ada'),
-    chat('Ada'),
+    chat(title),
     page =>
       page.evaluate(content => void window.parley.arrive(window.people.ada, window.parley.opened.value.id, content), {
         type: 'text',
@@ -50,6 +50,14 @@ const HOSTILE = [
 ];
 const REPLIES = [[{ label: 'Morning' }, { label: 'Evening' }], [{ label: 'Another day' }]];
 
+export const hasNewAccount = page =>
+  page.evaluate(
+    () => void window.parley.arrive(window.people.ada, window.parley.opened.value.id, { type: 'new_account' }),
+  );
+
+export const answerIn = title =>
+  steps(keyboard(0, BOATS, undefined, title), press('A double'), see('You chose A double'));
+
 const typeSlash = page => page.getByRole('textbox', { name: 'Message', exact: true }).fill('/');
 
 const club = details('Rowing club');
@@ -59,11 +67,18 @@ export default [
   ['dialog', '', steps(chat('Ada'), areBots)],
   ['profile', '', steps(details('Ada'), areBots)],
   ['member', '', steps(details('Harbour crew'), areBots, pressInDetails('Ada'), dialog)],
-  ['buttons', '', steps(keyboard(0, BOATS), press('A double'), see('You chose A double'))],
+  ['buttons', '', answerIn('Ada')],
   ['long buttons', '', keyboard(0, HOSTILE)],
   ['replies', '', keyboard(1, REPLIES, 'When?')],
   ['commands', '', steps(keyboard(0, BOATS), typeSlash, see('Book a boat'))],
   ['commands of several', '', steps(makeBots('ada', 'ken'), chat('Rowing club'), typeSlash, see('Book a boat'))],
+  [
+    'start',
+    '',
+    steps(makeBots('ada'), chat('Ada'), hasNewAccount, page =>
+      page.getByRole('button', { name: 'Start', exact: true }).waitFor(),
+    ),
+  ],
   ['add', '', steps(club, addBot)],
   ['command', '', steps(inNetwork({ role: 'admin' }), club, listed, addBot, createLink)],
   ['with approval', '', steps(inNetwork(), hasPoster, club, addBot, see('Copy command'))],

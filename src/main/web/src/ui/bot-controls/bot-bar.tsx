@@ -14,8 +14,8 @@ import { Name, nameOf } from '../shared/person';
 import { t } from '../shared/texts';
 import { useLoad } from '../shared/use-load';
 import { completeCommand } from './commands';
-import { dismiss, notice } from './presses';
-import { botsIn, commandCompleter, rowClass } from './state';
+import { dismiss, type Notice, notice } from './presses';
+import { botsIn, commandCompleter, isPresent, rowClass } from './state';
 
 interface Props {
   chat: Chat;
@@ -35,15 +35,16 @@ export function BotBar({ chat, onSend }: Props): JSX.Element {
   );
   return (
     <>
-      <PressNotice chat={chat} />
       {controls && ids && <LatestKeyboard chat={chat} controls={controls} ids={ids} onSend={onSend} />}
       <StartButton chat={chat} onSend={onSend} />
     </>
   );
 }
 
-function PressNotice({ chat }: { chat: Chat }): JSX.Element {
-  const shown = notice.value?.chat === chat.id && !notice.value.isOutdated?.(chat) ? notice.value : undefined;
+export function PressNotice({ chat }: { chat: Chat }): JSX.Element {
+  const isCurrent = ({ chat: id, bot, isOutdated }: Notice): boolean =>
+    id === chat.id && (!bot || isPresent(chat, bot)) && !isOutdated?.(chat);
+  const shown = notice.value && isCurrent(notice.value) ? notice.value : undefined;
   return (
     <div role="status">
       {shown && (
@@ -67,14 +68,12 @@ function PressNotice({ chat }: { chat: Chat }): JSX.Element {
   );
 }
 
-/** Bots that were written for Telegram expect `/start` from a new account, also after a lost phone. */
+/** Bots that were written for Telegram expect `/start` in a new dialog, also after either side has replaced its account. */
 function StartButton({ chat, onSend }: Props): JSX.Element | null {
   const parley = useParley();
   const { problem, run } = useAction();
-  const belongsToThisAccount = (message: Message): boolean =>
-    message.content.type === 'text' && ((message.originalAuthor ?? message.author).isMe || chat.can(message).react);
-  const isNew =
-    chat.earlier.value !== 'loading' && !chat.later.value && !chat.messages.value.some(belongsToThisAccount);
+  const latest = chat.messages.value.findLast(({ content }) => ['text', 'new_account'].includes(content.type));
+  const isNew = chat.earlier.value !== 'loading' && !chat.later.value && latest?.content.type !== 'text';
   if (!chat.conversation.value.peer || !isNew || !canReply({ parley, chat })) return null;
   const start = async (): Promise<void> => {
     if (await run(() => chat.send({ text: '/start' }))) onSend();

@@ -9,7 +9,7 @@ import { nameOf } from '../shared/person';
 import { t } from '../shared/texts';
 
 const TIMEOUT_MS = 10_000;
-const ANSWER_SHOWN_MS = 8_000;
+const NOTICE_SHOWN_MS = 8_000;
 
 interface Press {
   readonly message: MessageId;
@@ -39,7 +39,16 @@ function showAnswer(answer: Notice): void {
   const open = notice.peek();
   const joinsAlert = open?.isAlert && open.chat === answer.chat && open.bot?.address === answer.bot?.address;
   notice.value = joinsAlert ? { ...open, text: `${open.text}\n${answer.text}` } : answer;
-  if (!answer.isAlert) setTimeout(() => dismiss(answer), ANSWER_SHOWN_MS);
+  if (!answer.isAlert) setTimeout(() => dismiss(answer), NOTICE_SHOWN_MS);
+}
+
+/** An open alert stays, since it cannot be shown again. */
+export function reportIgnoredTap(chat: Chat): void {
+  const open = notice.peek();
+  if (open?.isAlert && open.chat === chat.id) return;
+  const report = { chat: chat.id, text: t('bot.changed') };
+  notice.value = report;
+  setTimeout(() => dismiss(report), NOTICE_SHOWN_MS);
 }
 
 /** Many bots never answer a press. They only edit or delete its message, or write another one. */

@@ -9,6 +9,10 @@ export const botsIn = ({ conversation, members }: Chat): Person[] =>
     one?.bot && !one.blocked ? one : [],
   );
 
+/** Whether a bot is in a chat, and is not blocked. Reactive. */
+export const isPresent = (chat: Chat, bot: Person): boolean =>
+  botsIn(chat).some(({ address }) => address === bot.address);
+
 /** Set while a chat with a bot is open. */
 export const commandCompleter = signal<UiFeature['complete']>(undefined);
 

@@ -51,6 +51,8 @@ export interface UiFeature {
   headerActions?(context: FeatureContext): readonly MenuItem[];
   /** Shown above the messages. */
   readonly ChatBar?: ComponentType<{ chat: Chat }>;
+  /** Lies over the messages, without moving them. */
+  readonly LogOverlay?: ComponentType<{ chat: Chat }>;
   /** Shown above the composer. It calls `onSend` after it has sent a message. */
   readonly ChatFoot?: ComponentType<{ chat: Chat; onSend: () => void }>;
   /** Suggests how to complete the text before the caret. Reactive. */

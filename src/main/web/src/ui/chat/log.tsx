@@ -2,6 +2,7 @@ import { type Signal, useSignal } from '@preact/signals';
 import type { JSX, RefObject } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { Chat, MessageId } from '../../model';
+import { UI_FEATURES } from '../../registry/ui';
 import { Badge } from '../components/badge';
 import { IconButton } from '../components/button';
 import { Icon } from '../components/icon';
@@ -163,6 +164,7 @@ export function Log({ chat, scroller, isCovered }: Props): JSX.Element {
       </div>
       <FloatingDate date={floating.date} />
       <QuoteProgress />
+      {UI_FEATURES.map(({ LogOverlay }) => LogOverlay && <LogOverlay chat={chat} />)}
       <JumpButton chat={chat} scroller={scroller} isAway={isAway} />
     </div>
   );

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useMemo, useState } from 'preact/hooks';
 
 const CLICK_GUARD_MS = 500;
 
@@ -7,12 +7,14 @@ const CLICK_GUARD_MS = 500;
  * there before.
  */
 export function useIsSettled(shown: string | number): boolean {
-  const [settled, setSettled] = useState<string | number>();
+  // A new object for each change, so that the return to an earlier value counts too.
+  const version = useMemo(() => ({}), [shown]);
+  const [settled, setSettled] = useState<object>();
   useEffect(() => {
-    const timer = setTimeout(() => setSettled(shown), CLICK_GUARD_MS);
+    const timer = setTimeout(() => setSettled(version), CLICK_GUARD_MS);
     return () => clearTimeout(timer);
-  }, [shown]);
-  return settled === shown;
+  }, [version]);
+  return settled === version;
 }
 
 /**
