@@ -250,11 +250,49 @@ test('a button ignores a tap in the moment after a taller label has moved it', a
   assert.deepEqual(silentPresses, []);
 });
 
+test('a button ignores a tap in the moment after it has grown into the place of another', async () => {
+  const keyboard = (...labels) => ({
+    reply_markup: InlineKeyboard.from([labels.map(label => InlineKeyboard.text(label, 'silent'))])
+      .row()
+      .text('Done', 'done'),
+  });
+  const { message_id: id } = await bot.api.sendMessage(chat, 'Training', keyboard('Call off', 'Remind me'));
+  await tapWhenShown(button('Call off'), 'Training!');
+
+  await bot.api.editMessageText(chat, id, 'Training!', keyboard('Call off'));
+
+  await ada.waitForFunction(() => window.hasTapped);
+  await finish();
+  assert.deepEqual(silentPresses, []);
+});
+
+test('a double tap does not press the next item of a list, which differs only in its number', async () => {
+  const keyboard = (...items) => ({
+    reply_markup: InlineKeyboard.from(items.map(([label, data]) => [InlineKeyboard.text(label, data)]))
+      .row()
+      .text('Done', 'done'),
+  });
+  const { message_id: id } = await bot.api.sendMessage(
+    chat,
+    'Bookings',
+    keyboard(['Drop 17', 'take'], ['Drop 18', 'silent']),
+  );
+  await button('Drop 17').tap();
+  await tapWhenChanged(button(/^Drop 17/));
+
+  await bot.api.editMessageReplyMarkup(chat, id, keyboard(['Drop 18', 'silent'], ['Drop 19', 'ask']));
+
+  await ada.waitForFunction(() => window.hasTapped);
+  await finish();
+  assert.deepEqual(silentPresses, []);
+});
+
 test('a button ignores a tap in the moment after an answer has uncovered it', async () => {
   const rows = Array.from({ length: 20 }, (_, index) => [InlineKeyboard.text(`Row ${index}`, 'silent')]);
   await bot.api.sendMessage(chat, 'Many', {
     reply_markup: InlineKeyboard.from(rows).row().text('Ask', 'ask').text('Done', 'done'),
   });
+  await aimAt(button('Ask'));
   await button('Ask').tap();
   await ada.getByText('It is free').waitFor();
 
@@ -306,6 +344,7 @@ test('the buttons work by keyboard, and an answer is shown under the bot’s nam
   await ada.keyboard.press('Space');
 
   await expect(ada.locator('.bot-panel')).toHaveText(/^Bot\s*bot\s+Only you can see this\s*You are Ada$/);
+  await ada.locator('.bot-notice button').tap();
 });
 
 test('an answer moves no button, and a later one does not replace an open alert', async () => {
@@ -473,4 +512,15 @@ test('a new dialog with a bot offers to start it', async () => {
 
   await sees(ada, 'Welcome');
   await expect(button('Start')).toHaveCount(0);
+});
+
+test('a press names the clock, if that has jumped since the page was opened', async () => {
+  await write(ada, '/book');
+  const seats = button(/^Seats/);
+  await seats.tap({ trial: true });
+  await ada.clock.setSystemTime(Date.now() + 120_000);
+
+  await seats.tap();
+
+  await expect(ada.locator('.bot-notice')).toContainText('clock');
 });

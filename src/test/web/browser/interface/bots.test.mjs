@@ -67,6 +67,24 @@ test('an answer does not cover the warning about a copied name', () =>
     await page.getByText(/^This is not the/).click({ trial: true });
   }));
 
+test('an answer does not cover its own button at the top of the messages', () =>
+  visit('', { viewport: { width: 320, height: 400 } }, async page => {
+    await answerIn('Ada')(page);
+    await page.locator('.bot-notice button').click();
+    const eight = page.getByRole('button', { name: 'The eight' });
+    await eight.click({ trial: true });
+    await eight.evaluate(button => button.scrollIntoView({ block: 'start' }));
+
+    await eight.click();
+    await see('You chose The eight')(page);
+
+    const isOnTop = button => {
+      const { x, y, width, height } = button.getBoundingClientRect();
+      return button.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+    };
+    await expect.poll(() => eight.evaluate(isOnTop)).toBe(true);
+  }));
+
 test('an answer disappears when its bot is blocked', () =>
   visit('', {}, async page => {
     await steps(makeBots('ken'), answerIn('Rowing club'))(page);

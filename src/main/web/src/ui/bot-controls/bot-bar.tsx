@@ -48,7 +48,7 @@ export function PressNotice({ chat }: { chat: Chat }): JSX.Element {
   return (
     <div role="status">
       {shown && (
-        <div class="bot-panel bot-notice">
+        <div key={shown.edge} class="bot-panel bot-notice" data-edge={shown.edge}>
           {shown.bot ? (
             <p class="bot-heading">
               <Name person={shown.bot} /> <span class="quiet">{t('bot.onlyYou')}</span>
@@ -68,7 +68,7 @@ export function PressNotice({ chat }: { chat: Chat }): JSX.Element {
   );
 }
 
-/** Bots that were written for Telegram expect `/start` in a new dialog, also after either side has replaced its account. */
+/** Bots that were written for Telegram expect `/start` in a new dialog, also after a replacement of either account. */
 function StartButton({ chat, onSend }: Props): JSX.Element | null {
   const parley = useParley();
   const { problem, run } = useAction();

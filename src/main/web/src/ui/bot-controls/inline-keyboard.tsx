@@ -1,5 +1,5 @@
 /** The callback and URL buttons in a bot's bubble. */
-import type { JSX } from 'preact';
+import type { JSX, TargetedMouseEvent } from 'preact';
 import { useMemo, useRef } from 'preact/hooks';
 import { type Button, type Keyboard, parseKeyboard } from '../../engine/features/bot-controls/codecs';
 import type { BodyProps } from '../chat/feature';
@@ -8,7 +8,7 @@ import { Icon } from '../components/icon';
 import { useIsSettled } from '../shared/click-guard';
 import { nameOf } from '../shared/person';
 import { t } from '../shared/texts';
-import { press, reportIgnoredTap, waiting } from './presses';
+import { type Place, press, reportIgnoredTap, waiting } from './presses';
 import { isPresent, rowClass } from './state';
 import { useMoves } from './use-moves';
 
@@ -16,13 +16,23 @@ import { useMoves } from './use-moves';
 const OWN_CHANGE_MS = 5_000;
 
 export function InlineKeyboard(props: BodyProps): JSX.Element | null {
-  const { content } = props.message;
-  const { text = '', keyboard: encoded } = content.type === 'text' ? content : {};
+  const { context, message, isTabbable } = props;
+  const { text = '', keyboard: encoded } = message.content.type === 'text' ? message.content : {};
   const keyboard = useMemo(() => encoded && parseKeyboard(encoded), [encoded]);
-  return keyboard?.kind === 'inline' ? <Rows {...props} rows={keyboard.rows} text={text} /> : null;
+  const isDisabled = !isPresent(context.chat, message.author) || !canReact(context, message);
+  // This component runs again for each new message, and a chat may have thousands of buttons.
+  return useMemo(
+    () =>
+      keyboard?.kind === 'inline' ? <Rows {...props} isDisabled={isDisabled} rows={keyboard.rows} text={text} /> : null,
+    [context, message, isTabbable, isDisabled],
+  );
 }
 
-function Rows({ rows, text, ...props }: BodyProps & { rows: Keyboard['rows']; text: string }): JSX.Element {
+interface KeyboardProps extends BodyProps {
+  isDisabled: boolean;
+}
+
+function Rows({ rows, text, ...props }: KeyboardProps & { rows: Keyboard['rows']; text: string }): JSX.Element {
   const group = useRef<HTMLDivElement>(null);
   const moves = useMoves(group);
   const all = rows.flat();
@@ -74,17 +84,29 @@ function useTapGuard({ button: { label, data, url }, caption, moves }: Appearanc
   };
 }
 
-function InlineButton({ context, message, isTabbable, ...appearance }: BodyProps & Appearance): JSX.Element {
+function edgeAwayFrom(button: Element): Place['edge'] {
+  const log = button.closest('.log')!.getBoundingClientRect();
+  return button.getBoundingClientRect().top < log.top + log.height / 3 ? 'bottom' : 'top';
+}
+
+function InlineButton({
+  context,
+  message,
+  isTabbable,
+  isDisabled,
+  ...appearance
+}: KeyboardProps & Appearance): JSX.Element {
   const { label, data = '', url } = appearance.button;
   const tabIndex = isTabbable ? 0 : -1;
   const { isClickable, notePress } = useTapGuard(appearance);
-  const onClick = (event: Event): void => {
+  const onClick = (event: TargetedMouseEvent<HTMLElement>): void => {
+    const place = { chat: context.chat.id, edge: edgeAwayFrom(event.currentTarget) };
     if (!isClickable) {
       event.preventDefault();
-      reportIgnoredTap(context.chat);
+      reportIgnoredTap(place);
     } else if (!url) {
       notePress();
-      void press(context, message, data);
+      void press(context, message, data, place);
     }
   };
   if (url) {
@@ -110,7 +132,7 @@ function InlineButton({ context, message, isTabbable, ...appearance }: BodyProps
     <button
       type="button"
       tabIndex={tabIndex}
-      disabled={!isPresent(context.chat, message.author) || !canReact(context, message)}
+      disabled={isDisabled}
       // Unlike `disabled`, this keeps the focus.
       aria-disabled={!isClickable}
       aria-label={label ? undefined : t('bot.blank')}

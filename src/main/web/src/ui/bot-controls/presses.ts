@@ -16,8 +16,14 @@ interface Press {
   readonly data: string;
 }
 
-export interface Notice {
+/** Where a notice appears. */
+export interface Place {
   readonly chat: ChatId;
+  /** The top of the messages, unless the notice could cover the tapped button there. */
+  readonly edge: 'top' | 'bottom';
+}
+
+export interface Notice extends Place {
   readonly text: string;
   /** Set if the text is a bot's answer, and not this client's report of a failure. */
   readonly bot?: Person;
@@ -43,10 +49,10 @@ function showAnswer(answer: Notice): void {
 }
 
 /** An open alert stays, since it cannot be shown again. */
-export function reportIgnoredTap(chat: Chat): void {
+export function reportIgnoredTap(place: Place): void {
   const open = notice.peek();
-  if (open?.isAlert && open.chat === chat.id) return;
-  const report = { chat: chat.id, text: t('bot.changed') };
+  if (open?.isAlert && open.chat === place.chat) return;
+  const report = { ...place, text: t('bot.changed') };
   notice.value = report;
   setTimeout(() => dismiss(report), NOTICE_SHOWN_MS);
 }
@@ -58,12 +64,17 @@ function hasReacted(chat: Chat, pressed: Message, since: Time): boolean {
   return chat.messages.value.some(({ author, time }) => author.address === pressed.author.address && time > since);
 }
 
-export async function press({ parley, chat }: FeatureContext, message: Message, data: string): Promise<void> {
+export async function press(
+  { parley, chat }: FeatureContext,
+  message: Message,
+  data: string,
+  place: Place,
+): Promise<void> {
   const bot = message.author;
   const pending = { message: message.id, data };
   const since = chat.conversation.peek().last?.time ?? message.time;
   const silence: Notice = {
-    chat: chat.id,
+    ...place,
     text: t('bot.noAnswer', { name: nameOf(bot) }),
     isOutdated: open => hasReacted(open, message, since),
   };
@@ -83,13 +94,13 @@ export async function press({ parley, chat }: FeatureContext, message: Message, 
     await controls.press(chat.id, message, data, ({ text, isAlert }) => {
       stopWaiting();
       dismiss(silence);
-      if (text) showAnswer({ chat: chat.id, text, bot, isAlert });
+      if (text) showAnswer({ ...place, text, bot, isAlert });
     });
   } catch (error) {
     const problem = problemOf(error);
     // Perhaps only the response was lost, and a second tap would then book twice.
     if (wasOnline && ['offline', 'node_unavailable'].includes(problem.code)) return;
     stopWaiting();
-    notice.value = { chat: chat.id, text: `${t('bot.notSent')} ${describeProblem(problem)}` };
+    notice.value = { ...place, text: `${t('bot.notSent')} ${describeProblem(problem)}` };
   }
 }

@@ -9,23 +9,49 @@ const TOLERANCE_PX = 4;
 const topOf = (element: Element | null): number =>
   element instanceof HTMLElement ? element.offsetTop + topOf(element.offsetParent) : 0;
 
-function measure(keyboard: HTMLElement, log: Element) {
+interface Box {
+  readonly left: number;
+  readonly right: number;
+  readonly top: number;
+  readonly bottom: number;
+}
+
+function boxOf(element: HTMLElement, origin = topOf(element.offsetParent)): Box {
+  const { offsetLeft: left, offsetTop, offsetWidth, offsetHeight } = element;
+  return { left, right: left + offsetWidth, top: origin + offsetTop, bottom: origin + offsetTop + offsetHeight };
+}
+
+const scrolled = (box: Box, scrollTop: number): Box => ({
+  ...box,
+  top: box.top - scrollTop,
+  bottom: box.bottom - scrollTop,
+});
+
+const overlapsVertically = (a: Box | null, b: Box): boolean => a !== null && a.top < b.bottom && b.top < a.bottom;
+
+/** How far a box reaches beyond its earlier place. */
+const overhang = (now: Box, old: Box): number =>
+  Math.max(old.left - now.left, now.right - old.right, old.top - now.top, now.bottom - old.bottom);
+
+function measure(keyboard: HTMLElement, log: HTMLElement) {
   const card = log.parentElement!.querySelector<HTMLElement>('.bot-notice');
   const origin = topOf(keyboard.offsetParent);
   const buttons = [...keyboard.querySelectorAll<HTMLElement>('a, button')];
   return {
-    buttons: buttons.map(({ offsetLeft, offsetTop }) => ({ left: offsetLeft, top: origin + offsetTop })),
+    boxes: buttons.map(button => boxOf(button, origin)),
+    labels: buttons.map(({ textContent }) => textContent),
+    card: card && boxOf(card),
+    view: boxOf(log),
     height: log.scrollHeight,
-    cardBottom: card ? topOf(card) + card.offsetHeight : -Infinity,
   };
 }
 
-/** Returns for each button how often it has moved, or has come out from under the card with an answer. */
+/** Returns for each button how often it has moved or grown in sight, or has come out from under a notice. */
 export function useMoves(ref: RefObject<HTMLElement | null>): readonly number[] {
   const [moves, setMoves] = useState<readonly number[]>([]);
   useLayoutEffect(() => {
     const keyboard = ref.current!;
-    const log = keyboard.closest('.log')!;
+    const log = keyboard.closest<HTMLElement>('.log')!;
     let layout = measure(keyboard, log);
     let { scrollTop } = log;
     const onScroll = (): void => void (scrollTop = log.scrollTop);
@@ -35,11 +61,18 @@ export function useMoves(ref: RefObject<HTMLElement | null>): readonly number[] 
       // The log scrolls by itself only when its height changes. Any other scrolling is the user's.
       const anchoring = layout.height === before.height ? 0 : log.scrollTop - scrollTop;
       onScroll();
-      const hasMoved = layout.buttons.map((button, index) => {
-        const old = before.buttons[index] ?? button;
-        const top = button.top - scrollTop;
-        const shift = Math.hypot(button.left - old.left, button.top - old.top - anchoring);
-        return shift > TOLERANCE_PX || (top < before.cardBottom && top >= layout.cardBottom);
+      const hasMoved = layout.boxes.map((box, index) => {
+        const onScreen = scrolled(box, scrollTop);
+        if (!overlapsVertically(layout.view, onScreen)) return false;
+        const label = layout.labels[index]!;
+        // When a list loses an item, the next one takes its place.
+        const isFromElsewhere = before.labels[index] !== label && before.labels.includes(label);
+        const isUncovered = overlapsVertically(before.card, onScreen) && !overlapsVertically(layout.card, onScreen);
+        return (
+          isFromElsewhere ||
+          isUncovered ||
+          overhang(scrolled(box, anchoring), before.boxes[index] ?? box) > TOLERANCE_PX
+        );
       });
       if (hasMoved.includes(true)) setMoves(old => hasMoved.map((one, index) => (old[index] ?? 0) + Number(one)));
     };

@@ -164,8 +164,8 @@ export function Log({ chat, scroller, isCovered }: Props): JSX.Element {
       </div>
       <FloatingDate date={floating.date} />
       <QuoteProgress />
-      {UI_FEATURES.map(({ LogOverlay }) => LogOverlay && <LogOverlay chat={chat} />)}
       <JumpButton chat={chat} scroller={scroller} isAway={isAway} />
+      {UI_FEATURES.map(({ LogOverlay }) => LogOverlay && <LogOverlay chat={chat} />)}
     </div>
   );
 }

@@ -1,6 +1,7 @@
 /** Sends presses and reads their answers. Both are ephemeral messages that are encrypted for one addressee. */
 import { type Address, type ChatId, type MessageId, Refusal } from '../../../model';
 import { uint, unhex, utf8 } from '../../base/bytes';
+import { tolerate } from '../../base/errors';
 import { DAY } from '../../base/time';
 import { openBox, sealBox } from '../../protocol/e2ee/hpke';
 import { privateKeyOf } from '../../protocol/e2ee/keys';
@@ -8,6 +9,7 @@ import { contextBytes } from '../../protocol/e2ee/sealed';
 import { hash } from '../../protocol/records';
 import { checkMessage, controlOf, type WireMessage } from '../../protocol/wire';
 import { identitiesOf, isPreconditionFailure } from '../../sync/e2ee/audiences';
+import { hasCode } from '../../sync/node/api';
 import { problemOf } from '../../sync/node/problems';
 import { identityOf } from '../../sync/people';
 import { postMessage, signMessage } from '../../sync/post';
@@ -91,7 +93,9 @@ export function botControls({ session, people, audiences, contents }: UserContex
       return stored && contents.message(chat, stored);
     },
     press: (chat, { id, author }, data, onAnswer) =>
-      postWithCurrentKey(chat, author.address, encodePress(id, data), onAnswer).catch(e => {
+      postWithCurrentKey(chat, author.address, encodePress(id, data), onAnswer).catch(async e => {
+        // The clock has jumped since it was last compared with the node's.
+        if (hasCode(e, 'stale_timestamp')) await api.node(true).catch(tolerate(env));
         throw new Refusal(api.isClockWrong ? { code: 'clock', ms: api.clockErrorMs } : problemOf(env, e));
       }),
   };
