@@ -48,6 +48,7 @@ export function PressNotice({ chat }: { chat: Chat }): JSX.Element {
   return (
     <div role="status">
       {shown && (
+        // The key replaces the element at another edge, since `useLayoutShifts` observes no attributes.
         <div key={shown.edge} class="bot-panel bot-notice" data-edge={shown.edge}>
           {shown.bot ? (
             <p class="bot-heading">

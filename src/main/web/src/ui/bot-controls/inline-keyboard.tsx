@@ -10,7 +10,7 @@ import { nameOf } from '../shared/person';
 import { t } from '../shared/texts';
 import { type Place, press, reportIgnoredTap, waiting } from './presses';
 import { isPresent, rowClass } from './state';
-import { useMoves } from './use-moves';
+import { useLayoutShifts } from './use-layout-shifts';
 
 /** For this long after a press, the next new number counts as its result, as that of a counter. */
 const OWN_CHANGE_MS = 5_000;
@@ -34,7 +34,7 @@ interface KeyboardProps extends BodyProps {
 
 function Rows({ rows, text, ...props }: KeyboardProps & { rows: Keyboard['rows']; text: string }): JSX.Element {
   const group = useRef<HTMLDivElement>(null);
-  const moves = useMoves(group);
+  const shifts = useLayoutShifts(group);
   const all = rows.flat();
   return (
     <div
@@ -48,7 +48,7 @@ function Rows({ rows, text, ...props }: KeyboardProps & { rows: Keyboard['rows']
         return (
           <div class={rowClass(row)}>
             {row.map(button => (
-              <InlineButton {...props} button={button} caption={caption} moves={moves[all.indexOf(button)] ?? 0} />
+              <InlineButton {...props} button={button} caption={caption} shifts={shifts[all.indexOf(button)] ?? 0} />
             ))}
           </div>
         );
@@ -61,11 +61,11 @@ interface Appearance {
   button: Button;
   /** What tells the user the subject of a button such as "Confirm": the message's text, and the labels in its row. */
   caption: string;
-  moves: number;
+  shifts: number;
 }
 
 /** A button ignores taps for a moment after it has moved or changed, since they were meant for the button before. */
-function useTapGuard({ button: { label, data, url }, caption, moves }: Appearance) {
+function useTapGuard({ button: { label, data, url }, caption, shifts }: Appearance) {
   // New data alone is no new subject, since grammY changes that of a whole menu with any label. Nor is a new caption
   // alone, such as a progress report.
   const subject = useMemo(() => caption, [data]);
@@ -76,7 +76,7 @@ function useTapGuard({ button: { label, data, url }, caption, moves }: Appearanc
     return pressTimes.current.shift() !== undefined;
   }, [subject]);
   const wording = (label + subject).replace(/\p{N}/gu, '');
-  const isUnchanged = useIsSettled([moves, url, wording].join());
+  const isUnchanged = useIsSettled([shifts, url, wording].join());
   const hasSameNumbers = useIsSettled(subject);
   return {
     isClickable: isUnchanged && (hasSameNumbers || isOwnChange),

@@ -40,21 +40,27 @@ export function dismiss(shown = notice.peek()): void {
   if (notice.peek() === shown) notice.value = undefined;
 }
 
+/** Shows a notice. It closes by itself, unless it is an alert. */
+function show(shown: Notice): void {
+  notice.value = shown;
+  if (!shown.isAlert) setTimeout(() => dismiss(shown), NOTICE_SHOWN_MS);
+}
+
+function openAlertIn(chat: ChatId): Notice | undefined {
+  const open = notice.peek();
+  return open?.isAlert && open.chat === chat ? open : undefined;
+}
+
 /** An open alert of the same bot stays, with the new answer below it. */
 function showAnswer(answer: Notice): void {
-  const open = notice.peek();
-  const joinsAlert = open?.isAlert && open.chat === answer.chat && open.bot?.address === answer.bot?.address;
-  notice.value = joinsAlert ? { ...open, text: `${open.text}\n${answer.text}` } : answer;
-  if (!answer.isAlert) setTimeout(() => dismiss(answer), NOTICE_SHOWN_MS);
+  const alert = openAlertIn(answer.chat);
+  const joinsAlert = alert && alert.bot?.address === answer.bot?.address;
+  show(joinsAlert ? { ...alert, text: `${alert.text}\n${answer.text}` } : answer);
 }
 
 /** An open alert stays, since it cannot be shown again. */
 export function reportIgnoredTap(place: Place): void {
-  const open = notice.peek();
-  if (open?.isAlert && open.chat === place.chat) return;
-  const report = { ...place, text: t('bot.changed') };
-  notice.value = report;
-  setTimeout(() => dismiss(report), NOTICE_SHOWN_MS);
+  if (!openAlertIn(place.chat)) show({ ...place, text: t('bot.changed') });
 }
 
 /** Many bots never answer a press. They only edit or delete its message, or write another one. */

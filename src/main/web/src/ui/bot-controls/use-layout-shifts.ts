@@ -34,21 +34,21 @@ const overhang = (now: Box, old: Box): number =>
   Math.max(old.left - now.left, now.right - old.right, old.top - now.top, now.bottom - old.bottom);
 
 function measure(keyboard: HTMLElement, log: HTMLElement) {
-  const card = log.parentElement!.querySelector<HTMLElement>('.bot-notice');
+  const notice = log.parentElement!.querySelector<HTMLElement>('.bot-notice');
   const origin = topOf(keyboard.offsetParent);
   const buttons = [...keyboard.querySelectorAll<HTMLElement>('a, button')];
   return {
     boxes: buttons.map(button => boxOf(button, origin)),
     labels: buttons.map(({ textContent }) => textContent),
-    card: card && boxOf(card),
+    notice: notice && boxOf(notice),
     view: boxOf(log),
     height: log.scrollHeight,
   };
 }
 
 /** Returns for each button how often it has moved or grown in sight, or has come out from under a notice. */
-export function useMoves(ref: RefObject<HTMLElement | null>): readonly number[] {
-  const [moves, setMoves] = useState<readonly number[]>([]);
+export function useLayoutShifts(ref: RefObject<HTMLElement | null>): readonly number[] {
+  const [shifts, setShifts] = useState<readonly number[]>([]);
   useLayoutEffect(() => {
     const keyboard = ref.current!;
     const log = keyboard.closest<HTMLElement>('.log')!;
@@ -67,14 +67,14 @@ export function useMoves(ref: RefObject<HTMLElement | null>): readonly number[] 
         const label = layout.labels[index]!;
         // When a list loses an item, the next one takes its place.
         const isFromElsewhere = before.labels[index] !== label && before.labels.includes(label);
-        const isUncovered = overlapsVertically(before.card, onScreen) && !overlapsVertically(layout.card, onScreen);
+        const isUncovered = overlapsVertically(before.notice, onScreen) && !overlapsVertically(layout.notice, onScreen);
         return (
           isFromElsewhere ||
           isUncovered ||
           overhang(scrolled(box, anchoring), before.boxes[index] ?? box) > TOLERANCE_PX
         );
       });
-      if (hasMoved.includes(true)) setMoves(old => hasMoved.map((one, index) => (old[index] ?? 0) + Number(one)));
+      if (hasMoved.includes(true)) setShifts(old => hasMoved.map((one, index) => (old[index] ?? 0) + Number(one)));
     };
     const mutations = new MutationObserver(onLayout);
     mutations.observe(log.parentElement!, { subtree: true, childList: true, characterData: true });
@@ -88,5 +88,5 @@ export function useMoves(ref: RefObject<HTMLElement | null>): readonly number[] 
       log.removeEventListener('scroll', onScroll);
     };
   }, []);
-  return moves;
+  return shifts;
 }
