@@ -2,12 +2,14 @@ import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import type { Address, Chat } from '../../model';
 import { Button } from '../components/button';
+import { Card } from '../components/row';
 import { Sheet } from '../components/sheet';
 import { showToast } from '../components/toast';
 import { ErrorMessage, useAction } from '../shared/action';
 import { useParley } from '../shared/context';
 import { PeoplePicker } from '../shared/people-picker';
 import { t } from '../shared/texts';
+import { HistoryRow } from './history-switch';
 
 export function AddPeople({ chat, onClose }: { chat: Chat; onClose: () => void }): JSX.Element {
   const { groups } = useParley();
@@ -23,6 +25,9 @@ export function AddPeople({ chat, onClose }: { chat: Chat; onClose: () => void }
   };
   return (
     <Sheet title={t('member.add')} onClose={onClose}>
+      <Card>
+        <HistoryRow conversation={chat.conversation.value} />
+      </Card>
       <PeoplePicker chosen={chosen} onChange={setChosen} without={oldMembers} />
       <div class="sheet-footer stack">
         <ErrorMessage of={problem} />

@@ -18,6 +18,9 @@ export function HistoryRow({ conversation: { id, role, history } }: { conversati
   const { groups } = useParley();
   if (role !== 'admin') return <Row {...textsOf(history)}>{t(history ? 'history.isOn' : 'timer.off')}</Row>;
   const change = (isOn: boolean): void =>
-    void groups.setHistory(id, isOn).catch(error => showToast(describeProblem(problemOf(error))));
+    void groups.setHistory(id, isOn).then(
+      () => isOn && showToast(t('history.turnedOn')),
+      error => showToast(describeProblem(problemOf(error))),
+    );
   return <SwitchRow {...textsOf(history)} checked={history} onChange={change} />;
 }

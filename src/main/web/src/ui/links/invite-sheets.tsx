@@ -10,6 +10,7 @@ import { HistoryRow } from '../details/history-switch';
 import { Admins } from '../network/admins';
 import { ErrorMessage } from '../shared/action';
 import { useParley } from '../shared/context';
+import { titleOf } from '../shared/person';
 import { t } from '../shared/texts';
 import { useLoad } from '../shared/use-load';
 import { LinkCode, LinkSheet } from './link-sheet';
@@ -112,7 +113,27 @@ function AdminsLink({ title, onClose }: Props & { title: string }): JSX.Element 
       state={state}
       settings={settings}
       onClose={onClose}
-    />
+    >
+      <GroupsForEveryone />
+    </LinkSheet>
+  );
+}
+
+/** Says what newcomers will see in the groups that a link to the network brings them into. */
+function GroupsForEveryone(): JSX.Element {
+  const { listed, conversations, archived } = useParley();
+  const { value: groups = [] } = useLoad(() => listed.list(), []);
+  const joined = [...conversations.value, ...archived.value].filter(chat =>
+    groups.some(({ id, forEveryone }) => forEveryone && id === chat.id),
+  );
+  return (
+    <>
+      {joined.map(chat => (
+        <Card key={chat.id} label={titleOf(chat)}>
+          <HistoryRow conversation={chat} />
+        </Card>
+      ))}
+    </>
   );
 }
 
@@ -131,6 +152,7 @@ function MembersLink({ title, onClose }: Props & { title: string }): JSX.Element
           <Card>
             <PrintPosterRow url={url} />
           </Card>
+          <GroupsForEveryone />
         </>
       )}
       <ErrorMessage of={problem} />

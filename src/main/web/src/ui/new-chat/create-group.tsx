@@ -7,7 +7,7 @@ import { Form } from '../components/form';
 import { useLayer } from '../components/modal';
 import { Page } from '../components/page';
 import { Card } from '../components/row';
-import { RadioRow } from '../components/switch';
+import { RadioRow, SwitchRow } from '../components/switch';
 import { showToast } from '../components/toast';
 import { useParley } from '../shared/context';
 import { describeProblem } from '../shared/descriptions';
@@ -20,6 +20,8 @@ interface Draft {
   readonly people: readonly Address[];
   readonly title: string;
   readonly type: 'private' | 'open' | 'announcements';
+  /** Absent until the user has touched the switch. */
+  readonly history?: boolean;
 }
 
 /** Whether an announcement group would be joined by all members of the network automatically. */
@@ -30,13 +32,17 @@ const announcesToAll = ({ network }: Parley, { people }: Draft): boolean =>
 const isListed = ({ network }: Parley, { people, type }: Draft): boolean =>
   network.value !== undefined && (type === 'open' || (type === 'announcements' && people.length === 0));
 
-/** Creates a group. Unless it is private, newcomers see its history. */
+/** Whether new members see earlier messages. Outside a private network, a private group hides them by default. */
+const hasHistory = ({ network }: Parley, { history, type }: Draft): boolean =>
+  history ?? (network.value !== undefined || type !== 'private');
+
 async function create(parley: Parley, draft: Draft): Promise<ChatId> {
   const { people, type } = draft;
   const title = draft.title.trim();
   const kind = type === 'announcements' ? 'channel' : 'group';
-  if (!isListed(parley, draft)) return parley.groups.create(kind, title, people, type !== 'private');
-  const chat = await parley.listed.create(kind, title, true);
+  const history = hasHistory(parley, draft);
+  if (!isListed(parley, draft)) return parley.groups.create(kind, title, people, history);
+  const chat = await parley.listed.create(kind, title, history);
   try {
     if (people.length > 0) await parley.groups.add(chat, people);
     if (kind === 'channel' && announcesToAll(parley, draft)) await parley.listed.setForEveryone(chat, true);
@@ -119,6 +125,15 @@ function NameAndType({ draft, onChange, onBack }: Props): JSX.Element {
               </>
             }
             {...option('announcements')}
+          />
+        </Card>
+        <Card>
+          <SwitchRow
+            icon="history"
+            label={t('history')}
+            detail={t(hasHistory(parley, draft) ? 'history.withEvents' : 'history.off')}
+            checked={hasHistory(parley, draft)}
+            onChange={history => onChange({ ...draft, history })}
           />
         </Card>
       </Form>
