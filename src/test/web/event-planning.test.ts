@@ -37,7 +37,6 @@ const TRAINING = withText(
     place: 'Pier',
     count: 4,
     zone: 'Europe/Berlin',
-    isPublishable: true,
   },
   'Saturdays',
 );
@@ -156,7 +155,6 @@ test('a poll with a date is an event whose answers are votes, and a forwarded on
   await atAda.send(
     eventFormat.encode({
       ...TRAINING,
-      isPublishable: undefined,
       isPoll: true,
       text: 'Regatta\n1. Ja\n2. Vielleicht\n3. Nein',
     }),

@@ -1,22 +1,23 @@
-/** An unfinished event belongs to its group: it reaches newcomers, and outlasts its author and the retention. */
+/** With history on, newcomers and new devices get a group's events from any member, for as long as the nodes keep them. */
 import assert from 'node:assert/strict';
 import { DAY, HOUR } from 'engine/base/time';
 import type { Events, EventView } from 'engine/features/events/api';
-import { type CalendarEvent, type EventChange, eventFormat, withText } from 'engine/features/events/format';
+import type { EventChange } from 'engine/features/events/format';
 import { headcountOf } from 'engine/features/events/occurrences';
+import { RENEWAL } from 'engine/protocol/content';
 import * as accountActions from './histories/account-actions';
 import { MINUTE } from './histories/clock';
 import type { Device } from './histories/device';
-import { answerEvent, editTitle, planEvent } from './histories/event-actions';
-import { runOracle, runOracleAfterRestart } from './histories/oracle';
-import { enterInPage, purge, restoreText } from './histories/page-actions';
+import { answerEvent, planEvent } from './histories/event-actions';
+import { runOracleAfterRestart } from './histories/oracle';
+import { enterInPage, purge } from './histories/page-actions';
 import type { Room } from './histories/record';
 import { type Cast, erase, linesOn, newDevice, say, setRole, story } from './histories/story';
 import { pageOf } from './histories/tab';
 import * as userActions from './histories/user-actions';
-import { badGateway, MESSAGE } from './histories/wire';
+import { jsonIn, MESSAGE } from './histories/wire';
 import type { World } from './histories/world';
-import { until } from './wait.mjs';
+import { sizeOf } from './size.mjs';
 
 const LAST = 29;
 
@@ -50,18 +51,6 @@ const change = (device: Device, one: EventChange) =>
 const relocate = (device: Device, place: string, index = 0) =>
   change(device, { type: 'relocate', index, andFollowing: true, place });
 
-/** Lets somebody join the club's group by its link. */
-async function join({ world, a, club }: Cast, name: string, node = a): Promise<Device> {
-  const device = (await userActions.newcomer(world, name, 'page', node, club))!;
-  await world.settle(MINUTE);
-  return device;
-}
-
-async function clear(device: Device, room: Room): Promise<void> {
-  await device.world.clock.finish(pageOf(device).chats.delete(room.id).commit());
-  await device.world.settle(MINUTE);
-}
-
 /** Lets days pass in which all devices are off. Those that were running start again. */
 async function passDays(world: World, days: number): Promise<void> {
   const running = world.devices.filter(({ isRunning }) => isRunning);
@@ -72,24 +61,57 @@ async function passDays(world: World, days: number): Promise<void> {
   await world.settle(MINUTE);
 }
 
-/** A shorter retention comes into force after a week. The node caches it for a second of real time, hence the reconnects. */
-async function keepMessagesFor({ world, ada, club }: Cast, messageDays: number): Promise<void> {
-  await world.clock.finish((await pageOf(ada).admin()).configure({ messageDays }));
+/** Makes Cem the coach of a group with history, in which Ada is an admin too. */
+async function withTeam(cast: Cast): Promise<Cast> {
+  const { world, ada, ben, cem } = cast;
+  const club = (await userActions.createGroup(ada, 'Team', [ben.person, cem.person], true))!;
   await world.settle();
-  await passDays(world, 8);
-  await until(async () => {
-    await passDays(world, 0);
-    return world.devices.every(device => pageOf(device).connection.value.messageDays === messageDays);
-  }, 'the new retention');
-  world.networkLink = await world.clock.finish(ada.app.makeLink());
-  await userActions.makeLink(ada, club);
+  await setRole({ ...cast, club }, cem, 'admin');
+  return { ...cast, club };
 }
 
-story('after a season, every member and a new device show the same schedule', 2, async cast => {
-  const { world, a, b, ada, ben, cem: coach, club } = cast;
-  await keepMessagesFor(cast, 90);
-  for (const one of [ben, coach]) await setRole(cast, one, 'admin');
-  await say(coach, club, { name: 'secret' });
+/** Runs a step while these devices are off. */
+async function without<T>(devices: readonly Device[], step: () => Promise<T>): Promise<T> {
+  devices.forEach(device => device.kill());
+  const result = await step();
+  for (const device of devices) await device.start();
+  await devices[0]?.world.settle();
+  return result;
+}
+
+/**
+ * Lets somebody join by a new link, while the admins are offline.
+ * Returns the newcomer's device, and its schedule before they are back.
+ */
+async function join({ world, a, ada, cem, club }: Cast, name: string) {
+  await userActions.makeLink(ada, club);
+  return without(
+    [ada, cem].filter(({ isRunning }) => isRunning),
+    async () => {
+      const device = (await userActions.newcomer(world, name, 'page', a, club))!;
+      await world.settle(MINUTE);
+      return { device, schedule: await scheduleOn(device) };
+    },
+  );
+}
+
+/** What Upcoming shows, without any chat having been opened. */
+async function scheduleOn(device: Device): Promise<string[]> {
+  return (await eventsOn(device)).views.map(({ event, occurrences }) => {
+    const { place, answers } = occurrences[LAST]!;
+    return `${event.title} at ${place || 'home'} with ${headcountOf(answers.yes)}`;
+  });
+}
+
+async function chatter(device: Device, room: Room, count: number): Promise<void> {
+  const { view } = (await enterInPage(device, room))!;
+  for (let sent = 0; sent < count; sent++) await device.world.clock.finish(view.send({ text: `Chatter ${sent}` }));
+  await device.world.settle();
+}
+
+story('after a season, every member and a new device show the same schedule', 2, async founded => {
+  const cast = await withTeam(founded);
+  const { world, a, ada, ben, cem: coach, club } = cast;
   await plan(coach, club, 'Trainig');
   const [{ id, occurrences: planned }] = (await eventsOn(ada)).views as [EventView];
   await act(ben, (events, view) =>
@@ -97,8 +119,8 @@ story('after a season, every member and a new device show the same schedule', 2,
   );
   await passDays(world, 2);
 
-  const dora = await join(cast, 'Dora');
-  assert.deepEqual(await linesOn(dora, club), ['📅 Trainig\nevery week']);
+  const { device: dora, schedule: ofDora } = await join(cast, 'Dora');
+  assert.deepEqual(ofDora, ['Trainig at home with 2']);
   await act(dora, (events, view) => events.answer(view, view.occurrences[LAST]!, 'yes'));
   await act(coach, (events, view) => events.edit(view, [{ type: 'title', text: 'Training' }]));
   const start = planned[25]!.start + 2 * HOUR;
@@ -115,25 +137,18 @@ story('after a season, every member and a new device show the same schedule', 2,
   await userActions.leave(dora, club);
   await passDays(world, 30);
 
-  await accountActions.leaveClub(coach, { deletesData: false });
-  await userActions.makeLink(ada, club);
-  await world.settle();
-  await world.servers.isolate(b);
   await relocate(ada, 'Hall', 20);
-  await relocate(ben, 'Gym', 28);
-  const eli = await join(cast, 'Eli');
-  assert.equal((await lastDateOn(eli)).place, 'Hall');
-  await world.heal();
-  await world.settle(3 * MINUTE);
-
-  assert.equal((await lastDateOn(eli)).place, 'Gym');
+  await relocate(coach, 'Gym', 28);
+  const { device: eli, schedule: ofEli } = await join(cast, 'Eli');
+  assert.deepEqual(ofEli, ['Training at Gym with 3']);
+  await accountActions.leaveClub(coach, { deletesData: false });
+  await world.settle();
   for (let month = 0; month < 3; month++) await passDays(world, 33);
 
-  await userActions.makeLink(ada, club);
-  const fay = await join(cast, 'Fay');
+  const { device: fay, schedule: ofFay } = await join(cast, 'Fay');
+  assert.deepEqual(ofFay, ['Training at Gym with 2']);
   for (const device of [ada, ben, eli, fay]) device.kill();
   const laptop = await newDevice(eli, 'page', a);
-  assert.deepEqual(await linesOn(laptop, club), ['📅 Training\nevery week']);
   const calendars = new Set<string>();
   for (const device of [laptop, ada, ben, eli, fay]) {
     if (!device.isRunning) await device.start();
@@ -157,69 +172,65 @@ story('after a season, every member and a new device show the same schedule', 2,
   assert.deepEqual([world.errors, (await world.keys.verdict()).findings], [[], []]);
 });
 
-story('a newcomer gets an event from its author, and each answer only from who gave it', 1, async cast => {
+story('a newcomer and a new device get an event from months and many texts ago', 1, async founded => {
+  const cast = await withTeam(founded);
+  const { world, ada, ben, cem, club } = cast;
+  await answerEvent(ben, await plan(cem, club));
+  await relocate(cem, 'Hall');
+  for (let month = 0; month < 5; month++) {
+    await chatter(ben, club, sizeOf(120, 800));
+    await passDays(world, 31);
+  }
+
+  const { schedule } = await join(cast, 'Dora');
+  const onLaptop = await without([ada, ben, cem], async () => scheduleOn(await newDevice(ben)));
+
+  assert.deepEqual([schedule, onLaptop], [['Training at Hall with 1'], ['Training at Hall with 1']]);
+});
+
+story('a newcomer waits for any member, who may use the Java client', 1, async founded => {
+  const cast = await withTeam(founded);
   const { world, ada, ben, cem, club } = cast;
   const java = await newDevice(ben, 'Java');
-  const event = await plan(cem, club);
-  await answerEvent(ben, event);
+  await answerEvent(ben, await plan(cem, club));
   await world.settle();
-  for (const device of [ada, ben, cem]) device.kill();
+  await userActions.makeLink(ada, club);
+  for (const device of [ada, ben, cem, java]) device.kill();
 
-  const dora = await join(cast, 'Dora');
-  assert.deepEqual([await titlesOn(dora), (await eventsOn(dora)).events.isNewcomer()], [[], true]);
-  const tally = async () => {
-    const { answers, missingAnswers } = await lastDateOn(dora);
-    return [answers.yes.length, missingAnswers];
-  };
-  await cem.start();
-  await world.settle();
-  assert.deepEqual(await tally(), [0, 1]);
-  await ben.start();
+  const dora = (await userActions.newcomer(world, 'Dora', 'page', cast.a, club))!;
   await world.settle(MINUTE);
-  assert.deepEqual(await tally(), [1, 0]);
+  assert.deepEqual([await titlesOn(dora), (await eventsOn(dora)).events.isNewcomer()], [[], true]);
+  await java.start();
+  await world.settle(MINUTE);
 
-  const { events, views } = await eventsOn(cem);
-  assert.ok(events.attendance(views[0]!, views[0]!.occurrences[0]!).remindable.some(({ name }) => name === 'Dora'));
-  assert.deepEqual(await linesOn(java, club), [event.words]);
+  assert.deepEqual(await scheduleOn(dora), ['Training at home with 1']);
   await runOracleAfterRestart(world);
 });
 
-story('nothing is published while every member can read the current state', 1, async cast => {
-  const { world, ada, ben, cem, club } = cast;
-  await answerEvent(ben, await plan(cem, club));
-  const dora = await join(cast, 'Dora');
-  let posts = 0;
-  for (const device of [ada, ben, cem])
-    device.trap(MESSAGE, Infinity, (...request) => (posts++, badGateway(...request)));
+story(
+  'an event with a timer, or without history, is hidden from a newcomer, and its organizer is told',
+  1,
+  async cast => {
+    const { world, ada, club } = cast;
+    await plan(ada, club, 'Older');
+    await world.clock.finish(pageOf(ada).groups.setHistory(club.id, true));
+    await plan(ada, club, 'Shared');
+    await userActions.switchTimer(ada, club);
+    await plan(ada, club, 'Fleeting');
 
-  await userActions.leave(dora, club);
-  await world.settle(2 * HOUR);
+    const { device: dora } = await join(cast, 'Dora');
 
-  assert.equal(posts, 0);
-});
+    const { events, views } = await eventsOn(ada);
+    const hidden = views.filter(view => events.attendance(view, view.occurrences[0]!).excluded.length > 0);
+    assert.deepEqual(
+      [await titlesOn(dora), hidden.map(({ event }) => event.title).sort()],
+      [['Shared'], ['Fleeting', 'Older']],
+    );
+  },
+);
 
-story('an event with a timer, or without the notice, is not published, and its organizer is told', 1, async cast => {
-  const { world, ada, club } = cast;
-  const older: CalendarEvent = withText(
-    { title: 'Older', start: world.clock.now() + DAY, minutes: 0, place: '', count: 1, zone: 'UTC' },
-    'soon',
-  );
-  await world.clock.finish((await enterInPage(ada, club))!.view.send(eventFormat.encode(older)));
-  await world.settle();
-  await userActions.switchTimer(ada, club);
-  await plan(ada, club, 'Fleeting');
-
-  const dora = await join(cast, 'Dora');
-
-  const { events, views } = await eventsOn(ada);
-  assert.deepEqual(await titlesOn(dora), []);
-  assert.deepEqual(
-    views.map(view => events.attendance(view, view.occurrences[0]!).excluded.map(({ address }) => address)),
-    [[dora.person.address], [dora.person.address]],
-  );
-});
-
-story('deletes, purges and an account deletion cover publications', 1, async cast => {
+story('a newcomer gets no event that was deleted, purged, or went with its author’s account', 1, async founded => {
+  const cast = await withTeam(founded);
   const { world, ada, ben, cem, club } = cast;
   const [byAuthor, byAdmin, purged] = [
     await plan(cem, club, 'A'),
@@ -227,8 +238,7 @@ story('deletes, purges and an account deletion cover publications', 1, async cas
     await plan(cem, club, 'C'),
   ];
   await plan(ben, club, 'D');
-  const dora = await join(cast, 'Dora');
-  assert.equal((await titlesOn(dora)).length, 4);
+  await plan(cem, club, 'Kept');
   const ofBen = await world.clock.finish((await eventsOn(ben)).events.own());
   assert.deepEqual(
     ofBen.value.map(({ event }) => event.title),
@@ -241,169 +251,75 @@ story('deletes, purges and an account deletion cover publications', 1, async cas
   await accountActions.leaveClub(ben);
   await world.settle();
 
-  for (const device of [dora, await newDevice(dora), await join(cast, 'Eli')])
-    assert.deepEqual(await titlesOn(device), [], device.name);
+  assert.deepEqual(await titlesOn((await join(cast, 'Dora')).device), ['Kept']);
 });
 
-story('an event that is published behind a partition is deleted for the newcomer too', 2, async cast => {
-  const { world, b, ada, ben, club } = cast;
-  const event = await plan(ben, club);
-  await world.servers.isolate(b);
-  await erase(ada, event);
-  await world.clock.skip(2 * DAY);
-  const dora = await join(cast, 'Dora', b);
-  assert.deepEqual(await titlesOn(dora), ['Training']);
-
-  await world.heal();
-  await world.settle(3 * MINUTE);
-
-  assert.deepEqual(await titlesOn(dora), []);
-});
-
-story('a device that has missed a delete by the retention does not revive the event', 1, async cast => {
-  const { world, ada, ben, cem, club } = cast;
-  await keepMessagesFor(cast, 30);
-  const event = await plan(cem, club);
-  cem.kill();
-  await erase(ada, event);
-  ada.kill();
-  await passDays(world, 40);
-
-  await cem.start();
-  await world.settle(MINUTE);
-
-  assert.deepEqual([await titlesOn(cem), await titlesOn(await newDevice(ben))], [['Training'], []]);
-});
-
-story('a publication survives a crash, and is dropped if its event is deleted meanwhile', 1, async cast => {
-  const { world, ada, cem, club } = cast;
-  const [kept, deleted] = [await plan(cem, club, 'Kept'), await plan(cem, club, 'Deleted')];
-  await editTitle(cem, kept);
-  await world.settle();
-  const java = await newDevice(ada, 'Java');
-  ada.kill();
-  cem.trap(MESSAGE, Infinity, badGateway);
-  const dora = await join(cast, 'Dora');
-  await erase(java, deleted);
-  cem.kill();
-
-  await runOracle(world);
-
-  assert.deepEqual(await linesOn(dora, club), ['📅 Kept edit 1\nevery week']);
-});
-
-story('an admin who has an event only from a publication passes it on', 1, async cast => {
-  const { world, ada, ben, club } = cast;
-  await plan(ben, club);
-  await relocate(ben, 'Hall');
-  const dora = await join(cast, 'Dora');
-  await setRole(cast, dora, 'admin');
-  await userActions.leave(ben, club);
-  await world.settle();
-  ada.kill();
-
-  const eli = await join(cast, 'Eli');
-
-  assert.equal((await lastDateOn(eli)).place, 'Hall');
-  const { messages } = await eli.app.scrollThrough(club.id);
-  assert.equal(messages.find(({ originalAuthor }) => originalAuthor)?.author.address, dora.person.address);
-});
-
-story('a complete tally stays complete when somebody changes his answer', 1, async cast => {
-  const { ben, cem, club } = cast;
-  await answerEvent(ben, await plan(cem, club));
-  const dora = await join(cast, 'Dora');
-
-  await act(ben, (events, view) => events.answer(view, view.occurrences[LAST]!, 'no'));
-
-  const { answers, missingAnswers } = await lastDateOn(dora);
-  assert.deepEqual([answers.no.length, missingAnswers], [1, 0]);
-});
-
-story('a member who returns is told that answers from her absence are missing', 1, async cast => {
-  const { world, ada, ben, cem, club } = cast;
+story('a member who returns gets the changes and the answers of her absence', 1, async founded => {
+  const { world, ada, ben, cem, club } = await withTeam(founded);
   const event = await plan(ada, club);
   await userActions.leave(cem, club);
   await world.settle();
   await answerEvent(ben, event);
-  await world.settle();
-  ben.kill();
+  await relocate(ada, 'Hall');
 
   await userActions.add(ada, club, cem.person);
   await world.settle(MINUTE);
 
-  assert.equal((await lastDateOn(cem)).missingAnswers, 1);
+  assert.deepEqual(await scheduleOn(cem), ['Training at Hall with 1']);
 });
 
-story('a stale publisher repeats the delete that it gets afterwards', 2, async cast => {
-  const { world, b, ada, ben, cem, club } = cast;
-  await setRole(cast, ben, 'admin');
-  const event = await plan(cem, club);
-  await world.servers.isolate(b);
-  await erase(cem, event);
-  for (const device of [ada, cem]) device.kill();
-  await world.clock.skip(2 * DAY);
-  const dora = await join(cast, 'Dora', b);
-
-  await world.servers.bringBack(b);
-  await world.settle(3 * MINUTE);
-
-  assert.deepEqual(await titlesOn(dora), []);
-});
-
-story('an event that was first signed by a fast clock reaches a newcomer with its answers', 1, async cast => {
+story('an edited event names who has changed its words, also after that admin has left', 1, async founded => {
+  const cast = await withTeam(founded);
   const { world, ben, cem, club } = cast;
-  await say(cem, club);
-  cem.setClockError(DAY);
-  const event = await plan(cem, club);
-  cem.setClockError(0);
-  cem.kill();
-  await cem.start();
-  await world.settle(3 * MINUTE);
+  await plan(ben, club);
+  await act(cem, (events, view) => events.edit(view, [{ type: 'description', text: 'I resign' }]));
+  await act(ben, (events, view) => events.edit(view, [{ type: 'title', text: 'Rowing' }]));
+  await userActions.leave(cem, club);
+  const { device: dora } = await join(cast, 'Dora');
 
-  const dora = await join(cast, 'Dora');
-  for (const device of [ben, dora]) assert.ok(await answerEvent(device, event));
+  const { events, views } = await eventsOn(dora);
+  const view = await world.clock.finish(events.watch(club.id, views[0]!.id));
   await world.settle();
 
-  for (const device of [ben, dora]) assert.equal((await lastDateOn(device)).answers.yes.length, 2);
+  assert.deepEqual(
+    view.value!.edits.map(({ type, by }) => `${type} by ${by.name}`),
+    ['title by Ben', 'description by Cem'],
+  );
 });
 
-story('an admin publishes the event of somebody whom she has blocked', 1, async cast => {
-  const { world, ada, cem, club } = cast;
-  await plan(cem, club);
-  await userActions.leave(cem, club);
-
-  await world.clock.finish(pageOf(ada).people.block(cem.person.address));
-
-  assert.deepEqual(await titlesOn(await join(cast, 'Dora')), ['Training']);
-});
-
-story('an admin publishes a change that a restored node has lost', 1, async ({ world, a, ben, cem, club }) => {
-  await plan(cem, club);
-  await world.servers.backUp(a);
+story('a pinned event is not renewed, since it would come back without its changes', 1, async founded => {
+  const cast = await withTeam(founded);
+  const { world, ada, ben, cem, club } = cast;
+  const event = await plan(cem, club);
   await relocate(cem, 'Hall');
-  cem.kill();
+  assert.ok(await userActions.pin(ada, event, true));
+  let renewals = 0;
+  for (const device of [ada, ben, cem])
+    device.trap(MESSAGE, Infinity, (request, pass) => {
+      if (jsonIn(request.init).msg_type === RENEWAL) renewals++;
+      return pass();
+    });
 
-  await world.servers.restore(a);
-  await world.settle(3 * MINUTE);
+  for (const days of [200, 200]) await passDays(world, days);
 
-  assert.equal((await lastDateOn(await newDevice(ben))).place, 'Hall');
+  const { view } = (await enterInPage(ada, club))!;
+  await world.settle();
+  assert.deepEqual(
+    [renewals, await linesOn(await newDevice(ben), club), view.features.pins.all.value.map(pin => pin.hasExpired)],
+    [0, [], [true]],
+  );
 });
 
-story('an organizer who clears the chat keeps its unfinished events, on all her devices', 1, async cast => {
-  const { ada, ben, club } = cast;
+story('clearing a chat takes its events off the user’s devices, and off nobody else’s', 1, async founded => {
+  const { world, ada, ben, club } = await withTeam(founded);
   const laptop = await newDevice(ada);
   await plan(ada, club);
-  await relocate(ada, 'Hall');
+  await world.settle(2 * MINUTE);
 
-  await clear(ada, club);
-  ada.kill();
-  await ada.start();
-  const text = await say(ben, club);
+  await world.clock.finish(pageOf(ada).chats.delete(club.id).commit());
+  await world.settle(MINUTE);
 
-  for (const device of [ada, laptop])
-    assert.deepEqual([await linesOn(device, club), (await lastDateOn(device)).place], [[text.name], 'Hall']);
-  assert.deepEqual(await titlesOn(await join(cast, 'Dora')), ['Training']);
+  assert.deepEqual([await titlesOn(ada), await titlesOn(laptop), await titlesOn(ben)], [[], [], ['Training']]);
 });
 
 story('a team that has lost its only admin carries on with one schedule', 1, async cast => {
@@ -420,161 +336,6 @@ story('a team that has lost its only admin carries on with one schedule', 1, asy
   await world.settle(MINUTE);
 
   assert.deepEqual([await groupsOn(ada), (await lastDateOn(ada)).place], [[next], 'Hall']);
-});
-
-story('of several organizers, only the one who has added the newcomer publishes', 1, async cast => {
-  const { ada, ben, club } = cast;
-  await setRole(cast, ben, 'admin');
-  await plan(ada, club);
-  let posts = 0;
-  ben.trap(MESSAGE, Infinity, (_, pass) => (posts++, pass()));
-
-  assert.deepEqual([await titlesOn(await join(cast, 'Dora')), posts], [['Training'], 0]);
-});
-
-story('a restored event stays when the admin whose phone has deleted it returns after a week', 1, async cast => {
-  const { world, ada, ben, cem, club } = cast;
-  await setRole(cast, ben, 'admin');
-  const event = await plan(cem, club);
-  await erase(ben, event);
-  await accountActions.lockOut(ben);
-  await world.settle();
-  assert.ok(await restoreText(ada, event));
-  await world.settle();
-  await passDays(world, 8);
-
-  await accountActions.makeReplacementLink(ada, ben.person);
-  await accountActions.replaceKey(ben, ben.person.replacementLink!);
-  await world.settle(MINUTE);
-  await userActions.makeLink(ada, club);
-  const dora = await join(cast, 'Dora');
-
-  for (const device of [ada, ben, cem, dora]) assert.deepEqual(await titlesOn(device), ['Training'], device.name);
-});
-
-story('an admin who has missed a restore by the retention does not repeat the delete', 1, async cast => {
-  const { world, ada, ben, cem, club } = cast;
-  await keepMessagesFor(cast, 30);
-  await setRole(cast, ben, 'admin');
-  const event = await plan(cem, club);
-  await erase(ben, event);
-  ben.kill();
-  await setRole(cast, ben, 'member');
-  assert.ok(await restoreText(ada, event));
-  await world.settle();
-  await setRole(cast, ben, 'admin');
-  for (let weeks = 0; weeks < 2; weeks++) await passDays(world, 20);
-
-  await ben.start();
-  await world.settle(MINUTE);
-  await userActions.makeLink(ada, club);
-  await join(cast, 'Dora');
-
-  assert.deepEqual(await titlesOn(ada), ['Training']);
-});
-
-story('an organizer publishes in a chat that she has cleared, before anybody writes there', 1, async cast => {
-  const { world, ada, club } = cast;
-  await plan(ada, club);
-
-  await clear(ada, club);
-
-  assert.deepEqual([await titlesOn(ada), await titlesOn(await join(cast, 'Dora'))], [['Training'], ['Training']]);
-  assert.deepEqual(world.errors, []);
-});
-
-story('a member who clears the chat has the schedule on a new device, and misses no late change', 2, async cast => {
-  const { world, b, ada, ben, cem, club } = cast;
-  await plan(ben, club);
-  await world.servers.isolate(b);
-  await change(ben, { type: 'cancel', index: LAST, andFollowing: false, isCancelled: true });
-  await world.settle(2 * MINUTE);
-  await say(ada, club);
-  await world.settle(2 * MINUTE);
-
-  await clear(cem, club);
-  await world.heal();
-  await world.settle(3 * MINUTE);
-
-  for (const device of [cem, await newDevice(cem)]) assert.ok((await lastDateOn(device)).isCancelled, device.name);
-});
-
-story('a member who has left and deleted the chat gets the event when she returns', 1, async cast => {
-  const { world, ada, cem, club } = cast;
-  await plan(ada, club);
-  await userActions.leave(cem, club);
-  await world.settle();
-  await clear(cem, club);
-
-  await userActions.add(ada, club, cem.person);
-  await world.settle(MINUTE);
-
-  assert.deepEqual(await titlesOn(cem), ['Training']);
-});
-
-story('a member who returns learns that an answer was withdrawn meanwhile', 1, async cast => {
-  const { world, ada, ben, cem, club } = cast;
-  await answerEvent(ben, await plan(ada, club));
-  await world.settle();
-  await userActions.leave(cem, club);
-  await world.settle();
-  await act(ben, (events, view) => events.answer(view, view.occurrences[LAST]!, undefined));
-
-  await userActions.add(ada, club, cem.person);
-  await world.settle(MINUTE);
-
-  const { answers, missingAnswers } = await lastDateOn(cem);
-  assert.deepEqual([answers.yes, missingAnswers], [[], 0]);
-});
-
-story('a tally is complete once the member with the missing answer is removed', 1, async cast => {
-  const { world, ada, ben, club } = cast;
-  await answerEvent(ben, await plan(ada, club));
-  await world.settle();
-  ben.kill();
-  const dora = await join(cast, 'Dora');
-  assert.equal((await lastDateOn(dora)).missingAnswers, 1);
-
-  await userActions.remove(ada, club, ben.person);
-  await world.settle(MINUTE);
-
-  assert.equal((await lastDateOn(dora)).missingAnswers, 0);
-});
-
-story('a tally lacks only the answers of current members, even if no organizer has the originals', 1, async cast => {
-  const { world, ada, ben, cem, club } = cast;
-  const event = await plan(cem, club);
-  for (const device of [ben, cem]) await answerEvent(device, event);
-  await world.settle();
-  ben.kill();
-  const dora = await join(cast, 'Dora');
-  await setRole(cast, dora, 'admin');
-  ada.kill();
-
-  await accountActions.lockOut(cem);
-  await world.settle(MINUTE);
-  assert.equal((await lastDateOn(dora)).missingAnswers, 1);
-  const eli = await join(cast, 'Eli');
-  assert.equal((await lastDateOn(eli)).missingAnswers, 1);
-
-  await userActions.remove(dora, club, ben.person);
-  await world.settle(MINUTE);
-  for (const device of [dora, eli]) assert.equal((await lastDateOn(device)).missingAnswers, 0, device.name);
-});
-
-story('somebody who is added to the club again gets the changes of her absence at once', 1, async cast => {
-  const { world, ada, cem, club } = cast;
-  await plan(ada, club);
-  await accountActions.leaveClub(cem, { deletesData: false });
-  await world.settle(MINUTE);
-  await relocate(ada, 'Hall');
-  await world.settle(MINUTE);
-
-  await world.clock.finish((await pageOf(ada).admin()).add([cem.person.address]));
-  await world.settle(MINUTE);
-
-  cem.kill();
-  assert.equal((await lastDateOn(await newDevice(cem))).place, 'Hall');
 });
 
 story('a copy in a recreated group is found from the event that it replaces', 1, async cast => {

@@ -3,9 +3,12 @@ import { signal } from '@preact/signals';
 import type { Events, EventView } from 'engine/features/events/api';
 import {
   type CalendarEvent,
+  editTypeOf,
   encodeChange,
+  encodeEdit,
   encodeRsvp,
   eventFormat,
+  latestEdits,
   type NewEvent,
   withText,
 } from 'engine/features/events/format';
@@ -15,7 +18,7 @@ import { ada, ken, mara, type Scene } from './people';
 
 const WITH_CHILD = { others: ['Mia'], includesAuthor: true };
 
-/** Mara, her child and Ada come to the first date, and Ken does not. The second date is cancelled. */
+/** Mara, her child and Ada come to the first date, and Ken does not. Ada has cancelled the second date, and written the description. */
 export function sampleEvent(fields: NewEvent): Pick<Message, 'content' | 'responses'> {
   const event: CalendarEvent = withText(fields, 'Soon');
   const first = { index: 0, start: event.start };
@@ -28,6 +31,7 @@ export function sampleEvent(fields: NewEvent): Pick<Message, 'content' | 'respon
       by: ada,
       answer: encodeChange({ type: 'cancel', index: 1, andFollowing: false, isCancelled: true, reason: 'Storm' }),
     },
+    { by: ada, answer: encodeEdit({ type: 'description', text: fields.description ?? '' }) },
   ];
   return {
     content: { type: 'text', ...eventFormat.encode(event) },
@@ -45,6 +49,7 @@ const viewsIn = ({ conversation: chat, messages }: Scene): EventView[] =>
           event,
           hash: '',
           occurrences: occurrencesOf(event, responses),
+          edits: latestEdits(responses ?? []).map(one => ({ type: editTypeOf(one), by: ada })),
           isSent: true,
           hasUnsent: false,
           mayAnswer: true,

@@ -15,10 +15,7 @@ export async function planEvent(device: Device, room: Room, name: string): Promi
   const opened = await enterInPage(device, room);
   if (!opened) return false;
   const start = Math.floor(device.world.clock.now() / DAY + 3) * DAY;
-  const event = withText(
-    { title: name, start, minutes: 90, place: '', count: WEEKS, zone: 'UTC', isPublishable: true },
-    WHEN,
-  );
+  const event = withText({ title: name, start, minutes: 90, place: '', count: WEEKS, zone: 'UTC' }, WHEN);
   const text = recordText(device, room, opened.chat, { name, words: event.text, isEvent: true });
   await attempt(text, `plans the event ${name} in ${room.name}`, { room, text }, () =>
     opened.view.send(eventFormat.encode(event)),

@@ -1,11 +1,9 @@
-/** Checks that an unfinished event belongs to its group, and that publications reveal nothing else. */
+/** Checks the title, the cancellations and the answers of an event. Only the page applies those. */
 import { eventFormat } from 'engine/features/events/format';
-import { isOver, occurrencesOf } from 'engine/features/events/occurrences';
-import type { Time } from 'model';
+import { occurrencesOf } from 'engine/features/events/occurrences';
 import { isSent, type Shown } from './app';
 import { type Guarantees, possibleValues } from './guarantees';
 import { isKeyOf, type Person, type Text, type UserAction } from './record';
-import type { Finding } from './verdict';
 import type { View } from './view';
 
 /** The words of an event, and its last date. */
@@ -19,77 +17,33 @@ const answerIn = (message: Shown, person: Person): string =>
     .answers.yes.flatMap(({ author, others }) => (isKeyOf(person, author) ? others : []))
     .join();
 
-export class EventOracle {
-  constructor(
-    private readonly text: Text,
-    private readonly guarantees: Guarantees,
-    private readonly find: (kind: Finding['kind'], view: View, what: string) => void,
-  ) {}
-
-  /** What holds for every device, also for those of former members. */
-  checkStandIn(view: View): void {
-    const { text, guarantees } = this;
-    const { person } = view.device;
-    if (!view.standIns.has(text.name)) return;
-    const cameLater = text.room.changes.some(one => one.person === person && one.isIn && one.round >= text.round);
-    if (!text.isEvent || text.hadTimer || (guarantees.isForbidden(text, person) && !cameLater))
-      this.find('leaked', view, `it shows a publication of ${text.name}`);
-    if (view.texts.has(text.name)) this.find('doubled', view, `it shows ${text.name} and its publication`);
-  }
-
-  /** @param views those of the members' pages */
-  checkMembers(views: readonly View[], now: Time): void {
-    const { text } = this;
-    const shown = new Map(
-      views.flatMap(view => {
-        const message = view.texts.get(text.name)?.find(isSent) ?? view.standIns.get(text.name);
-        return message ? [[view, message] as const] : [];
-      }),
-    );
-    for (const [view, message] of shown) this.checkChanges(view, message);
-    const [organizer, model] =
-      [...shown].find(([{ row, device }]) => row?.role === 'admin' || device.person === text.device.person) ?? [];
-    if (!model || model.disappears || isOver(stateOf(model), now)) return;
-    // A member may have a change that the nodes have lost before any organizer got it.
-    if ([...text.titles, ...text.cancellations].some(one => this.guarantees.isPermanentlyLost(one))) return;
-    const scheduleOf = (message: Shown) => `${stateOf(message).words}, cancelled: ${stateOf(message).isCancelled}`;
-    for (const view of views) {
-      const message = shown.get(view);
-      if (!message && text.deletes.length === 0)
-        this.find('lost', view, `it lacks the event ${text.name}, which ${organizer!.device.name} has`);
-      if (!message) continue;
-      if (scheduleOf(message) !== scheduleOf(model))
-        this.find(
-          'different',
-          view,
-          `it shows "${scheduleOf(message)}", but ${organizer!.device.name} "${scheduleOf(model)}"`,
-        );
-      for (const [{ device }, own] of shown) {
-        const [answer, expected] = [answerIn(message, device.person), answerIn(own, device.person)];
-        if (answer !== expected)
-          this.find(
-            'different',
-            view,
-            `${text.name} has the answer "${answer}", but ${device.name} gave "${expected}"`,
-          );
-      }
-    }
-  }
-
-  /** What a reader must have got directly, even without any publication. */
-  private checkChanges(view: View, message: Shown): void {
-    const { text, guarantees } = this;
-    const { person } = view.device;
-    const differs = (what: string) => this.find('different', view, `${text.name} ${what}`);
-    const mustCount = (change: UserAction) => !guarantees.exemptionOfChange(change, text, person);
-    if (message.originalAuthor && text.deletes.some(mustCount)) differs('was deleted, but its publication is shown');
-    if (text.keptBy && !text.keptBy.has(view.device)) return;
+/** @param views those of the members' pages */
+export function checkEvent(
+  text: Text,
+  views: readonly View[],
+  guarantees: Guarantees,
+  differs: (view: View, what: string) => void,
+): void {
+  const people = [...new Set(text.answers.map(({ device }) => device.person))];
+  let model: { view: View; state: string } | undefined;
+  for (const view of views) {
+    const message = view.texts.get(text.name)?.find(isSent);
+    if (!message) continue;
+    const mustCount = (change: UserAction) => !guarantees.exemptionOfChange(change, text, view.device.person);
     const { words, isCancelled } = stateOf(message);
-    if (!possibleValues(text.words, text.titles, mustCount).includes(words)) differs(`reads "${words}"`);
-    if (!isCancelled && text.cancellations.some(mustCount)) differs('is not cancelled');
-    const own = text.answers.filter(({ device }) => device === view.device);
-    const answers = text.answers.filter(({ device }) => device.person === person);
-    if (!possibleValues('', answers, one => own.includes(one) && mustCount(one)).includes(answerIn(message, person)))
-      differs(`has its user's answer "${answerIn(message, person)}"`);
+    if (!possibleValues(text.words, text.titles, mustCount).includes(words)) differs(view, `reads "${words}"`);
+    if (!isCancelled && text.cancellations.some(mustCount)) differs(view, 'is not cancelled');
+    for (const person of people) {
+      const isCounted = !person.isOut && (!text.room.admin || view.members.includes(person.address));
+      const answers = text.answers.filter(({ device }) => isCounted && device.person === person);
+      const answer = answerIn(message, person);
+      if (!possibleValues('', answers, mustCount).includes(answer))
+        differs(view, `has the answer "${answer}" of ${person.name}`);
+    }
+    // Of concurrent changes any may win, but the same one for all who have got them all.
+    if (![...text.titles, ...text.cancellations, ...text.answers].every(mustCount)) continue;
+    const state = [words, isCancelled, ...people.map(person => answerIn(message, person))].join(', ');
+    model ??= { view, state };
+    if (state !== model.state) differs(view, `is "${state}", but "${model.state}" for ${model.view.device.name}`);
   }
 }

@@ -6,7 +6,7 @@ import { firstWordOf, isSent, nameIn, type Shown } from './app';
 import { MINUTE } from './clock';
 import { reactionIn, voteIn } from './user-actions';
 import type { Device } from './device';
-import { EventOracle } from './event-oracle';
+import { checkEvent } from './event-oracle';
 import type { KeyVerdict } from './key-oracle';
 import { type Exemption, possibleValues, Guarantees } from './guarantees';
 import {
@@ -135,13 +135,12 @@ class RoomVerdict {
       }
       for (const view of this.views) this.checkCopies(text, view);
       const holders = ofMembers.filter(({ device }) => text.keptBy?.has(device) ?? true);
-      const direct = holders.filter(({ standIns }) => !standIns.has(text.name));
       if (ofMembers.some(view => !holders.includes(view) && !view.texts.has(text.name)))
         this.exempt('it had expired before the device could fetch it', text);
-      for (const view of direct) this.checkText(text, view);
-      this.checkAgreement(text, direct);
+      for (const view of holders) this.checkText(text, view);
+      this.checkAgreement(text, holders);
       this.checkPin(text, ofMembers);
-      this.checkPublications(text, ofMembers);
+      if (text.isEvent) this.checkEvent(text, holders);
       const isGone = ofMembers.every(view => !view.texts.has(text.name));
       if (isGone && ofMembers.some(view => view.messages.some(one => this.isPlaceholderOf(text, one))))
         text.wasDeleted = true;
@@ -153,14 +152,14 @@ class RoomVerdict {
     }
   }
 
-  private checkPublications(text: Text, ofMembers: readonly View[]): void {
-    const oracle = new EventOracle(text, this.guarantees, (kind, view, what) => this.find(kind, view, what, text));
-    for (const view of this.views) oracle.checkStandIn(view);
-    if (text.isEvent)
-      oracle.checkMembers(
-        ofMembers.filter(({ device }) => device.kind === 'page'),
-        this.world.clock.now(),
-      );
+  private checkEvent(text: Text, views: readonly View[]): void {
+    const differs = (view: View, what: string) => this.find('different', view, `${text.name} ${what}`, text);
+    checkEvent(
+      text,
+      views.filter(({ device }) => device.kind === 'page'),
+      this.guarantees,
+      differs,
+    );
   }
 
   private isPlaceholderOf(text: Text, { content, time }: Shown): boolean {
@@ -222,7 +221,7 @@ class RoomVerdict {
     const mustCount = (change: UserAction) => !guarantees.exemptionOfChange(change, text, person);
     const { text: words, replyTo: quote } = message.content;
     if (text.deletes.some(mustCount)) differs('was deleted, but is shown');
-    // Only the page applies the new title of an event, which `EventOracle` checks.
+    // Only the page applies the new title of an event, which `checkEvent` checks.
     const isAmended = text.isEvent && view.device.kind === 'page';
     if (!isAmended && !possibleValues(text.words, text.edits, mustCount).includes(words)) differs(`reads "${words}"`);
     for (const other of world.record.people) {
@@ -328,9 +327,7 @@ class RoomVerdict {
     for (const author of this.world.record.people) {
       const texts = this.texts.filter(({ device }) => device.person === author);
       const lines = (...types: string[]) =>
-        view.messages.filter(
-          one => isKeyOf(author, (one.originalAuthor ?? one.author).address) && types.includes(one.content.type),
-        ).length;
+        view.messages.filter(one => isKeyOf(author, one.author.address) && types.includes(one.content.type)).length;
       const gone = texts.filter(({ name }) => !view.texts.has(name));
       if (lines('deleted') > gone.filter(({ deletes }) => deletes.length > 0).length)
         this.find('doubled', view, `it shows ${lines('deleted')} deleted texts of ${author.name}`);

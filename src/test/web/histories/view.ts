@@ -14,8 +14,6 @@ export interface View {
   readonly messages: readonly Shown[];
   /** The messages that show each text, by its name. */
   readonly texts: ReadonlyMap<string, readonly Shown[]>;
-  /** The texts that the device has only from a publication. They are not in `texts`. */
-  readonly standIns: ReadonlyMap<string, Shown>;
   /** The names of the pinned texts. */
   readonly pins: ReadonlySet<string>;
   /** The content of each text's file, or why there is none. */
@@ -24,7 +22,6 @@ export interface View {
 
 export async function viewOf(device: Device, room: Room): Promise<View> {
   const [texts, files] = [new Map<string, Shown[]>(), new Map<string, string>()];
-  const standIns = new Map<string, Shown>();
   const whole = device.rowOf(room) && (await device.app.scrollThrough(room.id));
   const { row, members = [], messages = [], pins: pinned = [], files: filesById = {} } = whole ?? {};
   // The Java client tells of a refused text once, and does not list a dialog that has no other.
@@ -32,10 +29,9 @@ export async function viewOf(device: Device, room: Room): Promise<View> {
   const refused = device.refused.filter(text => text.chat === room.id && !isShown(text));
   for (const message of [...messages, ...refused]) {
     const [name, file] = [nameIn(message), filesById[message.id]];
-    if (name && message.originalAuthor) standIns.set(name, message);
-    else if (name) texts.set(name, [...(texts.get(name) ?? []), message]);
+    if (name) texts.set(name, [...(texts.get(name) ?? []), message]);
     if (name && file !== undefined) files.set(name, file);
   }
   const pins = new Set(messages.flatMap(message => (pinned.includes(message.id) && nameIn(message)) || []));
-  return { device, room, row, members: [...members].sort(), messages, texts, standIns, pins, files };
+  return { device, room, row, members: [...members].sort(), messages, texts, pins, files };
 }

@@ -127,7 +127,7 @@ export class World {
   }
 
   /**
-   * Pages share no keys and publish no events while their node catches up with a peer, and the node reports the end of that
+   * Pages share no keys while their node catches up with a peer, and the node reports the end of that
    * in real time. Returns whether it has waited for that report. A stream that a fault has silenced never gets it.
    */
   private async awaitCaughtUp(): Promise<boolean> {

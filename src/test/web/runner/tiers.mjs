@@ -22,7 +22,6 @@ const GATE = [
   'languages',
   'markdown',
   'protocol',
-  'publications',
   'replacement-links',
   'roster',
   'schema',

@@ -24,7 +24,7 @@ import type { Account, Message, Outgoing } from './store/documents';
 import { Drafts } from './store/drafts';
 import { isEncrypted, needsUpload } from './store/messages/outgoing';
 import { CONNECTING } from './store/status';
-import { VERSION } from './store/schema';
+import { needsReprocessing } from './store/schema';
 import type { Store } from './store/store';
 import { KeysUnreadable } from './store/transactions';
 import { Supervisor } from './supervisor';
@@ -249,8 +249,7 @@ export class User extends Replica {
 
   private async reprocessAfterUpgrade(end: AbortSignal): Promise<void> {
     const { store } = this.session;
-    const node = store.tables.node.at('current').peek();
-    if (node && node.processedWith !== VERSION)
+    if (needsReprocessing(store.tables.node.at('current').peek()))
       await (await import('./sync/reprocess')).reprocess(store, this.messages, end);
   }
 

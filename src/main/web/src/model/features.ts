@@ -29,8 +29,6 @@ export interface CountedResponse extends Answer {
   readonly own: boolean;
   /** The signed time. For a response in the outbox, it is later than every signed time. */
   readonly time: Time;
-  /** Whether this device has the response only from a publication. An amendment's `author` is then the publisher. */
-  readonly isCopy?: true;
 }
 
 /** The API of each feature in the open chat. A feature declares its member by module augmentation. */

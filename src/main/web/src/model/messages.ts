@@ -7,8 +7,6 @@ import type { ChatId, MessageId, Period, Time } from './values';
 export interface Message {
   readonly id: MessageId;
   readonly author: Person;
-  /** Set if this device has the message only from a publication. `author` is then the publisher. */
-  readonly originalAuthor?: Person;
   readonly own: boolean;
   readonly time: Time;
   readonly content: Content;

@@ -1,6 +1,6 @@
 /** Registers the features' engine components, which are loaded once there is an account. */
 import { UserCalls } from '../engine/features/calls/user-calls';
-import { copyEvents, forwardEvent, hasEvents, lazyEvents, watchEvents } from '../engine/features/events';
+import { copyEvents, forwardEvent, hasEvents, lazyEvents } from '../engine/features/events';
 import type { BackgroundJob, ChatContext, Forwarder, GroupCopier, UserContext } from '../engine/features/feature';
 import { chatPins } from '../engine/features/pins/chat-pins';
 import { watchPins } from '../engine/features/pins/watcher';
@@ -20,7 +20,7 @@ export const userFeatures = (context: UserContext, end: AbortSignal): UserFeatur
   hasEvents: hasEvents(context.session.store),
 });
 
-export const BACKGROUND_JOBS: readonly BackgroundJob[] = [watchPins, watchEvents];
+export const BACKGROUND_JOBS: readonly BackgroundJob[] = [watchPins];
 
 export const FORWARDERS: readonly Forwarder[] = [forwardEvent];
 

@@ -4,7 +4,7 @@ import { admin } from '../screens/admin.mjs';
 import { ask, comings, hasPoster, listed, losesAdmin } from '../screens/club.mjs';
 import { training } from '../screens/events.mjs';
 import { emptyGroup, groupLinks, privateServer } from '../screens/links.mjs';
-import { chat, details, goTo, inNetwork, press, see } from '../screens/steps.mjs';
+import { chat, details, goTo, inNetwork, press, see, steps } from '../screens/steps.mjs';
 import { newGroup } from '../user.mjs';
 import { calls, visit } from './visit.mjs';
 
@@ -45,6 +45,35 @@ test('a new group is private, and announcements are for everybody only if an adm
         .toStrictEqual(expected);
     });
 });
+
+test('a new group in a club shows earlier messages unless its creator turns that off, and elsewhere only on request', async () => {
+  for (const [isInClub, isToggled, history] of [
+    [true, false, true],
+    [true, true, false],
+    [false, false, false],
+    [false, true, true],
+  ])
+    await visit('', {}, async page => {
+      if (isInClub) await inNetwork()(page);
+      await steps(goTo({ at: 'create' }), press('Continue'))(page);
+      await page.getByLabel('Group name').fill('Parents');
+      if (isToggled) await page.getByRole('switch', { name: /^New members see earlier messages/ }).click();
+
+      await press('Create group')(page);
+
+      await page.locator('.log').waitFor();
+      await expect.poll(() => page.evaluate(() => window.parley.opened.value.conversation.value.history)).toBe(history);
+    });
+});
+
+test('the link to the club says what newcomers will see in the groups for everyone', () =>
+  visit('', {}, async page => {
+    await steps(inNetwork({ role: 'admin' }), goTo({ at: 'begin' }), press('Invite people'))(page);
+
+    await expect(page.getByRole('dialog').locator('section', { hasText: 'Rowing club' }).last()).toContainText(
+      'New members see earlier messages',
+    );
+  }));
 
 test('an admin declines one person and approves all others', () =>
   visit('', { phone: true }, async page => {

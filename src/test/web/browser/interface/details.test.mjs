@@ -70,7 +70,10 @@ test('an admin adds people, and decides in the details or beside the link whethe
     const name = /^New members see earlier messages/;
     await steps(details('Harbour crew'), addTwo, closed, see('2 people added'))(page);
     await page.getByRole('switch', { name }).click();
-    await see('You let new members see earlier messages')(page);
+    await steps(see('You let new members see earlier messages'), see('stay hidden from new members'))(page);
+    await pressInDetails(/^Add$/)(page);
+    await page.getByRole('dialog').getByRole('switch', { name, checked: true }).waitFor();
+    await steps(pressInSheet('Close'), closed)(page);
 
     await pressInDetails('Invite with a link')(page);
     await page.getByRole('dialog').getByRole('switch', { name, checked: true }).click();

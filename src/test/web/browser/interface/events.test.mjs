@@ -1,23 +1,50 @@
 import { test } from 'node:test';
 import { expect } from '../expect.mjs';
 import { choose, messageMenu } from '../screens/chat.mjs';
-import { replacedTraining, training } from '../screens/events.mjs';
-import { see, steps } from '../screens/steps.mjs';
+import { deletingChat, fill, newEvent, repeat, replacedTraining, training } from '../screens/events.mjs';
+import { keepFor } from '../screens/files.mjs';
+import { press, see, steps } from '../screens/steps.mjs';
 import { visit } from './visit.mjs';
 
 const eventMenu = steps(training, messageMenu('Bring a towel'));
 
-test('forwarding an event says that the copy is separate, and that later members will see it', () =>
-  visit('', {}, steps(eventMenu, choose('Forward'), see(/separate event.*join the group later/))));
+test('forwarding an event says that the copy is separate', () =>
+  visit('', {}, steps(eventMenu, choose('Forward'), see(/separate event/))));
 
-test('pinning an event does not claim that later members will miss it', () =>
+test('an event names who has changed its description, on its card and in its details', () =>
   visit('', {}, async page => {
-    await steps(eventMenu, choose(/^Pin/))(page);
+    await training(page);
 
-    await page.locator('.pin-bar').waitFor();
-    // A retrying assertion would pass when the toast has gone.
-    const warnings = await page.getByText('People who join later').count();
-    expect(warnings).toBe(0);
+    await expect(page.locator('.event-card')).toContainText(/Description changed by \W?Ada/);
+    await press('View event')(page);
+    await expect(page.getByRole('dialog')).toContainText(/Description changed by \W?Ada/);
+  }));
+
+test('the form says why later members will not see an event, and says nothing if they will', () =>
+  visit('', {}, async page => {
+    const form = page.getByRole('dialog');
+    const startIn = days => fill('Starts', new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 16));
+    await steps(newEvent, startIn(7), repeat)(page);
+    await expect(form).toContainText('earlier messages are off');
+
+    await page.evaluate(() => window.parley.groups.setHistory(window.parley.opened.value.id, true));
+    await keepFor(365, 0)(page);
+    await expect(form).not.toContainText(/won’t see/);
+
+    await startIn(200)(page);
+    await expect(form).toContainText('The server keeps this event only until');
+
+    await page.evaluate(() => window.parley.opened.value.setTimer(86_400));
+    await expect(form).toContainText('because messages in this group disappear');
+  }));
+
+test('deleting a chat names the events that go with it, and waits for consent', () =>
+  visit('', {}, async page => {
+    await deletingChat(page);
+    await expect(page.getByRole('dialog')).toContainText('Training');
+    await steps(press('Cancel'), press('Chat options'), choose('Delete chat'), see('gone from Upcoming'))(page);
+
+    await steps(press('Delete chat'), see('Chat deleted from your devices'))(page);
   }));
 
 test('an event that continues in a new group shows no date and takes no answer, but leads to its copy', () =>

@@ -8,7 +8,6 @@ const TRAINING = {
   place: 'At the boathouse',
   description: 'Bring a towel and water.\nWe meet at the gate ten minutes before.',
   count: 8,
-  isPublishable: true,
   zone: 'Europe/Berlin',
 };
 
@@ -38,8 +37,10 @@ const replacingAll = page =>
   });
 export const replacedTraining = steps(club, replacingAll, arriving(TRAINING), see('continues in the new group'));
 const details = steps(training, press('View event'), see('Add to calendar'));
-const fill = (label, text) => page => page.getByLabel(label).fill(text);
-const repeat = page => page.getByRole('switch', { name: 'Repeat every week' }).check();
+export const fill = (label, text) => page => page.getByLabel(label).fill(text);
+export const repeat = page => page.getByRole('switch', { name: 'Repeat every week' }).check();
+export const newEvent = steps(club, press('Attach'), choose('Event'), fill('Title', 'Training'));
+export const deletingChat = steps(training, press('Chat options'), choose('Delete chat'), see('gone from Upcoming'));
 
 export default [
   ['event', '', training],
@@ -54,6 +55,7 @@ export default [
     ),
   ],
   ['details', '', details],
+  ['deleting the chat', '', deletingChat],
   ['cancelled date', '', steps(details, press('Next date'), see('Undo the cancellation'))],
   ['next date', '', steps(see('Rowing club'), arriving(TRAINING), see('Are you coming?'))],
   ['answer for others', '', steps(details, press('Answer for children or guests'), see('Count me too'))],
@@ -70,16 +72,5 @@ export default [
       see('Cancelled'),
     ),
   ],
-  [
-    'new event',
-    '',
-    steps(
-      club,
-      press('Attach'),
-      choose('Event'),
-      fill('Title', 'Training'),
-      fill('Starts', '2031-04-12T09:30'),
-      repeat,
-    ),
-  ],
+  ['new event', '', steps(newEvent, fill('Starts', '2031-04-12T09:30'), repeat)],
 ];

@@ -54,7 +54,6 @@ const event = (scope, name) => scope.getByRole('group', { name }).first();
 
 /** Features that the previous release lacks. */
 export const next = {
-  /** Plans an event. The previous web client ignores its publication for a newcomer. */
   async planEvent(device) {
     const { page } = device;
     await device.openForm('Event');
@@ -71,10 +70,5 @@ export const next = {
     await event(upcoming, earlierTitle).getByRole('button', { name: 'Maybe 1' }).waitFor();
     await event(upcoming, 'Training').getByRole('button', { name: 'Yes 1' }).waitFor();
     await page.keyboard.press('Escape');
-  },
-
-  async checkNewcomer({ page }) {
-    await press(page, 'Upcoming');
-    await event(page.getByRole('dialog'), 'Training').waitFor();
   },
 };

@@ -227,7 +227,6 @@ async function checkEverything() {
     await sees(device.page, 'Hello, club');
     assert.deepEqual(device.errors, []);
   }
-  await next.checkNewcomer(fay);
   const checkOnce = (screen, all) =>
     assert.deepEqual(
       all.filter(text => screen.split(text).length !== 2),

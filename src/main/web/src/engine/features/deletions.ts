@@ -21,7 +21,6 @@ function marked(chat: Chat, deleted: Deleted, outgoing: readonly string[]): Chat
     deleting: {
       before: { deleted: chat.deleted, unlisted, untold, draft, draftMentions, pinned, archived, archivedUpTo },
       outgoing,
-      isLocal: true,
     },
     // A message may have arrived since the user deleted the chat.
     unlisted: !last || isDeleted({ deleted }, last),
@@ -122,7 +121,7 @@ export class Deletions {
     // Read from disk, since the notification of another tab's undo may not have arrived yet.
     const chat = (await this.session.store.db.get('chat', id))?.value;
     if (!chat?.deleting) return;
-    await (await import('../store/erase')).erase(this.session.store, chat, await this.messages.loadFacts(id));
+    await (await import('../store/erase')).erase(this.session.store, chat);
     await this.messages.rederive(id);
   }
 }

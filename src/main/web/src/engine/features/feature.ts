@@ -11,7 +11,6 @@ import type { GrantWriter } from '../sync/e2ee/grant-writer';
 import type { KeyStore } from '../sync/e2ee/key-store';
 import type { Chats } from '../sync/chats';
 import type { Groups } from '../sync/groups';
-import type { History } from '../sync/history';
 import type { Ingest } from '../sync/ingest';
 import type { People } from '../sync/people';
 import type { Session } from '../sync/session';
@@ -68,7 +67,6 @@ export interface JobContext {
   readonly groups: Groups;
   readonly messages: Messages;
   readonly ingest: Ingest;
-  readonly history: History;
   readonly audiences: Audiences;
   readonly chatKeys: KeyStore;
   readonly grantWriter: GrantWriter;

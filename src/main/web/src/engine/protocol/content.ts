@@ -23,7 +23,6 @@ import {
   NOTHING,
   type Previous,
 } from './items';
-import { decodePublication, encodePublication, type PublicationContent } from './publication';
 import { decodeResponseItem, encodeResponseItem, type ResponseItem } from './response-item';
 
 /** The longest text, in bytes, that can be encrypted with one file and all other items. */
@@ -52,7 +51,8 @@ export const RESPONSE = 19;
 /** Carries the signed record of a pinned text or of its edit, so that it outlives the retention. */
 export const RENEWAL = 20;
 export const RESTORE = 22;
-export const PUBLICATION = 23;
+/** Written only by 1.0.0-rc.3. It has unverified claims about other messages, so it is not even stored. */
+export const OBSOLETE = 23;
 
 /** The inputs of a message id, apart from the author. */
 export interface Attempt {
@@ -90,10 +90,6 @@ export interface Response extends ResponseItem {
   readonly target: MessageId;
 }
 
-export interface Publication extends PublicationContent {
-  readonly type: typeof PUBLICATION;
-}
-
 export interface Edit extends Markup {
   readonly type: typeof EDIT;
   readonly target: MessageId;
@@ -122,7 +118,7 @@ export interface Timer {
 }
 
 /** The decoded content of a message. When a type is added, the compiler flags each table that lacks an entry for it. */
-export type Content = Text | Reaction | Response | Publication | Edit | Delete | Restore | Timer;
+export type Content = Text | Reaction | Response | Edit | Delete | Restore | Timer;
 
 /** The types without a {@link Content}. The modules that use them read their bytes. */
 type RawType =
@@ -132,7 +128,8 @@ type RawType =
   | typeof SHARED
   | typeof GRANT
   | typeof KEY_REQUEST
-  | typeof RENEWAL;
+  | typeof RENEWAL
+  | typeof OBSOLETE;
 
 /** The fields of a message that hold its content. */
 export interface Fields {
@@ -256,16 +253,6 @@ const KINDS = {
     },
     encode: response => [response.text ?? '', encodeReplyTo(response.target), encodeResponseItem(response)],
   },
-  [PUBLICATION]: {
-    stored: 'target',
-    shown: 'no',
-    isResponse: true,
-    decode(_, control) {
-      const fields = decodePublication(control);
-      return fields && { type: PUBLICATION, ...fields };
-    },
-    encode: publication => ['', encodePublication(publication)],
-  },
   [EDIT]: {
     stored: 'target',
     shown: 'no',
@@ -318,6 +305,7 @@ const KINDS = {
   [GRANT]: { stored: 'none', shown: 'no' },
   [KEY_REQUEST]: { stored: 'none', shown: 'no' },
   [RENEWAL]: { stored: 'none', shown: 'no' },
+  [OBSOLETE]: { stored: 'none', shown: 'no' },
 } as const satisfies { [C in Content as C['type']]: KindFor<C> } & Record<RawType, MessageKind>;
 
 type Kinds = typeof KINDS;

@@ -1,5 +1,5 @@
 /** Applies the registered formats to a text, so that no caller needs to know a feature. */
-import type { Answer, Extensions, FormatLabels, Time } from '../../model';
+import type { Answer, Extensions, FormatLabels } from '../../model';
 import { FORMATS } from '../../registry/formats';
 import type { ExtendedText, ResponseKind, TextFormat } from './format';
 
@@ -18,13 +18,6 @@ export const hasFormat = (text: ExtendedText): boolean => decode(text) !== undef
 export const isEditable = (text: ExtendedText): boolean => decode(text)?.format.isEditable ?? true;
 
 export const isAmendable = (text: ExtendedText): boolean => decode(text)?.format.responses?.amend !== undefined;
-
-export function publishableUntil(text: ExtendedText, responses: readonly Answer[] = []): Time | undefined {
-  const decoded = decode(text);
-  return decoded?.format.publishableUntil?.(decoded.value, responses);
-}
-
-export const isPublishable = (text: ExtendedText): boolean => publishableUntil(text) !== undefined;
 
 /** Returns the words of a text after its valid responses, such as a new title. */
 export function amendedText(text: ExtendedText, responses: readonly Answer[]): string {

@@ -2,7 +2,7 @@
  * The interface by which a feature encodes a structured value in a text. A client without the feature shows only the
  * text.
  */
-import type { Answer, Extensions, FormatLabels, ResponseNames, Time } from '../../model';
+import type { Answer, Extensions, FormatLabels, ResponseNames } from '../../model';
 
 export interface ExtendedText {
   readonly text: string;
@@ -21,8 +21,6 @@ export interface TextFormat<Value> {
   /** Names a text in the reader's language, which follows the preview in the list of chats and in notifications. */
   label?(value: Value): keyof FormatLabels;
   readonly isEditable: boolean;
-  /** Until when the text belongs to its group, and may be published to later members; undefined if it never does. */
-  publishableUntil?(value: Value, responses: readonly Answer[]): Time | undefined;
   readonly responses?: ResponseRules<Value>;
 }
 
@@ -30,11 +28,6 @@ export interface ResponseKind {
   readonly name: keyof ResponseNames;
   /** Whether the response changes the text's state for everybody. Only its author and the group's admins may do that. */
   readonly isAmendment?: true;
-  /**
-   * Whether the response only attests that its author has given others, without their content. Whoever may amend the
-   * text may publish it in her name. It counts under the same conditions as her own responses.
-   */
-  readonly isAttestation?: true;
   /** Whether the response stops counting when its author leaves the network, as a promise to come does. */
   readonly endsWithDeparture?: true;
 }

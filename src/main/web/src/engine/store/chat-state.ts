@@ -11,7 +11,6 @@ import {
   isPurged,
   mayWrite,
 } from '../protocol/conversation/chat-facts';
-import { mayPublish } from '../protocol/conversation/publications';
 import { compareHlc, hlcAt, laterHlc } from '../protocol/records';
 import type { Deleted } from './chat/deletion';
 import type { ListedUnread } from './chat/reading';
@@ -96,9 +95,6 @@ const CHAT_ID_BYTES = 32;
 const isMalformedMove = ({ type, closed, control }: Message): boolean =>
   type === MOVED && !closed && unbase64(control).length !== CHAT_ID_BYTES;
 
-const isAuthorized = (facts: ChatFacts, message: Message): boolean =>
-  message.publication ? mayPublish(facts, message.publication, message) : mayWrite(facts, message.author, message.hlc);
-
 /**
  * Whether the user sees a stored message. It is decided anew each time, since a later op or block can change the answer
  * either way.
@@ -108,11 +104,11 @@ export const isVisible = (chat: Pick<Chat, 'deleted'>, facts: ChatFacts, message
   !isDeleted(chat, message) &&
   !isHidden(facts, message.author) &&
   !isForOthers(facts, message) &&
-  !isAfterRetirement(facts, message.publication ?? message) &&
+  !isAfterRetirement(facts, message) &&
   !isMalformedMove(message) &&
   // Only a text leaves a placeholder.
   (message.type === TEXT || !isPurged(facts, message)) &&
-  (!facts.group || isAuthorized(facts, message));
+  (!facts.group || mayWrite(facts, message.author, message.hlc));
 
 /** Whether a text that arrives now belongs to a part of the chat that this device has shown as complete. */
 export const isLate = (chat: Chat, message: Message, self: Address): boolean =>

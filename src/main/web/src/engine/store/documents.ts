@@ -14,7 +14,6 @@ import type {
 import type { Network } from '../../network';
 import type { Attempt, Content, MOVED } from '../protocol/content';
 import type { Erased, Posted } from '../protocol/conversation/posted';
-import type { PublicationHeader } from '../protocol/conversation/publications';
 import type { KeyRequest } from '../protocol/e2ee/key-request';
 import type { StoredKey } from '../protocol/e2ee/key-rules';
 import type { FileItem } from '../protocol/files/item';
@@ -33,7 +32,6 @@ import type { GroupFields } from './chat/group';
 import type { HousekeepingFields } from './chat/housekeeping';
 import type { ListFields } from './chat/list';
 import type { MembershipFields } from './chat/membership';
-import type { PublicationFields } from './chat/publications';
 import type { ReadingFields } from './chat/reading';
 import type { RenewalFields } from './chat/renewals';
 import type { Closed, SummaryFields } from './chat/summary';
@@ -247,7 +245,6 @@ export interface Chat
     HousekeepingFields,
     ListFields,
     MembershipFields,
-    PublicationFields,
     ReadingFields,
     RenewalFields,
     SummaryFields,
@@ -320,12 +317,6 @@ export interface Message {
    * Set on a renewed message until it is decrypted. It must then turn out to be one of these pins, or an edit of one.
    */
   readonly renewedPins?: readonly MessageId[] | undefined;
-  /** The id of the chat key, which tells who can read the message. Kept only for what a publication may repeat. */
-  readonly keyId?: string | undefined;
-  /** The digest of a publishable text's record, with which a publication proves the text's author. */
-  readonly digest?: string | undefined;
-  /** Set on a stand-in: a text that this device has only from this publication. */
-  readonly publication?: PublicationHeader | undefined;
   /** See `Posted.isErasure`. */
   readonly isErasure?: boolean | undefined;
   /** The arrival time of a late message: one in a range that this device had already shown as complete. */
@@ -343,7 +334,7 @@ export interface Message {
 }
 
 /** A reaction, a response, an edit or a delete, as it is stored with its target. A delete names only that target. */
-export interface Change extends Posted, Pick<Message, 'keyId'> {
+export interface Change extends Posted {
   readonly content: Content;
   readonly receivedAt: Time;
 }

@@ -1,7 +1,7 @@
 /** The IndexedDB schema. Only keys and indexes are readable without the vault; `data` is encrypted. */
 import type { DBSchema, IDBPDatabase, IDBPTransaction } from 'idb';
 import type { Time } from '../../model';
-import type { DocumentType } from './documents';
+import type { DocumentType, NodeState } from './documents';
 import type { RowCipher, Sealed } from './row-cipher';
 import type { Lock } from './vault';
 
@@ -143,11 +143,17 @@ const STEPS: readonly Step[] = [
     signed.createIndex('slot', 'slot');
     db.createObjectStore('search', { keyPath: ['chat', 'last'] }).createIndex('slot', 'slot');
   },
-  // No store changes. Version 9 ignores restores and the publications of events, which are now fetched again.
+  // No store changes. Version 9 ignores restores, which are now fetched again.
+  () => undefined,
+  // No store changes. Version 10 has rows that nobody has signed: see `drop-publications.ts`.
   () => undefined,
 ];
 
 export const VERSION = OLDEST + STEPS.length - 1;
+
+/** Whether an earlier version of the web client has processed the stored records. */
+export const needsReprocessing = (node: NodeState | undefined): boolean =>
+  node !== undefined && node.processedWith !== VERSION;
 
 export const isTooOld = (version: number): boolean => version > 0 && version < OLDEST;
 

@@ -9,6 +9,7 @@ import { chunks } from '../base/lists';
 import { pacer } from '../base/pace';
 import { contentIn, EDIT, KEY_REQUEST, NOT_FOR_READING, SHARED, TEXT } from '../protocol/content';
 import { orderOf } from '../protocol/cursors';
+import { isAmendable } from '../protocol/extensions';
 import { mayRespond } from '../protocol/group';
 import { timeOf } from '../protocol/records';
 import { isHash, isHlc, signedMessageOf, type WireMessage } from '../protocol/wire';
@@ -40,13 +41,14 @@ const positionOf = ({ hlc, msg_id: id }: WireMessage): string => orderOf({ hlc, 
 
 /**
  * Limits a renewed record to a pinned text or its edit. No node has authorized it, so a removed key could have signed
- * it, for example as a delete.
+ * it, for example as a delete. An event is not accepted either, since it would come back without its amendments.
  */
 function restrictRenewed(message: Message): Message {
   if (!message.renewedPins || message.closed === 'waiting') return message;
   const { renewedPins, ...opened } = message;
   const content = opened.closed ? undefined : contentIn(opened);
-  if (renewedPins.includes(content?.type === EDIT ? content.target : opened.id)) return opened;
+  const isPinned = renewedPins.includes(content?.type === EDIT ? content.target : opened.id);
+  if (isPinned && !(content?.type === TEXT && isAmendable(content))) return opened;
   const { id, author, ts, hlc, encrypted } = opened;
   return { id, author, ts, hlc, encrypted, type: NOT_FOR_READING, text: '', control: '', closed: 'damaged' };
 }

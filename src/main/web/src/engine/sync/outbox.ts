@@ -19,8 +19,6 @@ import {
   messageKind,
   MOVED,
   NOT_FOR_READING,
-  PUBLICATION,
-  RESPONSE,
   type Restore,
   RESTORE,
   TEXT,
@@ -28,10 +26,10 @@ import {
 } from '../protocol/content';
 import { latestTimer } from '../protocol/conversation/chat-timer';
 import type { Posted } from '../protocol/conversation/posted';
-import { MAX_ATTEMPTS, stableIdOf } from '../protocol/conversation/repeats';
+import { MAX_ATTEMPTS } from '../protocol/conversation/repeats';
 import { MAX_CONTENT, seal } from '../protocol/e2ee/sealed';
 import { isByAdmin, mayAmend, NOW } from '../protocol/conversation/chat-facts';
-import { isAmendment, responsesAndCopies } from '../protocol/conversation/responses';
+import { isAmendment } from '../protocol/conversation/responses';
 import { encodeErasure, isErasure } from '../protocol/erasure';
 import { encryptedFiles } from '../protocol/files/item';
 import type { Previous } from '../protocol/items';
@@ -50,7 +48,7 @@ import {
   refusedAs,
   timerOf,
 } from '../store/messages/outgoing';
-import { postedOf, viewOf } from '../store/messages/stored';
+import { viewOf } from '../store/messages/stored';
 import type { Store } from '../store/store';
 import { ChatJobs } from './chat-jobs';
 import type { Chats } from './chats';
@@ -234,8 +232,6 @@ export class Outbox {
   private async fail(outgoing: Outgoing, problem: Problem): Promise<void> {
     const { id, chat, batch } = outgoing;
     const { store, self } = this.session;
-    // The user has not asked for a publication, and its job tries again.
-    if (outgoing.content.type === PUBLICATION) return void (await this.table.change(id, () => undefined));
     const [targetId] = changedBy(outgoing);
     const target = targetId && (await store.db.message(store.tables.chat.requiredNumber(chat), targetId));
     const change = refusedAs(outgoing) ?? (target && target.author !== self ? 'delete' : undefined);
@@ -262,7 +258,6 @@ export class Outbox {
     if (outgoing.formerAttempts && !outgoing.signed && chat.role) await this.history.resync(chat.id);
     const delivered = await deliveredAttemptOf(this.session.store, outgoing);
     if (delivered) return this.finish(outgoing, delivered);
-    if (await this.publishesDeletedText(outgoing)) return void (await this.table.change(outgoing.id, () => undefined));
     const { signed } = outgoing;
     const mayResend = signed && (await this.mayResend(chat, outgoing, signed));
     // Check before signing a change again, since a duplicate would override newer changes from another device.
@@ -289,12 +284,6 @@ export class Outbox {
     // A node with a fast clock may have dated the user's promotion after this change.
     await this.requireRole(outgoing, wire.hlc);
     await this.finish(outgoing, wire.msg_id);
-  }
-
-  private async publishesDeletedText(outgoing: Outgoing): Promise<boolean> {
-    if (outgoing.content.type !== PUBLICATION) return false;
-    const [[text], facts] = [await this.targetsOf(outgoing), await this.messages.loadFacts(outgoing.chat)];
-    return !text || viewOf(text, facts, this.session.env.now()).state !== 'shown';
   }
 
   /** Nodes cannot check an admin's change, and readers would silently ignore one whose author has lost the role. */
@@ -353,7 +342,7 @@ export class Outbox {
       throw new Refusal({ code: 'not_admin' });
     const choice = await this.sealer.choose(chat, this.sharingOf(chat, outgoing, targets));
     const timer = this.timerFor(chat, outgoing, choice.audience);
-    const { text, control } = encode(withStableTarget(outgoing, targets[0]), timer, chat.lastText);
+    const { text, control } = encode(outgoing, timer, chat.lastText);
     const bytes = utf8(text).length + control.length + FRAME_BYTES;
     if (bytes > MAX_CONTENT) throw new Refusal({ code: 'too_long', bytes, limit: MAX_CONTENT });
     const until = outgoing.heartbeatUntil ?? (timer ? env.now() + timer * 1000 : this.endOf(chat, targets));
@@ -394,8 +383,9 @@ export class Outbox {
    */
   private sharingOf(chat: Chat, outgoing: Pick<Outgoing, 'content'>, targets: readonly Message[]): Sharing {
     if (outgoing.content.type === TEXT) return audience => audience.history && !this.timerFor(chat, outgoing, audience);
-    const mayBeShared = outgoing.content.type === PUBLICATION || targets.some(({ shared }) => shared);
-    return ({ history }) => history && !chat.peer && mayBeShared;
+    // Whoever may read an event must learn of its amendments, even of those that are sent while history is off.
+    const isForAllReaders = isAmendment(contentToSend(outgoing));
+    return ({ history }) => (history || isForAllReaders) && !chat.peer && targets.some(({ shared }) => shared);
   }
 
   /** When the last of these texts disappears; undefined if any is permanent. */
@@ -417,11 +407,7 @@ export class Outbox {
       author === this.session.self ||
       (isAmendment(contentToSend(outgoing)) && isAmendment(content) && ts < now + MAX_POSTDATING_MS);
     const { changes = [] } = target ?? {};
-    const known =
-      target && type === RESPONSE
-        ? responsesAndCopies(postedOf(target), changes, this.messages.facts(chat.id))
-        : changes;
-    return Math.max(0, ...known.filter(one => one.type === type && competes(one)).map(({ ts }) => ts));
+    return Math.max(0, ...changes.filter(one => one.type === type && competes(one)).map(({ ts }) => ts));
   }
 
   /** Returns the user's files that a delete withdraws. They must be read before the delete erases their messages. */
@@ -460,14 +446,6 @@ function withAttempt(outgoing: Outgoing, chat: Chat, signed: Signed): Outgoing {
     attempts = [],
   } = outgoing;
   return { ...outgoing, signed, first, attempts: [...attempts.slice(0, MAX_ATTEMPTS - 1), signed.id] };
-}
-
-/** Makes a response name the first attempt of its target, which is the only one that a stand-in knows. */
-function withStableTarget(outgoing: Outgoing, target: Message | undefined): Outgoing {
-  const { type } = outgoing.content;
-  return target && (type === RESPONSE || type === PUBLICATION)
-    ? mapReferences(outgoing, () => stableIdOf(target))
-    : outgoing;
 }
 
 /** Encodes an entry's content. A text of maximum length has room for only one of the items `previous` and `repeats`. */

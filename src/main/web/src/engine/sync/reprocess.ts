@@ -26,7 +26,7 @@ export async function reprocess(store: Store, messages: Messages, end: AbortSign
     if (end.aborted) return;
     await relistOps(id);
     await reprocessMessages(store, messages, id);
-    await chat.change(id, old => old && withRecheck(old));
+    await messages.rederive(id, withRecheck);
   }
   await node.change('current', old => old && { ...old, listed: false, processedWith: VERSION });
 }

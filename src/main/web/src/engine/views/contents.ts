@@ -15,7 +15,6 @@ import type { Preview } from '../store/chat/summary';
 import type { Message as Stored, Outgoing } from '../store/documents';
 import type { Messages } from '../store/messages/messages';
 import { changedBy, isUnsigned, mapReferences, postedToBe } from '../store/messages/outgoing';
-import { signerOf } from '../store/messages/stand-in';
 import { idOf, MENTION_MARK, viewOf } from '../store/messages/stored';
 import type { People } from '../sync/people';
 import { isOwn, type Session } from '../sync/session';
@@ -105,9 +104,8 @@ export class Contents {
   message(chat: ChatId, message: Stored, view = this.view(chat, message), quoteOf?: QuoteOf): Message {
     return {
       id: idOf(message),
-      author: this.people.at(signerOf(message)).value,
-      ...(message.publication && { originalAuthor: this.people.at(message.author).value }),
-      own: isOwn(this.session, signerOf(message)),
+      author: this.people.at(message.author).value,
+      own: isOwn(this.session, message.author),
       time: timeOf(message.hlc),
       encrypted: message.encrypted,
       ...(message.late && message.late - timeOf(message.hlc) > REORDER_TOLERANCE_MS && { late: true }),

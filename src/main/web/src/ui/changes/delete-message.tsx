@@ -1,5 +1,4 @@
 import type { JSX } from 'preact';
-import { isPublishable } from '../../engine/protocol/extensions';
 import type { Chat, Message } from '../../model';
 import { Preview } from '../chat/quote';
 import { Button } from '../components/button';
@@ -20,8 +19,7 @@ interface Props {
 export function DeleteMessage(props: Props): JSX.Element {
   const { chat, message, onClose } = props;
   const parley = useParley();
-  const { id, originalAuthor } = message;
-  const [author, own] = originalAuthor ? [originalAuthor, originalAuthor.isMe] : [message.author, message.own];
+  const { id, author, own } = message;
   const purges = !own && parley.network.value?.role === 'admin' && !chat.conversation.value.peer;
   const preview = <Preview chat={chat} message={message} />;
   if (!purges && !chat.can(message).delete) {
@@ -38,15 +36,13 @@ export function DeleteMessage(props: Props): JSX.Element {
       </Confirm>
     );
   }
-  // Later members may depend on an organizer's copy of an event.
-  const isNeeded = message.content.type === 'text' && isPublishable(message.content) && chat.can(message).delete;
   const reachesServer = purges || author.address === parley.me.value?.address;
   return (
     <Confirm
       title={t('deleteMessage.title')}
       text={`${t('deleteMessage.text')} ${t(reachesServer ? 'deleteMessage.server' : 'deleteMessage.serverCopy')}`}
       action={t('deleteMessage.action')}
-      alternative={!own && !isNeeded && <DeleteForMe {...props} />}
+      alternative={!own && <DeleteForMe {...props} />}
       danger
       onConfirm={async () => (purges ? (await parley.admin()).purge({ messages: [id] }) : chat.delete([id]))}
       onClose={onClose}

@@ -21,7 +21,8 @@ import { Header } from './header';
 import { HousekeepingStrip } from './housekeeping';
 import { RepairStrips } from './repair-strips';
 import { Log, showNewest } from './log';
-import { isRequest, RequestBar } from './request-bar';
+import { isRequest } from './read-only';
+import { RequestBar } from './request-bar';
 import { searchedChat } from './search-state';
 
 const NewAccountPrompt = lazy(async () => (await import('../lost/prompts')).NewAccountPrompt);

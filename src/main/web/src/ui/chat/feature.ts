@@ -67,6 +67,8 @@ export interface UiFeature {
   readonly Overlay?: ComponentType;
   /** Says what others would lose. Shown to a user who is about to leave the network and delete their data. */
   readonly AccountDeletionNotice?: ComponentType;
+  /** Asks the user if deleting a chat would lose more than its messages. Resolves to whether it may be deleted. */
+  confirmChatDeletion?(parley: Parley, chat: Conversation): Promise<boolean>;
   /** A card in the advanced settings. */
   readonly SettingsCard?: ComponentType;
   /** A row among the operator's tools. */

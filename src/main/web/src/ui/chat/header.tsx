@@ -16,7 +16,7 @@ import { exactDuration } from '../shared/units';
 import { useConnectionTrouble } from '../shared/use-connection';
 import { columns, hasMouse } from '../shared/viewport';
 import { BackButton } from './back-button';
-import { isRequest } from './request-bar';
+import { isRequest } from './read-only';
 import { searchedChat } from './search-state';
 
 export function Header({ chat, isSearching }: { chat: Chat; isSearching: boolean }): JSX.Element {

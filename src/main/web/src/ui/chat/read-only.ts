@@ -1,6 +1,9 @@
-import type { Chat, Conversation, Message, Parley } from '../../model';
+import type { Chat, ChatId, Conversation, Message, Parley } from '../../model';
 import { isOutside } from '../network/membership';
-import { isRequest } from './request-bar';
+
+/** Whether the user has not accepted this chat yet. */
+export const isRequest = ({ requests, hidden }: Parley, chat: ChatId): boolean =>
+  requests.value.some(({ id }) => id === chat) || hidden.value.some(({ id }) => id === chat);
 
 /** Why the user cannot write in a chat; undefined if they can. */
 export function whyReadOnly({

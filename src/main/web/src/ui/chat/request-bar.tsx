@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import type { Chat, ChatId, Parley, Person } from '../../model';
+import type { Chat, Person } from '../../model';
 import { Button } from '../components/button';
 import { showToast } from '../components/toast';
 import { ErrorMessage, useAction } from '../shared/action';
@@ -8,10 +8,6 @@ import { useParley } from '../shared/context';
 import { Name, nameOf } from '../shared/person';
 import { startOver } from '../shared/route';
 import { ELEMENT, richText, t } from '../shared/texts';
-
-/** Whether the user has not accepted this chat yet. */
-export const isRequest = ({ requests, hidden }: Parley, chat: ChatId): boolean =>
-  requests.value.some(({ id }) => id === chat) || hidden.value.some(({ id }) => id === chat);
 
 /** Replaces the composer until the user accepts a chat request. No read receipts are sent before that. */
 export function RequestBar({ chat }: { chat: Chat }): JSX.Element {

@@ -1,26 +1,23 @@
 /** Events, and the links to them, in their bubbles. */
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { type CalendarEvent, encodeRsvp, type EventLink } from '../../engine/features/events/format';
+import { type CalendarEvent, encodeRsvp, type EventLink, latestEdits } from '../../engine/features/events/format';
 import { byStart, isOpen, nextOf, occurrencesOf } from '../../engine/features/events/occurrences';
 import { clean } from '../../engine/protocol/names';
-import type { ChatId, MessageId, Person } from '../../model';
+import type { ChatId, MessageId } from '../../model';
 import type { BodyProps } from '../chat/feature';
 import { canReact } from '../chat/read-only';
 import { Button } from '../components/button';
 import { Icon } from '../components/icon';
-import { nameOf } from '../shared/person';
 import { t } from '../shared/texts';
 import { isInOtherZone, localTime, weeklyUntil } from './describe';
 import { showDetails } from './details';
-import { RsvpButtons, WhenAndWhere } from './occurrence';
+import { Editors, RsvpButtons, WhenAndWhere } from './occurrence';
 import { useEvents } from './use-events';
 
 interface Props extends Omit<BodyProps, 'searched'> {
   event: CalendarEvent;
 }
-
-const currentKeyOf = ({ address, current = address }: Person): string => current;
 
 interface ContinuedProps {
   chat: ChatId;
@@ -53,7 +50,7 @@ export const EventCard = (props: Props): JSX.Element => (
 /** The next occurrence of an event. If that is cancelled, the next one that takes place follows. */
 function NextOccurrence({ context, message, event, isTabbable }: Props): JSX.Element {
   const { chat } = context;
-  const { originalAuthor, responses } = message;
+  const { responses = [] } = message;
   const occurrences = useMemo(() => occurrencesOf(event, responses).sort(byStart), [message]);
   const first = nextOf(occurrences, Date.now());
   const next = occurrences.find(one => isOpen(one, Date.now())) ?? first;
@@ -64,14 +61,12 @@ function NextOccurrence({ context, message, event, isTabbable }: Props): JSX.Ele
       <small>
         <Icon name="calendar" inline /> {event.count > 1 && last ? weeklyUntil(last.start) : t('event')}
       </small>
-      {originalAuthor && currentKeyOf(originalAuthor) !== currentKeyOf(message.author) && (
-        <small>{t('event.passedOn', { name: nameOf(originalAuthor) })}</small>
-      )}
       {event.description && (
         <p class="event-description" dir="auto">
           {event.description}
         </p>
       )}
+      {latestEdits(responses).length > 0 && <EditorsOf chat={chat.id} event={message.id} />}
       {first !== next && <WhenAndWhere occurrence={first} />}
       <WhenAndWhere occurrence={next} isNext={first !== next} />
       <RsvpButtons
@@ -90,6 +85,11 @@ function NextOccurrence({ context, message, event, isTabbable }: Props): JSX.Ele
       </Button>
     </div>
   );
+}
+
+function EditorsOf({ chat, event }: { chat: ChatId; event: MessageId }): JSX.Element | null {
+  const { result: view } = useEvents(all => all.watch(chat, event));
+  return view ? <Editors view={view} /> : null;
 }
 
 interface LinkProps {

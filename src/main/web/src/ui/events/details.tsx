@@ -20,7 +20,7 @@ import { brief } from '../shared/time';
 import { usePaging } from '../shared/use-paging';
 import { messageText } from '../text/message-text';
 import { CancelForm, type ChangeProps, EditForm, MoveForm, RemindForm, type Selection } from './forms';
-import { RsvpButtons, UnsentStrip, WhenAndWhere } from './occurrence';
+import { Editors, RsvpButtons, UnsentStrip, WhenAndWhere } from './occurrence';
 import { PartyForm } from './party-form';
 import { useEvents } from './use-events';
 
@@ -103,6 +103,7 @@ function Details({
           {messageText({ text: view.event.description }, undefined)}
         </p>
       )}
+      <Editors view={view} />
       <Card>
         {takesPlace && view.mayAnswer && (
           <Row icon="group" label={t('event.party')} onClick={() => showForm(PartyForm, selection)} />

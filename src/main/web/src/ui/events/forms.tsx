@@ -15,6 +15,7 @@ import {
 } from '../../engine/features/events/format';
 import { addWeeks, ANSWER_TOLERANCE_MS, type Occurrence } from '../../engine/features/events/occurrences';
 import { clean } from '../../engine/protocol/names';
+import type { Parley, Time } from '../../model';
 import type { FormProps } from '../chat/feature';
 import { Confirm } from '../components/confirm';
 import { Field } from '../components/field';
@@ -25,7 +26,7 @@ import { SwitchRow } from '../components/switch';
 import { showToast } from '../components/toast';
 import { useParley } from '../shared/context';
 import { t } from '../shared/texts';
-import { dateValue } from '../shared/time';
+import { date, dateValue } from '../shared/time';
 import { describeNew, joinLines, localTime, timeToSend } from './describe';
 import { useScheduleFields } from './schedule-fields';
 
@@ -49,8 +50,21 @@ const DescriptionField = (props: { value: string; onInput: (value: string) => vo
   <Field label={t('event.description')} rows={3} maxLength={MAX_DESCRIPTION_LENGTH} {...props} />
 );
 
+/** Says why people who join the open group later will not see a new event; undefined if they will. */
+function whyNotForNewcomers({ opened, connection, network }: Parley, lastDate: Time): string | undefined {
+  const { peer, timer, history } = opened.value?.conversation.value ?? {};
+  if (peer) return undefined;
+  if (timer) return t('event.new.hidden.timer');
+  if (!history) return t('event.new.hidden.history');
+  // A shorter retention that an admin has set comes into force later, but then for today's messages too.
+  const days = Math.min(connection.value.messageDays || Infinity, network.value?.settings.messageDays || Infinity);
+  const expiry = Date.now() + days * DAY;
+  return lastDate > expiry ? t('event.new.hidden.retention', { date: date(expiry) }) : undefined;
+}
+
 export function NewEventForm({ onSend, onClose }: FormProps): JSX.Element {
-  const { timer, peer } = useParley().opened.value?.conversation.value ?? {};
+  const parley = useParley();
+  const { timer } = parley.opened.value?.conversation.value ?? {};
   const [title, setTitle] = useState('');
   const [description, setDescription] = useState('');
   const [fields, schedule] = useScheduleFields();
@@ -60,23 +74,14 @@ export function NewEventForm({ onSend, onClose }: FormProps): JSX.Element {
   const lastDay = typedLastDay ?? (schedule ? dateValue(addWeeks(schedule.start, DEFAULT_WEEKS, zone)) : '');
   const count = isWeekly && schedule ? countUntil(schedule.start, lastDay) : 1;
   const hasWrongCount = !(count >= 1 && count <= MAX_OCCURRENCES);
+  const lastDate = schedule && !hasWrongCount ? addWeeks(schedule.start, count - 1, zone) : 0;
+  const notice = whyNotForNewcomers(parley, lastDate);
   const send = (): Promise<void> => {
-    const event = {
-      ...schedule!,
-      title: clean(title),
-      description: description.trim(),
-      count,
-      zone,
-      isPublishable: !timer || undefined,
-    };
+    const event = { ...schedule!, title: clean(title), description: description.trim(), count, zone };
     return onSend(eventFormat.encode(withText(event, joinLines(describeNew(event))))).then(onClose);
   };
   return (
-    <Sheet
-      title={t('event.new')}
-      text={t(timer ? 'event.new.disappears' : peer ? 'event.new.text' : 'event.forLaterMembers')}
-      onClose={onClose}
-    >
+    <Sheet title={t('event.new')} text={t(timer ? 'event.new.disappears' : 'event.new.text')} onClose={onClose}>
       <Form action={t('event.send')} disabled={!clean(title) || !schedule || hasWrongCount} onSubmit={send}>
         <Field label={t('event.title')} value={title} onInput={setTitle} maxLength={MAX_LINE_LENGTH} autofocus />
         {fields}
@@ -85,6 +90,7 @@ export function NewEventForm({ onSend, onClose }: FormProps): JSX.Element {
           <SwitchRow label={t('event.weekly')} checked={isWeekly} onChange={setWeekly} />
         </Card>
         {isWeekly && <Field label={t('event.lastDay')} type="date" value={lastDay} onInput={setLastDay} />}
+        {notice && <small class="centered">{notice}</small>}
         <p class="error-message alarm" role="status">
           {hasWrongCount && t('event.wrongEnd')}
         </p>
@@ -134,9 +140,7 @@ export function RemindForm({ events, view, occurrence, onClose }: ChangeProps): 
       action={t('event.remind.action', { number: remindable.length })}
       onConfirm={remind}
       onClose={onClose}
-    >
-      {occurrence.missingAnswers > 0 && <small class="centered">{t('event.incomplete')}</small>}
-    </Confirm>
+    />
   );
 }
 

@@ -35,12 +35,13 @@ export const events: UiFeature = {
       </>
     );
   },
-  forwardNotice({ content }) {
-    const event = content.type === 'text' ? eventFormat.decode(content) : undefined;
-    return event && (event.isPublishable ? `${t('event.forward')} ${t('event.forLaterMembers')}` : t('event.forward'));
-  },
+  forwardNotice: ({ content }) =>
+    content.type === 'text' && eventFormat.decode(content) ? t('event.forward') : undefined,
   attachEntries: [{ icon: 'calendar', label: 'event', Form: lazy(async () => (await import('./forms')).NewEventForm) }],
-  AccountDeletionNotice: lazy(async () => (await import('./own-events')).OwnEvents),
+  AccountDeletionNotice: lazy(async () => (await import('./deletion-notices')).OwnEvents),
+  confirmChatDeletion: async ({ features }, chat) =>
+    !features.hasEvents.peek() ||
+    (await import('./deletion-notices')).confirmChatDeletion(await features.events(), chat),
   ListRow: () => (useParley().features.hasEvents.value ? <NextDateRow /> : null),
   ListButton: () => (
     <IconButton

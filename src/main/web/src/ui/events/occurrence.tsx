@@ -1,12 +1,14 @@
 /** The parts of an occurrence that the bubble, the details and the list of upcoming events share. */
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
+import type { EventView } from '../../engine/features/events/api';
 import { type Choice, CHOICES } from '../../engine/features/events/format';
 import { headcountOf, isOver, type Occurrence } from '../../engine/features/events/occurrences';
 import { clean } from '../../engine/protocol/names';
 import { showToast } from '../components/toast';
 import { describeProblem } from '../shared/descriptions';
 import { problemOf } from '../shared/errors';
+import { nameOf } from '../shared/person';
 import { SendingStrip } from '../shared/sending-strip';
 import { locale, t } from '../shared/texts';
 import { useConnectionTrouble } from '../shared/use-connection';
@@ -40,6 +42,15 @@ export function WhenAndWhere({ occurrence, isNext }: { occurrence: Occurrence; i
     </span>
   );
 }
+
+/** Names who has changed the words of an event, which appear under its author's name. */
+export const Editors = ({ view }: { view: EventView }): JSX.Element => (
+  <>
+    {view.edits.map(({ type, by }) => (
+      <small>{t(`event.editedBy.${type}`, { name: nameOf(by) })}</small>
+    ))}
+  </>
+);
 
 /** Says that something is not sent yet, since a sheet covers the page's own banner. */
 export const UnsentStrip = (): JSX.Element => <SendingStrip isOffline={useConnectionTrouble() === 'offline'} />;
@@ -82,7 +93,6 @@ export function RsvpButtons({ occurrence, mayAnswer, tabIndex, onAnswer }: RsvpP
         </button>
       ))}
       {party && <small>{party}</small>}
-      {occurrence.missingAnswers > 0 && <small>{t('event.incomplete')}</small>}
     </div>
   );
 }

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Parley } from '../../model';
-import { isRequest } from '../chat/request-bar';
+import { isRequest } from '../chat/read-only';
 import { Icon } from '../components/icon';
 import { present } from '../components/modal';
 import { showToast } from '../components/toast';

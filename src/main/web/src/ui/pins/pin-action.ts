@@ -1,4 +1,3 @@
-import { isPublishable } from '../../engine/protocol/extensions';
 import { MAX_PINS } from '../../engine/protocol/group-info';
 import type { Message } from '../../model';
 import type { FeatureContext } from '../chat/feature';
@@ -17,10 +16,9 @@ export function pinMessageAction(context: FeatureContext, message: Message): Men
   if (message.content.type !== 'text' || !isSent || !isAdmin) return undefined;
   const pins = chat.features.pins.all.value;
   const isPinned = pins.some(({ id }) => id === message.id);
-  const isForLaterMembers = isPublishable(message.content) && !message.disappears;
   const explain = (): void => {
     if (pins.length === MAX_PINS) showToast(t('pin.replaced', { limit: MAX_PINS }));
-    else if (!chat.conversation.peek().history && !isForLaterMembers) showToast(t('pin.notForNewcomers'));
+    else if (!chat.conversation.peek().history) showToast(t('pin.notForNewcomers'));
   };
   return {
     icon: 'pin',

@@ -1,5 +1,6 @@
 /** The actions on a whole chat, shared by the chat list, the chat's menu and its details. */
 import type { Conversation, Parley, Time } from '../../model';
+import { UI_FEATURES } from '../../registry/ui';
 import { type Anchor, type MenuItem, openMenu } from '../components/menu';
 import { showToast } from '../components/toast';
 import { closeNotification } from '../notifications/notify';
@@ -78,20 +79,24 @@ export const archiveAction = ({ chats }: Parley, chat: Conversation): MenuItem =
   },
 });
 
-export const deleteAction = ({ chats }: Parley, chat: Conversation): MenuItem => ({
+export const deleteAction = (parley: Parley, chat: Conversation): MenuItem => ({
   icon: 'trash',
   label: t('chat.delete'),
   danger: true,
-  select: () => {
-    leave(chat);
-    void closeNotification(chat.id);
-    const deletion = chats.delete(chat.id);
-    showToast(t(chat.role ? 'chat.deletedGroup' : 'chat.deleted'), {
-      undo: () => deletion.undo(),
-      commit: () => void deletion.commit(),
-    });
-  },
+  select: () => void deleteChat(parley, chat),
 });
+
+async function deleteChat(parley: Parley, chat: Conversation): Promise<void> {
+  for (const feature of UI_FEATURES)
+    if (feature.confirmChatDeletion && !(await feature.confirmChatDeletion(parley, chat))) return;
+  leave(chat);
+  void closeNotification(chat.id);
+  const deletion = parley.chats.delete(chat.id);
+  showToast(t(chat.role ? 'chat.deletedGroup' : 'chat.deleted'), {
+    undo: () => deletion.undo(),
+    commit: () => void deletion.commit(),
+  });
+}
 
 /** Returns to the list if this chat is open. */
 function leave({ id }: Conversation): void {

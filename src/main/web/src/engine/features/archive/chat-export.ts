@@ -7,7 +7,6 @@ import { ALL } from '../../protocol/items';
 import { isVisible } from '../../store/chat-state';
 import type { Message } from '../../store/documents';
 import type { Messages } from '../../store/messages/messages';
-import { signerOf } from '../../store/messages/stand-in';
 import { viewOf } from '../../store/messages/stored';
 import type { People } from '../../sync/people';
 import type { Session } from '../../sync/session';
@@ -57,7 +56,7 @@ async function* storedPagesOf({ session, messages }: ExportParts, id: ChatId): A
       const view = viewOf(message, facts, session.env.now());
       const text = view.content?.type === TEXT ? view.content : undefined;
       const isLeftOut = view.disappearsAt || view.state === 'disappeared' || (view.state === 'shown' && !text);
-      return isLeftOut ? [] : [{ message: { ...message, author: signerOf(message) }, view, text }];
+      return isLeftOut ? [] : [{ message, view, text }];
     });
   }
 }

@@ -103,8 +103,7 @@ export async function* historyOf(parts: ArchiveParts, chat: ChatId, which: Which
   for await (const page of messagesOf(parts, chat, which)) {
     const changes = page.flatMap(({ changes = [] }) => changes);
     deletes.push(...changes.filter(({ type }) => type === DELETE));
-    // The importing device builds a stand-in from its publications again.
-    const texts = page.filter(({ publication }) => !publication).map(({ changes: _, ...message }) => message);
+    const texts = page.map(({ changes: _, ...message }) => message);
     const others = changes.filter(({ type }) => type !== DELETE).map(asMessage);
     for (const messages of batches([...texts, ...others])) yield { type: 'messages', chat, messages };
   }

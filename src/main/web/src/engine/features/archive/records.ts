@@ -120,7 +120,7 @@ const keyJson = ({ key, grant, readers, writers, awaits }: ArchivedKey) => ({
 
 const messageJson = ({ id, author, ts, hlc, type, text, control, encrypted, erased, ...more }: Message) => ({
   ...{ msg_id: id, author, ts, hlc, msg_type: type, text, control, encrypted },
-  ...{ shared: more.shared, until: more.until, digest: more.digest },
+  ...{ shared: more.shared, until: more.until },
   ...(erased && { deleted_by: erased.admin ?? author, disappears: erased.hasDisappeared ? 0 : erased.disappearsAt }),
 });
 
@@ -276,14 +276,13 @@ function readMessage(message: Unchecked): Message {
   require(isHash(id) && isAddress(author) && isTime(ts) && isHlcTimestamp(hlc) && type === (type & 255), 'a message');
   require(isText(text) && text.length <= MAX_FIELD_BYTES && isBytes(control), 'a message');
   require(deleter === undefined || (isAddress(deleter) && type === TEXT && !text && !control), 'a deleted message');
-  const { shared, until, digest, encrypted, disappears } = message;
+  const { shared, until, encrypted, disappears } = message;
   require(until === undefined || isTime(until), 'an end');
   const timer = isTime(disappears) && (disappears ? { disappearsAt: disappears } : { hasDisappeared: true });
   return {
     ...{ id, author, ts, hlc, type, text, control, encrypted: encrypted === true },
     ...(shared === true && { shared }),
     ...(until && { until }),
-    ...(isHash(digest) && { digest }),
     ...(deleter && { erased: { ...(deleter !== author && { admin: deleter }), ...timer } }),
   };
 }

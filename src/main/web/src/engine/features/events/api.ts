@@ -21,6 +21,8 @@ export interface EventView {
   /** The hash that a response must name. */
   readonly hash: string;
   readonly occurrences: readonly Occurrence[];
+  /** Who has written the current title or description, if it was changed. */
+  readonly edits: readonly { readonly type: EventEdit['type']; readonly by: Person }[];
   /** False while the event is in the outbox. It then has no id for reminders and calendars. */
   readonly isSent: boolean;
   /** Whether the event, or a response of the user to it, waits in the outbox. */
@@ -44,7 +46,7 @@ export interface Attendee {
 
 export interface Attendance extends Readonly<Record<Choice, readonly Attendee[]>> {
   readonly unanswered: readonly Person[];
-  /** The members who have joined too late for an event that is not published. */
+  /** The members who have joined too late to see the event. */
   readonly excluded: readonly Person[];
   readonly changedBy: Person | undefined;
   /** The other people without an answer; nobody within an hour of the last reminder. */
@@ -58,7 +60,7 @@ export interface Events {
   own(): Promise<ReadonlySignal<readonly EventView[]>>;
   /** The first date of the coming week that the user has not answered. */
   nextUnanswered(): Promise<ReadonlySignal<EventDate | undefined>>;
-  /** Whether the user has joined a group within the last week, so that its events may not have arrived yet. Reactive. */
+  /** Whether the user has joined a group with history within the last week, whose keys may not have come yet. Reactive. */
   isNewcomer(): boolean;
   /** The signal is undefined while the event is not on this device, or is deleted. */
   watch(chat: ChatId, id: MessageId): Promise<ReadonlySignal<EventView | undefined>>;

@@ -38,8 +38,6 @@ export interface CalendarEvent extends NewEvent {
   readonly text: string;
   /** Whether the event is encoded as a poll with a date, as the Java client writes it. */
   readonly isPoll?: true;
-  /** Whether the author was told that later members will see the event. */
-  readonly isPublishable?: true | undefined;
   /** The event of which this is the copy in a recreated group. */
   readonly continues?: MessageId | undefined;
 }
@@ -86,16 +84,7 @@ export interface EventEdit {
   readonly text: string;
 }
 
-/**
- * An organizer's statement that somebody has answered, or withdrawn an answer, for these occurrences. It tells the
- * reader of a publication which answers she lacks.
- */
-export interface Attestation {
-  readonly type: 'attestation';
-  readonly indexes: readonly number[];
-}
-
-export type EventResponse = Rsvp | EventChange | EventEdit | Attestation;
+export type EventResponse = Rsvp | EventChange | EventEdit;
 
 /** The occurrence that a notice or a reminder is about. */
 export interface EventLink {
@@ -104,7 +93,7 @@ export interface EventLink {
   readonly index: number;
 }
 
-const Item = { poll: 11, pollDate: 12, event: 15, link: 16, publishable: 18, continues: 20 } as const;
+const Item = { poll: 11, pollDate: 12, event: 15, link: 16, continues: 20 } as const;
 const Kind = {
   vote: 0,
   rsvp: 1,
@@ -114,7 +103,6 @@ const Kind = {
   remind: 5,
   title: 8,
   description: 9,
-  attestation: 10,
 } as const;
 
 /** A series spans at most a year. */
@@ -186,7 +174,6 @@ function decodeEvent(text: string, control: Uint8Array): CalendarEvent | undefin
     zone: fromUtf8(reader.rest()),
   }));
   if (!fields?.count || !ZONE.test(fields.zone)) return undefined;
-  const isPublishable = findItem(control, Item.publishable, 0) !== undefined;
   const continues = findItem(control, Item.continues, 32);
   return {
     ...fields,
@@ -194,7 +181,6 @@ function decodeEvent(text: string, control: Uint8Array): CalendarEvent | undefin
     place,
     text,
     ...(description && { description }),
-    ...(isPublishable && { isPublishable }),
     ...(continues && { continues: hex(continues) }),
   };
 }
@@ -268,12 +254,6 @@ export const encodeChange = (change: EventChange): Answer => ({
 
 export const encodeEdit = ({ type, text }: EventEdit): Answer => ({ kind: Kind[type], subKey: '', payload: '', text });
 
-export const encodeAttestation = (indexes: readonly number[]): Answer => ({
-  kind: Kind.attestation,
-  subKey: '',
-  payload: hex(Uint8Array.from(new Set(indexes)).sort()),
-});
-
 const readPlace = (reader: Reader): string => fromUtf8(reader.take(Math.min(reader.left, MAX_PLACE_BYTES)));
 
 /** The limits for the text of a response, by its kind. The other kinds have no text. */
@@ -310,8 +290,6 @@ export function decodeResponse(
         return text && !text.includes('\n') ? { type: 'title', text } : undefined;
       case Kind.description:
         return event.isPoll ? undefined : { type: 'description', text };
-      case Kind.attestation:
-        return { type: 'attestation', indexes: Array.from({ length: value.left }, () => readIndex(value)) };
       default:
         return undefined;
     }
@@ -323,10 +301,13 @@ export function decodeResponse(
 export const latestEdits = <T extends Answer>(responses: readonly T[]): T[] =>
   [Kind.title, Kind.description].flatMap(kind => responses.findLast(one => one.kind === kind) ?? []);
 
-function withEdit(event: CalendarEvent, { kind, text = '' }: Answer): CalendarEvent {
+export const editTypeOf = ({ kind }: Answer): EventEdit['type'] => (kind === Kind.title ? 'title' : 'description');
+
+function withEdit(event: CalendarEvent, edit: Answer): CalendarEvent {
+  const { text = '' } = edit;
   if (event.isPoll) return { ...event, title: text, text: text + event.text.slice(event.title.length) };
   const [, when = ''] = event.text.split('\n');
-  return withText({ ...event, ...(kind === Kind.title ? { title: text } : { description: text }) }, when);
+  return withText({ ...event, [editTypeOf(edit)]: text }, when);
 }
 
 export const endOf = ({ start, minutes }: Period): Time => start + (minutes * MINUTE || OPEN_END_MS);
@@ -352,16 +333,11 @@ export const eventFormat: TextFormat<CalendarEvent> = {
   encode: event => ({
     text: event.text,
     extensions: base64(
-      concat(
-        encodeItems(event),
-        event.isPublishable ? encodeItem(Item.publishable, NOTHING) : NOTHING,
-        event.continues ? encodeItem(Item.continues, unhex(event.continues)) : NOTHING,
-      ),
+      concat(encodeItems(event), event.continues ? encodeItem(Item.continues, unhex(event.continues)) : NOTHING),
     ),
   }),
   preview: ({ title }) => `📅 ${title}`,
   isEditable: false,
-  publishableUntil: (event, responses) => (event.isPublishable ? endBoundOf(event, responses) : undefined),
   responses: {
     kinds: {
       [Kind.rsvp]: { name: 'rsvp', endsWithDeparture: true },
@@ -371,7 +347,6 @@ export const eventFormat: TextFormat<CalendarEvent> = {
       [Kind.remind]: CHANGE,
       [Kind.title]: CHANGE,
       [Kind.description]: CHANGE,
-      [Kind.attestation]: { name: 'rsvp', isAttestation: true, endsWithDeparture: true },
     },
     hash: hashOfEvent,
     allows: (event, answer) => decodeResponse(event, answer) !== undefined,

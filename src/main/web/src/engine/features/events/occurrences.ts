@@ -38,8 +38,6 @@ export interface Occurrence extends Schedule {
   /** When people were last reminded of the current time. */
   readonly remindedAt: Time | undefined;
   readonly answers: Readonly<Record<Choice, readonly GivenAnswer[]>>;
-  /** How many current members have answered, according to an organizer, whose answers this device lacks. */
-  readonly missingAnswers: number;
   readonly ownChoice: Choice | undefined;
   /** For whom the user has answered, or else has last answered for any occurrence. */
   readonly ownParty: Party;
@@ -62,13 +60,11 @@ type WithResponse<T> = T & { readonly response: CountedResponse };
 interface Registers {
   readonly latest: { [Change in EventChange as Change['type']]?: WithResponse<Change> };
   readonly rsvps: Map<Address, WithResponse<Rsvp>>;
-  /** The people who have answered according to an organizer. */
-  readonly attested: Address[];
 }
 
 /** @param responses the responses that count, oldest first */
 export function occurrencesOf(event: CalendarEvent, responses: readonly CountedResponse[] = []): Occurrence[] {
-  const all = Array.from({ length: event.count }, (): Registers => ({ latest: {}, rsvps: new Map(), attested: [] }));
+  const all = Array.from({ length: event.count }, (): Registers => ({ latest: {}, rsvps: new Map() }));
   let lastParty = AUTHOR_ALONE;
   for (const response of responses) {
     const value = required(decodeResponse(event, response), 'response');
@@ -78,15 +74,12 @@ export function occurrencesOf(event: CalendarEvent, responses: readonly CountedR
     } else if ('andFollowing' in value) {
       for (const { latest } of all.slice(value.index, value.andFollowing ? undefined : value.index + 1))
         Object.assign(latest, { [value.type]: { ...value, response } });
-    } else if (value.type === 'attestation') {
-      for (const index of new Set(value.indexes)) required(all[index], 'occurrence').attested.push(response.author);
     }
   }
   return all.map((registers, index) => occurrenceOf(event, index, registers, lastParty));
 }
 
-function occurrenceOf(event: CalendarEvent, index: number, registers: Registers, lastParty: Party): Occurrence {
-  const { latest, rsvps, attested } = registers;
+function occurrenceOf(event: CalendarEvent, index: number, { latest, rsvps }: Registers, lastParty: Party): Occurrence {
   const { move, cancel, relocate, remind } = latest;
   const start = addWeeks((move ?? event).start, index - (move?.index ?? 0), event.zone);
   const current = [...rsvps.values()].filter(one => Math.abs(one.start - start) < ANSWER_TOLERANCE_MS);
@@ -105,7 +98,6 @@ function occurrenceOf(event: CalendarEvent, index: number, registers: Registers,
     changes: [move, cancel, relocate].flatMap(one => one?.response ?? []).sort((a, b) => a.time - b.time),
     remindedAt: remind && remind.response.time > (move?.response.time ?? 0) ? remind.response.time : undefined,
     answers,
-    missingAnswers: attested.filter(person => !rsvps.has(person)).length,
     ownChoice: own?.choice,
     ownParty: own?.party ?? lastParty,
   };

@@ -2,9 +2,7 @@ import { signal } from '@preact/signals';
 import type { ChatId, MessageId } from '../../../model';
 import { chunks } from '../../base/lists';
 import { contentIn, TEXT } from '../../protocol/content';
-import type { ChatFacts } from '../../protocol/conversation/chat-facts';
-import { isVisible } from '../../store/chat-state';
-import type { Chat, Message } from '../../store/documents';
+import type { Message } from '../../store/documents';
 import { candidatesIn, messagesAt } from '../../store/search/candidates';
 import { EXTENSIONS_FRAGMENT } from '../../store/search/filter';
 import type { Store } from '../../store/store';
@@ -17,10 +15,6 @@ function isEvent(message: Message): boolean {
   return content?.type === TEXT && eventFormat.decode(content) !== undefined;
 }
 
-/** Whether the user sees a stored event. One that belongs to its group outlasts the deletion of the chat. */
-export const isInSchedule = (chat: Chat, facts: ChatFacts, message: Message): boolean =>
-  isVisible(message.digest && chat.role ? {} : chat, facts, message);
-
 /** Finds the events of a stored chat with the search index, in pages. */
 async function* eventsIn({ db, tables }: Store, chat: ChatId): AsyncGenerator<Message[]> {
   const number = tables.chat.requiredNumber(chat);
@@ -32,11 +26,9 @@ async function* eventsIn({ db, tables }: Store, chat: ChatId): AsyncGenerator<Me
 export class StoredEvents {
   readonly byId = signal<ReadonlyMap<MessageId, { readonly chat: ChatId; readonly message: Message }>>(new Map());
   private readonly scans = new Map<ChatId, Promise<void>>();
-  /** Stops following the writes. */
-  readonly close: () => void;
 
   constructor(private readonly store: Store) {
-    this.close = store.onMessages(({ chat, added, changed }) => this.update(chat, [...added, ...changed]));
+    store.onMessages(({ chat, added, changed }) => this.update(chat, [...added, ...changed]));
   }
 
   /** Loads a chat's events once. Concurrent calls, as from the cards of one screen, share the work. */

@@ -8,7 +8,7 @@ import { isMember, mayAmend, mayRespond, NOW, personOf } from '../../protocol/co
 import { stableIdOf } from '../../protocol/conversation/repeats';
 import { membersOf } from '../../protocol/group';
 import { timeOf } from '../../protocol/records';
-import { ARCHIVED_EMPTY } from '../../store/chat-state';
+import { ARCHIVED_EMPTY, isVisible } from '../../store/chat-state';
 import type { Message, Outgoing } from '../../store/documents';
 import { newOutgoing } from '../../store/messages/outgoing';
 import { acceptDialog } from '../actions/accept';
@@ -18,6 +18,7 @@ import { calendarOf } from './calendar';
 import {
   type Choice,
   decodeResponse,
+  editTypeOf,
   encodeChange,
   encodeEdit,
   encodeLink,
@@ -30,7 +31,7 @@ import {
 } from './format';
 import { copyOf } from './forward';
 import { byStart, type GivenAnswer, isOpen, type Occurrence, occurrencesOf } from './occurrences';
-import { isInSchedule, StoredEvents } from './stored-events';
+import { StoredEvents } from './stored-events';
 
 const REMINDER_INTERVAL_MS = HOUR;
 const WEEK = 7 * DAY;
@@ -132,7 +133,7 @@ export class UserEvents implements Events {
     const { timer } = this.context.conversationOf(to);
     const entries = this.stored.inChat(from).flatMap(message => {
       const { event, occurrences = [] } = this.storedView(message.id).peek() ?? {};
-      if (!event?.isPublishable || message.until || !occurrences.some(one => isOpen(one, env.now()))) return [];
+      if (!event || message.until || !occurrences.some(one => isOpen(one, env.now()))) return [];
       const { responses, ...text } = copyOf({ ...event, continues: stableIdOf(message) }, occurrences, env.now());
       const copy = newOutgoing(env, to, { type: TEXT, ...text, forwarded: true, timer });
       return [copy, ...responses.map(one => newOutgoing(env, to, { ...one, type: RESPONSE, target: copy.id }))];
@@ -157,16 +158,18 @@ export class UserEvents implements Events {
 
   isNewcomer(): boolean {
     const { env, self } = this.context.session;
-    return this.tables.chat.all().some(({ role, joined = '0', addedBy }) => {
+    return this.tables.chat.all().some(({ role, history, joined = '0', addedBy }) => {
       const isFounder = role === 'admin' && addedBy === self;
-      return role && !isFounder && env.now() - timeOf(joined) < WEEK;
+      return role && history && !isFounder && env.now() - timeOf(joined) < WEEK;
     });
   }
 
   async watch(chat: ChatId, id: MessageId): Promise<ReadonlySignal<EventView | undefined>> {
     const { messages, people, session } = this.context;
     await Promise.all([this.stored.load(chat), messages.loadFacts(chat)]);
-    session.background(people.askAll(this.membersOf(chat)));
+    // An amendment stays in force after its author has left.
+    const authors = this.stored.find(chat, id)?.changes?.map(({ author }) => author) ?? [];
+    session.background(people.askAll([...new Set([...this.membersOf(chat), ...authors])]));
     return computed(() => {
       const message = this.stored.find(chat, id);
       return message ? this.storedView(message.id).value : this.unsentView(id);
@@ -180,11 +183,15 @@ export class UserEvents implements Events {
   }
 
   private viewOf(chatId: ChatId, message: Message | Outgoing): EventView | undefined {
-    const { contents, messages, conversationOf, isAccepted } = this.context;
+    const { contents, messages, people, conversationOf, isAccepted } = this.context;
     const facts = messages.facts(chatId);
     const isSent = 'author' in message;
-    if (isSent && !isInSchedule(this.tables.chat.getRequired(chatId), facts, message)) return undefined;
-    const { content, responses, question } = isSent ? contents.view(chatId, message) : contents.viewOfOutgoing(message);
+    if (isSent && !isVisible(this.tables.chat.getRequired(chatId), facts, message)) return undefined;
+    const {
+      content,
+      responses = [],
+      question,
+    } = isSent ? contents.view(chatId, message) : contents.viewOfOutgoing(message);
     const event = content?.type === TEXT && eventFormat.decode(content);
     if (!event) return undefined;
     const chat = conversationOf(chatId);
@@ -195,6 +202,7 @@ export class UserEvents implements Events {
       event,
       hash: required(question, 'question').hash,
       occurrences: occurrencesOf(event, responses),
+      edits: latestEdits(responses).map(one => ({ type: editTypeOf(one), by: people.at(one.author).value })),
       isSent,
       hasUnsent: !isSent || this.hasUnsentResponse(message.id).value,
       mayAnswer: isActive && mayRespond(facts, facts.self, NOW),
@@ -218,11 +226,11 @@ export class UserEvents implements Events {
       .filter(({ bot, blocked, outside }) => !bot && !blocked && !outside);
   }
 
-  /** Returns those of the invitees who have joined too late for an event that is not published. */
-  private excludedAmong(invitees: readonly Person[], { chat, id, event }: EventView): Person[] {
+  /** Returns those of the invitees who have joined too late to see an event. */
+  private excludedAmong(invitees: readonly Person[], { chat, id }: EventView): Person[] {
     const facts = this.context.messages.facts(chat.id);
     const message = this.stored.find(chat.id, id);
-    if (!message?.encrypted || (event.isPublishable && !message.until) || (message.shared && chat.history)) return [];
+    if (!message?.encrypted || (message.shared && chat.history)) return [];
     const keysOf = ({ address }: Person): Address[] => [address, ...(facts.roster?.people.earlierKeys(address) ?? [])];
     return invitees.filter(person => !keysOf(person).some(key => isMember(facts, key, message.hlc)));
   }
@@ -251,7 +259,7 @@ export class UserEvents implements Events {
       unanswered,
       excluded,
       remindable: unanswered.filter(({ address }) => mayRemind && address !== session.self),
-      changedBy: lastChange && !lastChange.isCopy ? people.at(lastChange.author).value : undefined,
+      changedBy: lastChange && people.at(lastChange.author).value,
     };
   }
 

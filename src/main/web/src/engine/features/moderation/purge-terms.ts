@@ -9,7 +9,7 @@ import { encryptedFiles } from '../../protocol/files/item';
 import { filePurgeId } from '../../protocol/records';
 import { MAX_TERMS_BYTES, type Term, type TermValues, writeTerms } from '../../protocol/terms';
 import { isAddress, isHash, require } from '../../protocol/wire';
-import { authorsRecordsOf, repeatsText } from '../../store/messages/stored';
+import { authorsRecordsOf } from '../../store/messages/stored';
 import type { Session } from '../../sync/session';
 import { unusedGroupsOf } from '../network/unused-groups';
 
@@ -18,13 +18,12 @@ const MAX_ID_BYTES = MAX_TERMS_BYTES - 3 * 3;
 /** How many of a group's newest messages are searched for postdated ones. */
 const MAX_SEARCHED = 200;
 
-/** Returns the ids of a message, and of its other attempts, edits, publications and files that this device knows. */
+/** Returns the ids of a message, and of its other attempts, edits and files that this device knows. */
 async function recordsOf(session: Session, id: MessageId): Promise<string[]> {
   const stored = await session.store.db.anyMessage(id);
   if (!stored) return [id];
   const files = encryptedFiles(filesOf(stored)).map(file => filePurgeId(stored.author, file.id));
-  const publications = stored.changes?.filter(repeatsText).map(one => one.id) ?? [];
-  return [...authorsRecordsOf(stored), ...publications, ...files];
+  return [...authorsRecordsOf(stored), ...files];
 }
 
 /** Returns the stored group messages that these authors have dated ahead, which a purge of `authors` would miss. */

@@ -6,7 +6,6 @@ import { TEXT } from '../../protocol/content';
 import { clean } from '../../protocol/names';
 import type { Message } from '../../store/documents';
 import { newOutgoing } from '../../store/messages/outgoing';
-import { signerOf } from '../../store/messages/stand-in';
 import type { People } from '../../sync/people';
 import type { Roster } from '../../sync/roster';
 import { resolved } from '../../protocol/rules/resolve';
@@ -41,14 +40,14 @@ export async function report(
   // The recipients come from the signed ops, since a node could otherwise direct a private message to itself.
   const changes = await roster.verify();
   const { admins, create } = required(resolved(await storedOps(session, required(roster.id, 'roster'))), 'state');
-  const excluded = [self, create.author, ...changes.people.chain(signerOf(message))];
+  const excluded = [self, create.author, ...changes.people.chain(message.author)];
   const recipients = admins.filter(one => changes.isMember(one) && !excluded.includes(one)).slice(0, MAX_RECIPIENTS);
   if (recipients.length === 0) throw new Refusal({ code: 'no_other_admin' });
 
-  const { name, profileName = name } = people.show(signerOf(message), true);
+  const { name, profileName = name } = people.show(message.author, true);
   const source = [heading(profileName), store.tables.chat.peekRequired(chat).title].filter(Boolean).join(' · ');
   const quote = [...clean(words)].slice(0, QUOTED_CHARS).join('');
-  const link = api.base + reportFragment({ message: message.id, author: signerOf(message) });
+  const link = api.base + reportFragment({ message: message.id, author: message.author });
   const text = [`⚠ ${source}`, quote && `“${quote}”`, link].filter(Boolean).join('\n');
   for (const admin of recipients) {
     const outgoing = newOutgoing(env, await acceptDialog(parts, admin), { type: TEXT, text });

@@ -7,12 +7,14 @@ import { required } from '../../base/errors';
 import { EDIT, TEXT } from '../../protocol/content';
 import { mayRespond, NOW } from '../../protocol/conversation/chat-facts';
 import { isSealed, parse } from '../../protocol/e2ee/sealed';
+import { isAmendable } from '../../protocol/extensions';
 import { encodePins, type Pin } from '../../protocol/group-info';
 import { controlOf, type WireMessage } from '../../protocol/wire';
 import type { Chat, Message } from '../../store/documents';
-import { viewOf } from '../../store/messages/stored';
+import { postedOf, viewOf } from '../../store/messages/stored';
 import { announcedSecret } from '../../sync/e2ee/own-key';
 import { GroupWriter } from '../../sync/group-writer';
+import { cutoffOf } from '../../sync/history-state';
 import type { JobContext } from '../feature';
 import { type Copy, Renewals } from './renewals';
 
@@ -95,6 +97,7 @@ export class PinRenewer {
    * undefined if the node no longer has one of them.
    */
   private async renew(pin: Pin, renewed: readonly Copy[]): Promise<WireMessage[] | undefined> {
+    if (await this.isAmendable(pin)) return pin.ts >= cutoffOf(this.parts.session) ? [] : undefined;
     const copies: Copy[] = [];
     for (const wanted of await this.recordsToKeep(pin)) {
       const copy = renewed.find(({ record }) => record.msg_id === wanted.id) ?? (await this.renewals.original(wanted));
@@ -105,6 +108,13 @@ export class PinRenewer {
     if (this.mayPost && copies.some(({ posted }) => posted < this.dueBefore))
       for (const record of records) await this.renewals.post(pin.id, record);
     return records;
+  }
+
+  /** A text such as an event is not renewed, since it would come back without its amendments. */
+  private async isAmendable(pin: Pin): Promise<boolean> {
+    const message = await this.stored(pin);
+    const content = message && postedOf(message).content;
+    return content?.type === TEXT && isAmendable(content);
   }
 
   private get mayPost(): boolean {

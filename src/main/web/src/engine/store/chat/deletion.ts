@@ -30,6 +30,4 @@ export interface Deleting {
     Pick<ReadingFields, 'untold'>;
   /** The ids of the chat's messages in the outbox. They are not sent meanwhile. */
   readonly outgoing: readonly string[];
-  /** Whether the user has deleted the chat on this device, which therefore had all that the deletion covers. */
-  readonly isLocal?: true;
 }

@@ -17,6 +17,8 @@ export interface SummaryFields {
   readonly timers?: readonly Pick<Posted, 'id' | 'ts' | 'content'>[] | undefined;
   /** Each author's newest text that has set or removed a reply keyboard, oldest first. Only those of bots count. */
   readonly replyKeyboards?: readonly Pick<Posted, 'id' | 'hlc' | 'author'>[] | undefined;
+  /** Whether the chat has ever had a text that can be amended, such as an event. Other chats need not be searched. */
+  readonly hasAmendable?: true | undefined;
   /** The messages whose pictures or voice messages the device has yet to fetch. */
   readonly unfetched?: readonly MessageId[] | undefined;
 }

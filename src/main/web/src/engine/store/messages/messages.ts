@@ -119,11 +119,6 @@ export class Messages {
     await this.update(chat, update => update.reevaluate(ids));
   }
 
-  /** See {@link Update.applyPublications}. */
-  async applyPublications(chat: ChatId, ids: readonly MessageId[]): Promise<void> {
-    await this.update(chat, update => update.applyPublications(ids));
-  }
-
   /** Rebuilds the search index entries of stored messages, and publishes the messages as changed. */
   async reindex(chat: ChatId, ids: readonly MessageId[]): Promise<void> {
     await this.update(chat, async update => {

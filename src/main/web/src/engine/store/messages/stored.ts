@@ -9,7 +9,6 @@ import {
   DELETE,
   EDIT,
   messageKind,
-  PUBLICATION,
   RESPONSE,
   RESTORE,
   TEXT,
@@ -20,7 +19,6 @@ import { type ChatFacts, isByAdmin, personOf } from '../../protocol/conversation
 import { plain } from '../../protocol/conversation/markdown';
 import { ADMIN_DELAY_MS, type MessageView, messageView } from '../../protocol/conversation/message-view';
 import { bySignedTime, compareIds, type Erased, type Posted } from '../../protocol/conversation/posted';
-import { withinPublicationLimit } from '../../protocol/conversation/publications';
 import { formatLabel, knownExtensions } from '../../protocol/extensions';
 import { slotOf, withinResponseLimit } from '../../protocol/conversation/responses';
 import { attachmentOf, type FileItem } from '../../protocol/files/item';
@@ -28,7 +26,6 @@ import { clean } from '../../protocol/names';
 import { compareHlc } from '../../protocol/records';
 import type { Preview } from '../chat/summary';
 import type { Change, Message } from '../documents';
-import { signerOf } from './stand-in';
 
 const PREVIEW_CHARS = 140;
 /** The size limit for prefetching pictures and voice messages. Larger ones are fetched when opened. */
@@ -53,14 +50,10 @@ export const idOf = ({ id, local }: Message): string => local ?? id;
 /** The ids of all attempts to send a text. A change may name any of them. */
 export const attemptsOf = ({ id, attempts = [] }: Message): MessageId[] => [id, ...attempts];
 
-/** Whether a change is a publication that contains the words of its target. */
-export const repeatsText = ({ content }: Pick<Change, 'content'>): boolean =>
-  content.type === PUBLICATION && !!content.original;
-
-/** The ids of the author's records with the words of a text: its attempts, its publications, and all its edits. */
+/** The ids of the author's records with the words of a text: its attempts and all its edits. */
 export function authorsRecordsOf(message: Message): MessageId[] {
   const { author, changes = [], replacedEdits = [] } = message;
-  const own = changes.filter(one => (one.type === EDIT || repeatsText(one)) && one.author === author);
+  const own = changes.filter(one => one.type === EDIT && one.author === author);
   return [...attemptsOf(message), ...own.map(({ id }) => id), ...replacedEdits];
 }
 
@@ -81,7 +74,7 @@ export const viewOf = (message: Message, facts: ChatFacts, now: Time, pending: r
 
 /** A change as it is stored with one of its targets. */
 export const changeOf = (
-  { id, author, ts, hlc, type, encrypted, isErasure, keyId }: Message,
+  { id, author, ts, hlc, type, encrypted, isErasure }: Message,
   content: Content,
   target: MessageId,
   receivedAt: Time,
@@ -93,7 +86,6 @@ export const changeOf = (
   type,
   encrypted,
   ...(isErasure && { isErasure }),
-  ...(keyId && { keyId }),
   content: withTarget(content, target),
   receivedAt,
 });
@@ -109,7 +101,7 @@ const keyOf = ({ id, author, type, encrypted, isErasure = false, content }: Chan
     isErasure,
     content.type === EDIT && content.text === '',
     content.type === RESPONSE && slotOf(id, content),
-    (dependsOnRole(type) || type === PUBLICATION) && id,
+    dependsOnRole(type) && id,
   ].join();
 
 const dependsOnRole = (type: number): boolean => type === DELETE || type === RESTORE;
@@ -146,7 +138,7 @@ export function mergeChanges(
     hasChanged = true;
   }
   if (!hasChanged) return known;
-  return withinResponseLimit(withinPublicationLimit(withinDeleteLimit([...latest.values()], facts), facts));
+  return withinResponseLimit(withinDeleteLimit([...latest.values()], facts));
 }
 
 /** Reduces an erased message to its tombstone. */
@@ -189,7 +181,7 @@ export const textIn = ({ content }: MessageView): string | undefined =>
   content?.type === TEXT ? content.text : undefined;
 
 export function previewOf(message: Message, view: MessageView): Preview {
-  const { id, local, hlc, type, closed, encrypted, shared } = message;
+  const { id, local, author, hlc, type, closed, encrypted, shared } = message;
   const { state, content, admin, disappearsAt } = view;
   const { files, seconds, ...words } = (content && messageKind(type).preview?.(content)) ?? {};
   const whole = words.text ?? (type === TEXT ? '' : message.text);
@@ -200,7 +192,7 @@ export function previewOf(message: Message, view: MessageView): Preview {
   return {
     id,
     ...(local && { local }),
-    author: signerOf(message),
+    author,
     hlc,
     type,
     text,

@@ -15,20 +15,17 @@ import {
   withTarget,
 } from '../../protocol/content';
 import { type ChatFacts, isAfterRetirement } from '../../protocol/conversation/chat-facts';
-import { deletesOf } from '../../protocol/conversation/deletes';
 import { erasedOf, type MessageView } from '../../protocol/conversation/message-view';
 import type { Erased } from '../../protocol/conversation/posted';
-import { textPublishedBy } from '../../protocol/conversation/publications';
 import { areDuplicates, firstAttemptOf, MAX_ATTEMPTS } from '../../protocol/conversation/repeats';
 import { orderAfter } from '../../protocol/cursors';
 import { questionOf } from '../../protocol/extensions';
 import { compareHlc } from '../../protocol/records';
-import { isDeleted, isLate, isShown, isUnread, isVisible, unreadAfter } from '../chat-state';
+import { isDeleted, isShown, isUnread, isVisible, unreadAfter } from '../chat-state';
 import type { Change, Chat, Message } from '../documents';
 import type { Rows, Waiting } from '../rows';
 import { eraseSigned } from '../signed';
 import type { Written } from '../store';
-import { isProvisional, standInFor } from './stand-in';
 import {
   authorsRecordsOf,
   changeOf,
@@ -37,8 +34,6 @@ import {
   idOf,
   isPrefetched,
   mergeChanges,
-  postedOf,
-  repeatsText,
   textIn,
   tombstoneOf,
   viewOf,
@@ -51,8 +46,6 @@ const MAX_UNFETCHED = 200;
 const MAX_FOREIGN_EDITS = 16;
 /** How many messages are read and written at the same time. */
 const BATCH = 256;
-/** How many texts with unresolved publications the document of a chat lists. */
-const MAX_NOTED = 64;
 
 /** Processes items in concurrent batches, since the rows of different messages are independent. */
 async function inBatches<T>(items: readonly T[], work: (item: T) => Promise<void>): Promise<void> {
@@ -66,9 +59,9 @@ const retargeted = (change: Change, target: MessageId): Change => ({
   content: withTarget(change.content, target),
 });
 
-/** Whether a message is readable and its stored row is provisional, or it tells why a row cannot be decrypted. */
+/** Whether a message is the decrypted version of a stored one, or tells why that cannot be decrypted. */
 const improvesOn = ({ closed }: Message, known: Message): boolean =>
-  closed ? !!known.closed && closed !== 'waiting' && closed !== known.closed : isProvisional(known);
+  known.closed !== undefined && closed !== 'waiting' && closed !== known.closed;
 
 /** Returns the ids of all records that contain a message's text or that of its changes. */
 const recordsOf = (...versions: Message[]): MessageId[] => [
@@ -151,7 +144,6 @@ export class Update {
       if (!content) continue;
       for (const target of targetsOf(content)) append(changes, target, changeOf(message, content, target, this.now));
     }
-    const published = [...changes].flatMap(([target, incoming]) => (incoming.some(repeatsText) ? target : []));
     const add = async (message: Message, hasWaiting: boolean): Promise<void> => {
       if (await this.addMessage(message, changes.get(message.id) ?? [], hasWaiting)) changes.delete(message.id);
     };
@@ -165,42 +157,6 @@ export class Update {
     for (const message of repeats) await add(message, true);
     const byRow = await this.byStoredTarget(changes);
     await inBatches([...byRow], ([target, incoming]) => this.addChanges(target, incoming));
-    await this.applyPublications(published);
-  }
-
-  /** Stores a stand-in for each of these texts that this device cannot read, and that has a valid publication. */
-  async applyPublications(ids: readonly MessageId[]): Promise<void> {
-    for (const id of ids) {
-      const [known, waiting] = [await this.rows.get(id), await this.rows.waiting(id)];
-      const isMissing = known ? isProvisional(known) : !waiting.storedAs;
-      const changes = isMissing ? (known?.changes ?? waiting.changes) : [];
-      const standIn = standInFor(id, changes, this.facts);
-      this.note('unauthorizedPublications', id, !standIn && changes.some(repeatsText));
-      if (!standIn || standIn.publication?.id === known?.publication?.id) continue;
-      await this.rows.putWaiting({ target: id, changes: [] });
-      const late = known ? known.late : isLate(this.chat, standIn, this.facts.self) ? this.now : undefined;
-      const saved = await this.save(known, { ...standIn, hlc: (known ?? standIn).hlc, late, changes });
-      if (!known?.publication) this.added.add(saved);
-    }
-  }
-
-  private note(list: 'unauthorizedPublications' | 'publishedAfterDelete', id: MessageId, isListed: boolean): void {
-    const ids = this.chat[list] ?? [];
-    if (ids.includes(id) === isListed) return;
-    const next = isListed ? [...ids, id].slice(-MAX_NOTED) : ids.filter(one => one !== id);
-    this.chat = { ...this.chat, hasAmendable: true, [list]: next };
-  }
-
-  /** Whether new changes reveal a publication that shows a deleted text to those who have joined since its delete. */
-  private isPublishedAfterDelete(text: Message, incoming: readonly Change[]): boolean {
-    if (!incoming.some(one => isDelete(one) || repeatsText(one))) return false;
-    const changes = [...(text.changes ?? []), ...incoming];
-    const publications = changes.filter(one => textPublishedBy(one, this.facts));
-    if (publications.length === 0) return false;
-    // A tombstone lacks the time of its delete, and a first download gets the older publications after it.
-    if (text.erased) return !text.erased.hasDisappeared && this.syncedAt > 0;
-    const deletes = deletesOf(postedOf(text), changes, this.facts);
-    return deletes.length > 0 && publications.some(({ hlc }) => deletes.every(one => compareHlc(one.hlc, hlc) < 0));
   }
 
   /** Removes an undecrypted message that turns out to need no row of its own. */
@@ -226,8 +182,8 @@ export class Update {
     const first = message.closed ? undefined : firstAttemptOf(message);
     const twin = message.type === TEXT ? await this.duplicateOf(message, first, waiting) : undefined;
     // A text is sorted by its earliest attempt, whatever the order of arrival.
-    const hlc = twin && !twin.publication && compareHlc(twin.hlc, message.hlc) < 0 ? twin.hlc : message.hlc;
-    if (twin && (message.closed || !isProvisional(twin))) {
+    const hlc = twin && compareHlc(twin.hlc, message.hlc) < 0 ? twin.hlc : message.hlc;
+    if (twin && (message.closed || !twin.closed)) {
       await this.remove(message.id);
       // A text expires with its last attempt, since another device may receive only that one.
       const { ts, control, until } = this.outlasts(message, twin) ? message : twin;
@@ -257,7 +213,7 @@ export class Update {
     const id = first ? ((await this.rows.waiting(first)).storedAs ?? first) : storedAs;
     const twin = id ? await this.rows.get(id) : undefined;
     if (twin?.type !== TEXT || twin.id === message.id || twin.erased?.hasDisappeared) return undefined;
-    return message.closed || isProvisional(twin) || twin.erased || areDuplicates(message, twin) ? twin : undefined;
+    return message.closed || twin.closed || twin.erased || areDuplicates(message, twin) ? twin : undefined;
   }
 
   /** Returns the responses to a text that were attached to another text, which falsely claimed to repeat it. */
@@ -331,7 +287,6 @@ export class Update {
 
   private async addChanges(target: MessageId, incoming: readonly Change[]): Promise<void> {
     const message = await this.rows.get(target);
-    if (message && this.isPublishedAfterDelete(message, incoming)) this.note('publishedAfterDelete', target, true);
     if (message?.erased)
       return eraseSigned(
         this.rows.write,

@@ -1,8 +1,8 @@
 /** The Bloom filter of a message: a few bits that say which words it may have, who has written it, and whom it mentions. */
-import type { Address, Answer } from '../../../model';
+import type { Address } from '../../../model';
 import { fragmentsOf, wordsOf } from '../../../search-words';
 import { byteAt, hex } from '../../base/bytes';
-import { contentIn, EDIT, PUBLICATION, RESPONSE, TEXT } from '../../protocol/content';
+import { contentIn, EDIT, RESPONSE, TEXT } from '../../protocol/content';
 import { responseKind } from '../../protocol/extensions';
 import type { Change, Message } from '../documents';
 
@@ -38,11 +38,9 @@ const editsOf = ({ author, changes = [] }: Message): Change[] =>
 
 /** The words of a message's amendments, such as a new title. */
 const amendedWordsOf = ({ changes = [] }: Message): string[] =>
-  changes
-    .flatMap(({ content }): readonly Answer[] =>
-      content.type === PUBLICATION ? content.responses : content.type === RESPONSE ? [content] : [],
-    )
-    .flatMap(({ kind, text }) => (text && responseKind(kind)?.isAmendment ? text : []));
+  changes.flatMap(({ content }) =>
+    content.type === RESPONSE && content.text && responseKind(content.kind)?.isAmendment ? content.text : [],
+  );
 
 /** Serializes all inputs of a message's Bloom filter. */
 const sourceOf = (message: Message): string =>

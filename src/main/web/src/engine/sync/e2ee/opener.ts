@@ -2,15 +2,11 @@
  * The decryption step of the receive path, after signature verification and before storage. It uses only the local chat
  * keys, and yields to the event loop between messages. A message whose key is missing stays `waiting`.
  */
-import { blake3 } from '@noble/hashes/blake3.js';
 import type { Address } from '../../../model';
-import { base64, hex, Malformed, unbase64 } from '../../base/bytes';
-import { type Fields, PUBLICATION, RESPONSE, SHARED, TEXT } from '../../protocol/content';
-import { isPublishable } from '../../protocol/extensions';
-import { decodeExtensions } from '../../protocol/items';
+import { base64, Malformed, unbase64 } from '../../base/bytes';
+import { SHARED } from '../../protocol/content';
 import { pacer } from '../../base/pace';
 import type { Closed } from '../../store/chat/summary';
-import { contentOfRecord } from '../post';
 import type { Session } from '../session';
 import type { ChatAddress, Message } from '../../store/documents';
 import type { Audiences } from './audiences';
@@ -59,21 +55,11 @@ export class Opener {
       // The key of the user's own dialog derives from this device's secret. Do not trust it if that secret was
       // replaced.
       if (type === SHARED && chat.peer === this.session.self && !announcedSecret(this.session)) return [message];
-      const source = sourceForPublication(chat, message, { type, text, control }, key.id);
-      return [{ ...known, type, text, control: base64(control), ...source }, key];
+      return [{ ...known, type, text, control: base64(control) }, key];
     } catch (e) {
       return [{ ...message, closed: reasonOf(e) }];
     }
   }
-}
-
-/** Returns what a publication needs to know of an encrypted record, which is not stored. */
-function sourceForPublication(chat: ChatAddress, sealed: Message, opened: Fields, keyId: string): Partial<Message> {
-  if (chat.peer) return {};
-  if (opened.type === RESPONSE || opened.type === PUBLICATION) return { keyId };
-  if (opened.type !== TEXT || !isPublishable({ text: opened.text, ...decodeExtensions(opened.control) })) return {};
-  const record = { msg_type: sealed.type, text: sealed.text, control: unbase64(sealed.control), until: sealed.until };
-  return { keyId, digest: hex(blake3(contentOfRecord(chat, record))) };
 }
 
 function reasonOf(e: unknown): Closed {

@@ -15,10 +15,10 @@ export class Changes {
     private readonly parts: Pick<Parts, 'actions' | 'conversation' | 'messages' | 'session'>,
   ) {}
 
-  can({ id, author, originalAuthor = author, content, encrypted, delivery }: Message): ReturnType<Chat['can']> {
+  can({ id, author, content, encrypted, delivery }: Message): ReturnType<Chat['can']> {
     const { peer, role } = this.parts.conversation.value;
     const isText = content.type === 'text' || content.type === 'closed';
-    const posted = { id, author: originalAuthor.address, ts: 0, hlc: '0', type: isText ? TEXT : -1, encrypted };
+    const posted = { id, author: author.address, ts: 0, hlc: '0', type: isText ? TEXT : -1, encrypted };
     const readable: Text | undefined =
       content.type === 'text' ? { type: TEXT, text: content.text, extensions: knownExtensions(content) } : undefined;
     const isRestorable = content.type === 'deleted' ? content.isRestorable : undefined;

@@ -5,7 +5,6 @@ import { formatPreview } from '../../protocol/extensions';
 import { TEXT } from '../../protocol/content';
 import { attachmentOf } from '../../protocol/files/item';
 import type { Message as Stored } from '../../store/documents';
-import { signerOf } from '../../store/messages/stand-in';
 import { idOf } from '../../store/messages/stored';
 import type { Written } from '../../store/store';
 import type { ChatScope, Parts } from './scope';
@@ -29,7 +28,7 @@ export class Quotes implements QuoteSource {
     if (content?.type !== TEXT || !this.scope.isVisible(message)) return { id, text: '', unavailable: true };
     const files = content.files?.map(attachmentOf);
     const text = formatPreview(content) ?? this.parts.contents.withNames(content);
-    return { id: idOf(message), author: this.parts.people.at(signerOf(message)).value, text, ...(files && { files }) };
+    return { id: idOf(message), author: this.parts.people.at(message.author).value, text, ...(files && { files }) };
   }
 
   isLookedUp(id: MessageId): boolean {
