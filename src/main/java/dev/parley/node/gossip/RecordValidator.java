@@ -15,6 +15,8 @@ import dev.parley.protocol.clock.Hlc;
 import io.vertx.core.Future;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -35,10 +37,13 @@ final class RecordValidator {
    */
   private static final long FRESH_MILLIS = 120_000;
 
+  private static final long WARNING_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
+
   private final RecordVerifier verifier;
   private final MeshQueries queries;
   private final GossipCounters counters;
   private final Consumer<PubSubMessage> fromOrigin;
+  private long warnedAt = System.nanoTime() - WARNING_INTERVAL_NANOS;
 
   /**
    * @param fromOrigin called with each accepted message whose sender is the origin of its records
@@ -80,10 +85,23 @@ final class RecordValidator {
               if (failure instanceof MalformedException) {
                 return Future.succeededFuture(Validation.REJECT);
               }
-              LOG.debug("a message was not validated: {}", failure.toString());
+              report(failure);
               return Future.succeededFuture(Validation.IGNORE);
             })
         .onSuccess(this::count);
+  }
+
+  /** Logs why a message was not validated. Sync would otherwise hide a bug. */
+  private void report(Throwable failure) {
+    boolean isOverload =
+        failure instanceof RejectedExecutionException || Refusal.of(failure) == Refusal.OVERLOADED;
+    long now = System.nanoTime();
+    if (!isOverload && now - warnedAt >= WARNING_INTERVAL_NANOS) {
+      warnedAt = now;
+      LOG.warn("cannot validate a gossip message", failure);
+    } else {
+      LOG.debug("a message was not validated: {}", failure.toString());
+    }
   }
 
   private void count(Validation validation) {
