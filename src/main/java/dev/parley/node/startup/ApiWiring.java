@@ -408,7 +408,8 @@ public final class ApiWiring implements ApiFactory {
     ReplayWaiter replays = new ReplayWaiter(vertx, inFlight / 4);
     ReplicationWaiter replication =
         new ReplicationWaiter(vertx, addresses, writer, reader, replicationMetrics);
-    RecordSubmitter submitter = new RecordSubmitter(writer, reader, replays, replication);
+    RecordSubmitter submitter =
+        new RecordSubmitter(rateLimits, writer, reader, replays, replication);
     GroupKindCache kinds = new GroupKindCache(reader);
     new MessagesApi(reader, submitter, kinds).addTo(handlers);
     new FileRecordsApi(reader, submitter, kinds, writeLimit).addTo(handlers);

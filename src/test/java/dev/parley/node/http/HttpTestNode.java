@@ -120,12 +120,18 @@ public final class HttpTestNode implements AutoCloseable {
 
   /** A node that sends push notifications. */
   public static HttpTestNode withPush(Path directory, PushOptions push) {
-    return withPush(StoreOptions.at(directory), options(), push, OperatorOptions.NONE);
+    return withPush(
+        StoreOptions.at(directory), options(), push, OperatorOptions.NONE, InstantSource.system());
   }
 
   public static HttpTestNode withPush(
-      StoreOptions store, HttpOptions options, PushOptions push, OperatorOptions operators) {
+      StoreOptions store,
+      HttpOptions options,
+      PushOptions push,
+      OperatorOptions operators,
+      InstantSource time) {
     HttpTestNode node = new HttpTestNode(operators);
+    node.time = time;
     node.push = push;
     return node.open(store, options);
   }

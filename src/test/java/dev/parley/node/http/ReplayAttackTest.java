@@ -1,5 +1,6 @@
 package dev.parley.node.http;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.http.HttpTestUser.Reply;
@@ -12,7 +13,9 @@ import java.math.BigInteger;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,6 +61,28 @@ class ReplayAttackTest {
       node.later.set(Duration.ZERO);
       assertThat(seen.alice.send(seen.bob.address(), "mine").status()).isEqualTo(202);
       assertThat(seen.stored()).isEqualTo(2);
+    }
+  }
+
+  @Test
+  void replays_that_wait_for_the_store_hold_no_tokens_of_the_author() {
+    HttpOptions options = HttpTestNode.options().withRates(new RateLimit(1, 3), RateLimit.OFF);
+    FaultyStore store = new FaultyStore();
+    try (HttpTestNode node = HttpTestNode.with(store, options)) {
+      HttpTestUser alice = new HttpTestUser(node);
+      String replay = HttpProtocolTest.rawSend(alice, alice, "once", "");
+      store.hold();
+      List<RawConnection> open =
+          Stream.generate(() -> new RawConnection(node.port()).write(replay)).limit(20).toList();
+      await().until(() -> store.taken.size() == 20);
+
+      try (RawConnection own = new RawConnection(node.port())) {
+        own.write(HttpProtocolTest.rawSend(alice, alice, "mine", ""));
+        await().until(() -> store.taken.size() == 21);
+        store.release();
+        assertThat(own.readAnswer()).startsWith("HTTP/1.1 202");
+      }
+      open.forEach(RawConnection::close);
     }
   }
 

@@ -6,6 +6,7 @@ import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.WriterClient;
 import dev.parley.node.http.authentication.AuthenticatedCall;
+import dev.parley.node.http.authentication.UserRateLimits;
 import dev.parley.node.http.request.HttpError;
 import dev.parley.node.http.request.Wait;
 import dev.parley.protocol.Hash;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,16 +30,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RecordSubmitter {
 
+  private final UserRateLimits rateLimits;
   private final WriterClient writer;
   private final ReaderClient reader;
   private final ReplayWaiter replays;
   private final ReplicationWaiter replication;
 
   public RecordSubmitter(
+      UserRateLimits rateLimits,
       WriterClient writer,
       ReaderClient reader,
       ReplayWaiter replays,
       ReplicationWaiter replication) {
+    this.rateLimits = rateLimits;
     this.writer = writer;
     this.reader = reader;
     this.replays = replays;
@@ -60,7 +65,7 @@ public final class RecordSubmitter {
   void store(AuthenticatedCall call, SignedRecord record, Consumer<Outcome> next) {
     boolean untilDurable = call.query().untilDurable();
     call.then(
-        call.credentials().isFresh() ? write(record, untilDurable) : known(record),
+        call.credentials().isFresh() ? write(call, record, untilDurable) : known(record),
         outcome -> {
           if (outcome == null) {
             throw call.credentials().stale();
@@ -73,10 +78,19 @@ public final class RecordSubmitter {
         });
   }
 
-  private Future<Outcome> write(SignedRecord record, boolean untilDurable) {
-    return record instanceof MemberOp op
-        ? replays.submit(writer, op, untilDurable)
-        : writer.submit(record, untilDurable);
+  private Future<Outcome> write(AuthenticatedCall call, SignedRecord record, boolean untilDurable) {
+    // Charge by the writer's outcome, since ReplayWaiter reports every op that has waited as new.
+    Supplier<Future<Outcome>> submit =
+        () ->
+            writer
+                .submit(record, untilDurable)
+                .andThen(
+                    done -> {
+                      if (done.succeeded() && done.result().status() == Outcome.Status.STORED) {
+                        rateLimits.chargeNewRecord(call);
+                      }
+                    });
+    return record instanceof MemberOp ? replays.submitOne(submit) : submit.get();
   }
 
   /** The outcome for a record that is already stored. */
@@ -89,8 +103,8 @@ public final class RecordSubmitter {
                 return Future.succeededFuture(null);
               }
               // Only the writer knows whether a stored op is applied.
-              return record instanceof MemberOp
-                  ? write(record, false)
+              return record instanceof MemberOp op
+                  ? replays.submit(writer, op, false)
                   : Future.succeededFuture(Outcome.known(record.key(), stored.hlc()));
             });
   }

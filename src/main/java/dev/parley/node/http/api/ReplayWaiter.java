@@ -33,8 +33,11 @@ public final class ReplayWaiter {
   }
 
   public Future<Outcome> submit(WriterClient writer, MemberOp op, boolean untilDurable) {
-    return submit(() -> writer.submit(op, untilDurable).map(List::of))
-        .map(outcomes -> outcomes.get(0));
+    return submitOne(() -> writer.submit(op, untilDurable));
+  }
+
+  Future<Outcome> submitOne(Supplier<Future<Outcome>> submit) {
+    return submit(() -> submit.get().map(List::of)).map(outcomes -> outcomes.get(0));
   }
 
   /** Submits records together, and all of them again while one of them waits for a replay. */

@@ -1,5 +1,6 @@
 package dev.parley.node.http.authentication;
 
+import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.server.ClientIp;
 import dev.parley.node.http.server.HttpCall;
 import dev.parley.node.http.server.OpenConnections;
@@ -46,12 +47,30 @@ public final class UserRateLimits {
   }
 
   /**
-   * Takes one token from the user. An old record is free, since others could replay it to use up
-   * its author's tokens. So are the pieces of a file, which must not delay the user's messages.
+   * Takes one token from the user. The pieces of a file are free, since they must not delay the
+   * user's messages.
+   *
+   * <p>A record's signature does not identify the sender, since every reader can replay it. Such a
+   * call therefore only requires a token, which {@link #chargeNewRecord} takes, and its connection
+   * is not attributed to the author.
    */
   void chargeRequest(AuthenticatedCall call) {
-    if (call.credentials().isFresh() && !call.endpoint().transfersPieces()) {
+    if (!call.credentials().isFresh() || call.endpoint().transfersPieces()) {
+      return;
+    }
+    if (call.endpoint().access() == Endpoint.Access.RECORD) {
+      perAddress.requireToken(keyOfUser(call), "address", call.response());
+    } else {
       charge(call, 1);
+    }
+  }
+
+  /** Takes one token from the author of a record that the call has newly stored. */
+  public void chargeNewRecord(AuthenticatedCall call) {
+    Object user = keyOfUser(call);
+    perAddress.overdraw(user, 1);
+    if (!call.response().headWritten()) {
+      perAddress.putHeaders(user, call.response());
     }
   }
 

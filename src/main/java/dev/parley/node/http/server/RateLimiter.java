@@ -114,13 +114,26 @@ public final class RateLimiter {
     }
   }
 
+  /** Like {@link #charge} for one token, but leaves the token in the bucket. */
+  public void requireToken(Object key, String whose, HttpServerResponse response) {
+    putHeaders(key, response);
+    long wait = untilFull(key) + tokenNanos - bucketNanos;
+    if (wait > 0) {
+      throw HttpError.rateLimited(whose, wait);
+    }
+  }
+
+  private long untilFull(Object key) {
+    AtomicLong bucket = fullAt.getIfPresent(key);
+    return bucket == null ? 0 : Math.max(0, bucket.get() - nanoTime.getAsLong());
+  }
+
   /** Sets the RateLimit and RateLimit-Policy headers (an IETF draft). */
-  private void putHeaders(Object key, HttpServerResponse response) {
+  public void putHeaders(Object key, HttpServerResponse response) {
     if (off) {
       return;
     }
-    AtomicLong bucket = fullAt.getIfPresent(key);
-    long untilFull = bucket == null ? 0 : Math.max(0, bucket.get() - nanoTime.getAsLong());
+    long untilFull = untilFull(key);
     long left = Math.max(0, bucketNanos - untilFull) / tokenNanos;
     response.putHeader(POLICY, policy);
     response.putHeader(LIMIT, name + ";r=" + left + ";t=" + seconds(untilFull));

@@ -17,6 +17,7 @@ import dev.parley.node.store.rows.Column;
 import dev.parley.node.store.rows.FileRows;
 import dev.parley.node.store.rows.RosterRows;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.clock.HybridClock;
 import dev.parley.protocol.records.Domain;
@@ -75,11 +76,19 @@ public final class ClientQuotas {
 
   private static final int DAY_SECONDS = 86_400;
 
-  /**
-   * The key of a user's op allowance. Removals have a separate one, so that other ops cannot
-   * exhaust it.
-   */
-  private record OpAllowance(Address user, boolean isForRemovals) {}
+  /** The kinds of ops with separate allowances, so that no kind can exhaust that of another. */
+  private enum OpKind {
+    REMOVAL,
+    /**
+     * A leave for which its author has paid once. Others can replay a leave that is rejected here,
+     * if a sibling has stored it. The repeats cannot be free, since checking a leave can be
+     * expensive.
+     */
+    REPEATED_LEAVE,
+    OTHER
+  }
+
+  private record OpAllowance(Address user, OpKind kind) {}
 
   private final Database database;
   private final Batch batch;
@@ -105,6 +114,9 @@ public final class ClientQuotas {
 
   /** The rate limit on creating listed groups. A token is a second, so a full bucket is a day. */
   private final TokenBuckets<Address> listedGroups = new TokenBuckets<>(1, DAY_SECONDS, MAX_USERS);
+
+  /** The ids of the latest leaves that were charged. */
+  private final Map<Hash, Boolean> chargedLeaves = new BoundedMap<>(MAX_USERS);
 
   private boolean isDiskLow;
 
@@ -135,20 +147,22 @@ public final class ClientQuotas {
     return network.id() == null ? options.files().largest() : network.settings().largestFile();
   }
 
-  /** Why a client's record is rejected; null if it is not. */
-  @Nullable Refusal check(SignedRecord record) throws RocksDBException {
-    return check(record, null);
+  /** Checks the quotas for a re-uploaded record, and charges the allowances of its sender. */
+  @Nullable Refusal check(SignedRecord record, Address sender) throws RocksDBException {
+    return check(record, sender, new Charge(clock.nowMs()));
   }
 
   /**
-   * Checks the quotas for a record whose sender may not be its author.
+   * Returns why a client's record is rejected; null if it is not.
    *
    * @param sender whose daily allowances are charged; null for the author's
+   * @param charge collects the tokens that are taken
    */
-  @Nullable Refusal check(SignedRecord record, @Nullable Address sender) throws RocksDBException {
+  @Nullable Refusal check(SignedRecord record, @Nullable Address sender, Charge charge)
+      throws RocksDBException {
     RosterSummary network = roster.current();
     if (record instanceof MemberOp op && sender == null && network.node(op.author()) != null) {
-      return ofOwnOp(op);
+      return ofOwnOp(op, charge);
     }
     long fileBytes = 0;
     if (record instanceof FileRecord file) {
@@ -175,7 +189,7 @@ public final class ClientQuotas {
       // always work.
       if (op.chat().equals(network.id()) || takesNoSpace(op)) {
         return null;
-      } else if (!opAllowances.tryTake(allowanceOf(op, sender), bytes, clock.nowMs())) {
+      } else if (!charge.tryTake(opAllowances, allowanceOf(op, sender), bytes)) {
         return Refusal.TOO_MANY_OPS;
       } else if (op.type() == OpType.REMOVE) {
         return null;
@@ -184,7 +198,7 @@ public final class ClientQuotas {
     TokenBuckets<Address> traffic =
         network.id() == null ? null : trafficAllowances.get(record.domain());
     if (traffic != null
-        && !traffic.tryTake(sender == null ? record.author() : sender, bytes, clock.nowMs())) {
+        && !charge.tryTake(traffic, sender == null ? record.author() : sender, bytes)) {
       return record instanceof Message ? Refusal.TOO_MANY_MESSAGES : Refusal.TOO_MANY_UPDATES;
     }
     if (!isOver && !(isLarge && isDiskLow) || takesNoSpace(record)) {
@@ -193,7 +207,7 @@ public final class ClientQuotas {
     if (isLarge) {
       return isOver ? Refusal.QUOTA_EXCEEDED : Refusal.DISK_LOW;
     }
-    return allowances.tryTake(requireNonNull(sender == null ? payer : sender), bytes, clock.nowMs())
+    return charge.tryTake(allowances, requireNonNull(sender == null ? payer : sender), bytes)
         ? null
         : Refusal.TOO_FAST_ABOVE_QUOTA;
   }
@@ -202,13 +216,12 @@ public final class ClientQuotas {
    * Checks the limits of an op that the node has signed, so that no member can exhaust the
    * allowance for maintaining listed groups.
    */
-  private @Nullable Refusal ofOwnOp(MemberOp op) {
+  private @Nullable Refusal ofOwnOp(MemberOp op, Charge charge) {
     Address founder = op.type() == OpType.CREATE ? op.terms().address(Term.INVITER) : null;
     boolean isAllowed =
         founder == null
             || rosterRows.statusOf(founder) == RosterStatus.ADMIN
-            || listedGroups.tryTake(
-                founder, DAY_SECONDS / MAX_LISTED_GROUPS_PER_DAY, clock.nowMs());
+            || charge.tryTake(listedGroups, founder, DAY_SECONDS / MAX_LISTED_GROUPS_PER_DAY);
     return isAllowed ? null : Refusal.TOO_MANY_GROUPS;
   }
 
@@ -220,11 +233,19 @@ public final class ClientQuotas {
     if (rosterRows.id() != null && !op.chat().equals(rosterRows.id())) {
       int bytes = (int) Math.min(MAX_OP_BYTES_PER_DAY, scannedRows * BYTES_PER_ROW);
       opAllowances.takeInAdvance(allowanceOf(op, sender), bytes, clock.nowMs());
+      if (op.isLeave()) {
+        chargedLeaves.put(op.key(), true);
+      }
     }
   }
 
   private OpAllowance allowanceOf(MemberOp op, @Nullable Address sender) {
-    return new OpAllowance(sender == null ? payer(op) : sender, op.type() == OpType.REMOVE);
+    OpKind kind = op.type() == OpType.REMOVE ? OpKind.REMOVAL : OpKind.OTHER;
+    if (sender != null) {
+      return new OpAllowance(sender, kind);
+    }
+    return new OpAllowance(
+        payer(op), chargedLeaves.containsKey(op.key()) ? OpKind.REPEATED_LEAVE : kind);
   }
 
   /**

@@ -15,7 +15,9 @@ import dev.parley.node.store.purge.Purger;
 import dev.parley.node.store.retention.ExpiryClock;
 import dev.parley.node.store.retention.Retention;
 import dev.parley.node.store.rows.Batch;
+import dev.parley.node.store.rows.Column;
 import dev.parley.node.store.rows.GroupRows;
+import dev.parley.node.store.rows.IndexEntry;
 import dev.parley.node.store.rows.RecentMessagesCache;
 import dev.parley.node.store.rows.SyncIndex;
 import dev.parley.node.store.rows.Visibility;
@@ -106,11 +108,6 @@ public final class RecordWrites implements AutoCloseable {
     } else if (isLate(record) && !(record instanceof MemberOp op && members.isStored(op))) {
       // Other nodes would reject the record, and penalize this node for it.
       return Outcome.refused(record.key(), Refusal.STALE);
-    } else {
-      Refusal refusal = limits.check(record);
-      if (refusal != null) {
-        return Outcome.refused(record.key(), refusal);
-      }
     }
     if (isPurged(record)) {
       return Outcome.refused(record.key(), Refusal.PURGED);
@@ -118,15 +115,59 @@ public final class RecordWrites implements AutoCloseable {
     if (record instanceof Message message && retention.hasExpired(message)) {
       return Outcome.refused(record.key(), Refusal.EXPIRED);
     }
-    long scanned = members.scannedRows();
-    Outcome outcome = requireNonNull(writers.get(record.domain())).apply(record, source);
-    if (source != Source.REPLICA && record instanceof MemberOp op) {
-      limits.chargeWork(op, null, members.scannedRows() - scanned);
-    }
+    Outcome outcome =
+        source == Source.REPLICA ? applyInDomain(record, source) : applyAndCharge(record, source);
     if (outcome.status() == Outcome.Status.STORED) {
       retention.stored(record, outcome.hlc());
     }
     return outcome;
+  }
+
+  private Outcome applyInDomain(SignedRecord record, Source source) throws RocksDBException {
+    return requireNonNull(writers.get(record.domain())).apply(record, source);
+  }
+
+  /**
+   * Applies a client's record within its author's quotas. Every reader can replay a record, so the
+   * author pays only for one that is newly stored, and for a new op that is rejected, whose check
+   * can be expensive.
+   */
+  private Outcome applyAndCharge(SignedRecord record, Source source) throws RocksDBException {
+    Charge charge = new Charge(clock.nowMs());
+    boolean isDue = false;
+    try {
+      Refusal refusal = limits.check(record, null, charge);
+      if (refusal != null && !isStored(record)) {
+        return Outcome.refused(record.key(), refusal);
+      }
+      boolean isNewOp = record instanceof MemberOp op && !members.isStored(op);
+      long scanned = members.scannedRows();
+      Outcome outcome = applyInDomain(record, source);
+      isDue =
+          outcome.status() == Outcome.Status.STORED
+              || isNewOp && outcome.status() == Outcome.Status.REFUSED;
+      if (isDue && record instanceof MemberOp op) {
+        limits.chargeWork(op, null, members.scannedRows() - scanned);
+      }
+      return outcome;
+    } finally {
+      if (!isDue) {
+        charge.refund();
+      }
+    }
+  }
+
+  /** Whether the record, or a newer version of it, is stored. */
+  private boolean isStored(SignedRecord record) throws RocksDBException {
+    batch.flushIfTouched(record.key());
+    byte[] seen = database.get(Column.seen(record.domain()), record.key().view());
+    if (seen == null) {
+      return false;
+    }
+    RecordTable table = RecordTable.of(record.domain());
+    byte[] key = table.rowKey(record.key(), IndexEntry.of(seen));
+    byte[] row = requireNonNull(database.get(table.column(), key));
+    return requireNonNull(table.decode(key, row)).isAtLeastAsNewAs(record);
   }
 
   /**

@@ -34,6 +34,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -78,14 +79,19 @@ final class PrivateHttpNode implements AutoCloseable {
   }
 
   PrivateHttpNode(Path directory, HttpOptions options) {
-    this(directory, options, PushOptions.DEFAULT);
+    this(directory, options, InstantSource.system());
+  }
+
+  PrivateHttpNode(Path directory, HttpOptions options, InstantSource time) {
+    this(directory, options, PushOptions.DEFAULT, time);
   }
 
   PrivateHttpNode(Path directory, PushOptions push) {
-    this(directory, HttpTestNode.options(), push);
+    this(directory, HttpTestNode.options(), push, InstantSource.system());
   }
 
-  private PrivateHttpNode(Path directory, HttpOptions options, PushOptions push) {
+  private PrivateHttpNode(
+      Path directory, HttpOptions options, PushOptions push, InstantSource time) {
     SigningKey rootKey = SigningKey.random();
     SigningKey operatorKey = SigningKey.random();
     SigningKey namedKey = SigningKey.random();
@@ -96,7 +102,8 @@ final class PrivateHttpNode implements AutoCloseable {
             StoreOptions.at(directory).withNetwork(roster.id()),
             options.withAccess(Access.PRIVATE),
             push,
-            new OperatorOptions(List.of(namedKey.address()), null, operatorKey.address(), null));
+            new OperatorOptions(List.of(namedKey.address()), null, operatorKey.address(), null),
+            time);
     root = new HttpTestUser(node, rootKey);
     operator = new HttpTestUser(node, operatorKey);
     namedOperator = new HttpTestUser(node, namedKey);
