@@ -87,7 +87,9 @@ public enum Refusal {
   /** A queue is full: try again. */
   OVERLOADED,
   /** The store cannot read or write, or the node is stopping. The failure's message says why. */
-  UNAVAILABLE;
+  UNAVAILABLE,
+  /** A rule threw an exception for this record, because of a bug or a damaged row. */
+  INTERNAL;
 
   private static final Refusal[] ALL = values();
 

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.pubsub.Topic;
 import dev.parley.node.RecordSigner;
+import dev.parley.node.bus.Outcome;
+import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.gossip.RecordGossip;
 import dev.parley.node.peers.PeerNetwork;
@@ -17,12 +19,14 @@ import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.Message;
 import dev.parley.protocol.records.RecordCodec;
 import dev.parley.protocol.records.SignedRecord;
+import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -125,6 +129,48 @@ class SyncTest {
               List<SignedRecord> records =
                   ((List<?>) arguments[0]).stream().map(SignedRecord.class::cast).toList();
               return written.future().compose(done -> store.submit(records));
+            });
+  }
+
+  @Test
+  void a_record_that_the_writer_fails_on_is_retried_without_a_loop_and_stops_no_other() {
+    List<Message> messages =
+        IntStream.range(0, 300).mapToObj(i -> RecordSigner.stamped(message("text " + i))).toList();
+    first.hold(messages);
+    AtomicInteger attempts = new AtomicInteger();
+    Peer late = network.withSeam(store -> failingOn(messages.get(7), attempts, store)).start();
+
+    network.run(MINUTE).connect(late.host(), first.host());
+    network.run(10 * MINUTE);
+
+    assertThat(late.export(Domain.MESSAGES)).hasSize(299);
+    // Both nodes start a session at each tick.
+    long ticks = 10 * MINUTE / SyncOptions.DEFAULT.tickMillis();
+    assertThat((long) attempts.get()).isBetween(2L, 3 * ticks);
+    assertThat(late.host().connection(first.host().peerId())).isNotNull();
+    assertThat(late.peers().sync().state().refused()).isZero();
+  }
+
+  private RecordStore failingOn(SignedRecord bad, AtomicInteger attempts, RecordStore store) {
+    return (RecordStore)
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(),
+            new Class<?>[] {RecordStore.class},
+            (proxy, method, arguments) -> {
+              if (!method.getName().equals("submit")) {
+                return method.invoke(store, arguments);
+              }
+              List<Outcome> outcomes = new ArrayList<>();
+              for (Object one : (List<?>) arguments[0]) {
+                SignedRecord record = (SignedRecord) one;
+                if (record.key().equals(bad.key())) {
+                  attempts.incrementAndGet();
+                  outcomes.add(Outcome.refused(bad.key(), Refusal.INTERNAL));
+                } else {
+                  outcomes.addAll(store.submit(List.of(record)).result());
+                }
+              }
+              return Future.succeededFuture(outcomes);
             });
   }
 

@@ -252,6 +252,8 @@ public final class HttpError extends RuntimeException {
       case LIST_MISSING -> because(ErrorCode.LIST_MISSING, "send the list before the pieces");
       case OVERLOADED -> because(ErrorCode.OVERLOADED, "the store's queue is full: try again");
       case UNAVAILABLE -> because(ErrorCode.UNAVAILABLE, "the store is not available");
+      case INTERNAL ->
+          because(ErrorCode.INTERNAL, "the node failed to process this record: its log says why");
     };
   }
 

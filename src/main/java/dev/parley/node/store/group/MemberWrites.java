@@ -123,10 +123,17 @@ public final class MemberWrites {
     this.roster = roster;
     this.rosterRows = new RosterRows(database);
     this.invitations = new Invitations(groups, roster, clock::nowMs);
+    loadPendingReplays();
+  }
+
+  /** Schedules the groups that the database marks for a replay, after a start or a rollback. */
+  public void loadPendingReplays() {
     try (RocksIterator rows = database.scan(Column.REPLAYS)) {
       for (rows.seekToFirst(); rows.isValid(); rows.next()) {
-        postponed.put(Hash.of(rows.key()), new Postponed());
-        toReplay.add(Hash.of(rows.key()));
+        Hash chat = Hash.of(rows.key());
+        if (postponed.putIfAbsent(chat, new Postponed()) == null) {
+          toReplay.add(chat);
+        }
       }
     }
   }
@@ -313,6 +320,7 @@ public final class MemberWrites {
     Postponed waiting = postponed.get(chat);
     if (waiting != null) {
       waiting.add(op);
+      batch.onRollBack(() -> waiting.ops.remove(op));
     } else if (!updateWithDescendants(op)) {
       postpone(chat);
     }

@@ -29,6 +29,11 @@ public final class ArrivalLog {
   /** Continues the numbering after the newest row. Only the writer may create an instance. */
   public ArrivalLog(Database database) {
     this.database = database;
+    rewind();
+  }
+
+  /** Continues after the newest row that is written, so that discarded rows leave no gap. */
+  void rewind() {
     Arrival last = last(database);
     newest = last == null ? 0 : last.number();
   }

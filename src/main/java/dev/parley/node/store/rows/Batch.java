@@ -35,6 +35,7 @@ public final class Batch implements AutoCloseable {
   private final Set<Bytes> touched = new HashSet<>();
   private final List<RecordChange> changes = new ArrayList<>();
   private final Set<FileRef> files = new LinkedHashSet<>();
+  private final List<Runnable> undoActions = new ArrayList<>();
   private boolean anyFile;
   private Consumer<FilesChanged> filesListener = changed -> {};
   private List<SignedRecord> committing = new ArrayList<>();
@@ -176,6 +177,18 @@ public final class Batch implements AutoCloseable {
     }
   }
 
+  /** Adds an action that undoes a change in memory if the current rows are rolled back. */
+  public void onRollBack(Runnable undo) {
+    undoActions.add(undo);
+  }
+
+  /** Discards the rows that were not written, and undoes what was changed along with them. */
+  public void rollBack() {
+    undoActions.forEach(Runnable::run);
+    clear();
+    arrivals.rewind();
+  }
+
   /** Discards the rows that were not written. */
   public void clear() {
     rows.clear();
@@ -184,6 +197,7 @@ public final class Batch implements AutoCloseable {
     authors.clear();
     erasers.clear();
     files.clear();
+    undoActions.clear();
     anyFile = false;
     committing = new ArrayList<>();
   }

@@ -151,7 +151,9 @@ public final class RecordWrites implements AutoCloseable {
       }
       return outcome;
     } finally {
-      if (!isDue) {
+      if (isDue) {
+        batch.onRollBack(charge::refund);
+      } else {
         charge.refund();
       }
     }
@@ -176,10 +178,13 @@ public final class RecordWrites implements AutoCloseable {
    * @param fits whether the disk has room for a record
    */
   List<Outcome> reupload(
-      @Nullable Address caller, List<SignedRecord> records, Predicate<SignedRecord> fits)
+      @Nullable Address caller,
+      List<SignedRecord> records,
+      Predicate<SignedRecord> fits,
+      FaultIsolation isolation)
       throws RocksDBException {
     return new ReuploadWriter(this, database, batch, limits, requireNonNull(caller), fits)
-        .apply(records);
+        .apply(records, isolation);
   }
 
   /**
@@ -329,6 +334,21 @@ public final class RecordWrites implements AutoCloseable {
 
   long nowMs() {
     return clock.nowMs();
+  }
+
+  /** Writes the applied records, which the next {@link #write} returns. */
+  void flush() throws RocksDBException {
+    batch.write();
+  }
+
+  /**
+   * Undoes all that was applied since the last flush, after a record's rules have thrown. Unlike
+   * {@link #reset}, it relies on a working database, and restarts neither replays nor the expiry.
+   */
+  void rollBack() {
+    batch.rollBack();
+    inbox.forget();
+    members.loadPendingReplays();
   }
 
   /** Discards a failed batch. Returns the records that were written before the failure. */

@@ -71,19 +71,22 @@ final class ReuploadWriter {
     this.fits = fits;
   }
 
-  List<Outcome> apply(List<SignedRecord> records) throws RocksDBException {
-    batch.write();
+  List<Outcome> apply(List<SignedRecord> records, FaultIsolation isolation)
+      throws RocksDBException {
     for (SignedRecord record : records) {
-      if (outcomes.containsKey(record.key())) {
-        continue;
+      if (!outcomes.containsKey(record.key())) {
+        outcomes.put(record.key(), isolation.alone(record, () -> outcomeOf(record)));
       }
-      Outcome outcome = ifSettled(record);
-      if (outcome == null) {
-        outcome = record instanceof MemberOp op ? apply(op) : apply((Message) record);
-      }
-      outcomes.put(record.key(), outcome);
     }
     return records.stream().map(record -> outcomes.get(record.key())).toList();
+  }
+
+  private Outcome outcomeOf(SignedRecord record) throws RocksDBException {
+    Outcome settled = ifSettled(record);
+    if (settled != null) {
+      return settled;
+    }
+    return record instanceof MemberOp op ? apply(op) : apply((Message) record);
   }
 
   /**
@@ -91,7 +94,6 @@ final class ReuploadWriter {
    * null.
    */
   private @Nullable Outcome ifSettled(SignedRecord record) throws RocksDBException {
-    batch.flushIfTouched(record.key());
     Refusal refusal = writes.refusalOfReupload(record);
     byte[] seen = database.get(Column.seen(record.domain()), record.key().view());
     if (seen != null && refusal != Refusal.PURGED) {

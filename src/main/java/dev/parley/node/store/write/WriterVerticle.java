@@ -66,6 +66,7 @@ public final class WriterVerticle extends VerticleBase {
   private final Database database;
   private final DiskGuard disk;
   private final DiskReserve reserve;
+  private final FaultIsolation isolation;
 
   /** The keys of the records in the open batch that clients of this node have written. */
   private final Set<Hash> stamped = new HashSet<>();
@@ -95,6 +96,7 @@ public final class WriterVerticle extends VerticleBase {
     this.database = database;
     this.disk = new DiskGuard(options, database, health);
     this.reserve = new DiskReserve(database, health);
+    this.isolation = new FaultIsolation(writes);
   }
 
   @Override
@@ -162,14 +164,12 @@ public final class WriterVerticle extends VerticleBase {
   }
 
   private void commit(List<Message<Submission>> taken) {
-    List<Outcomes> outcomes = new ArrayList<>(taken.size());
+    List<Outcomes> outcomes;
     List<SignedRecord> committed;
     disk.writing();
     writes.setDiskLow(health.isDiskLow());
     try {
-      for (Message<Submission> message : taken) {
-        outcomes.add(apply(message.body()));
-      }
+      outcomes = apply(taken.stream().map(Message::body).toList());
       committed = writes.write();
       reply(taken, outcomes, false);
       announce(committed);
@@ -214,21 +214,40 @@ public final class WriterVerticle extends VerticleBase {
     }
   }
 
-  private Outcomes apply(Submission submission) throws RocksDBException {
+  private List<Outcomes> apply(List<Submission> submissions) throws RocksDBException {
+    List<Outcome> all =
+        isolation.together(
+            (runner, outcomes) -> {
+              for (Submission submission : submissions) {
+                apply(submission, runner, outcomes);
+              }
+            });
+    List<Outcomes> bySubmission = new ArrayList<>(submissions.size());
+    int end = 0;
+    for (Submission submission : submissions) {
+      int start = end;
+      end += submission.records().size();
+      bySubmission.add(new Outcomes(all.subList(start, end)));
+    }
+    return bySubmission;
+  }
+
+  private void apply(Submission submission, FaultIsolation.Runner runner, List<Outcome> outcomes)
+      throws RocksDBException {
     if (submission.source().isClient()) {
       submission.records().forEach(record -> stamped.add(record.key()));
     }
     if (submission.source() == Submission.Source.DEVICE) {
-      return new Outcomes(writes.reupload(submission.caller(), submission.records(), this::fits));
+      outcomes.addAll(
+          writes.reupload(submission.caller(), submission.records(), this::fits, isolation));
+      return;
     }
-    List<Outcome> outcomes = new ArrayList<>(submission.records().size());
     for (SignedRecord record : submission.records()) {
       outcomes.add(
           fits(record)
-              ? writes.apply(record, submission.source())
+              ? runner.run(record, () -> writes.apply(record, submission.source()))
               : Outcome.refused(record.key(), Refusal.DISK_FULL));
     }
-    return new Outcomes(outcomes);
   }
 
   private boolean fits(SignedRecord record) {

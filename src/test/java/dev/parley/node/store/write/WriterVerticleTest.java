@@ -14,18 +14,28 @@ import dev.parley.node.bus.Outcomes;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.StoreStats;
+import dev.parley.node.bus.Submission;
 import dev.parley.node.bus.Submission.Source;
+import dev.parley.node.store.DamagedFiles;
 import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.RunningStore;
 import dev.parley.node.store.TestStore;
 import dev.parley.node.store.db.Durability;
 import dev.parley.node.store.db.StoreOptions;
+import dev.parley.node.store.rows.ArrivalLog;
 import dev.parley.node.store.rows.Column;
+import dev.parley.node.store.rows.GroupRows;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Limits;
+import dev.parley.protocol.Role;
 import dev.parley.protocol.clock.Hlc;
 import dev.parley.protocol.records.Domain;
+import dev.parley.protocol.records.Identity;
+import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.Message;
+import dev.parley.protocol.records.OpType;
 import dev.parley.protocol.records.SignedRecord;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -47,7 +57,12 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.TransactionLogIterator;
 
 @ExtendWith(VertxExtension.class)
-@ExpectedErrors({"the disk is nearly full", "cannot write: seen must be"})
+@ExpectedErrors({
+  "the disk is nearly full",
+  "cannot write: cannot read",
+  "of seen_msg is damaged",
+  "seen must be"
+})
 class WriterVerticleTest {
 
   private static final int MANY = 200;
@@ -144,12 +159,12 @@ class WriterVerticleTest {
   }
 
   @Test
-  void what_a_failed_batch_had_written_already_is_announced() {
+  void what_a_failed_batch_had_written_already_is_announced() throws Exception {
     RunningStore running = run(store.options);
     SignedRecord create = RecordFactory.create(alice, 1, ChatKind.GROUP, "title", NOW);
     Message needsTheGroup =
         RecordFactory.toGroup(alice, RecordFactory.group(alice, 1), ChatKind.GROUP, "hi", NOW);
-    store.damage(Column.SEEN_MSG, message(1).key().view(), new byte[] {1});
+    corruptTableOf(message(1));
     assertThat(Refusal.of(failure(running.local(create, needsTheGroup, message(1)))))
         .isEqualTo(Refusal.UNAVAILABLE);
     assertThat(announced(running, create)).hasSize(1);
@@ -158,15 +173,90 @@ class WriterVerticleTest {
   }
 
   @Test
-  void a_failed_write_makes_the_store_unwritable_and_reads_continue() {
+  void a_failed_write_makes_the_store_unwritable_and_reads_continue() throws Exception {
     RunningStore running = run(store.options);
-    store.damage(Column.SEEN_MSG, message(1).key().view(), new byte[] {1});
+    corruptTableOf(message(1));
     failure(running.local(message(1)));
     StoreStats stats = await(running.ask(new Query.Stats()));
     assertThat(stats.writable()).isFalse();
     Throwable refused = failure(running.local(message(2)));
     assertThat(Refusal.of(refused)).isEqualTo(Refusal.UNAVAILABLE);
     assertThat(refused).hasMessageContaining("the store cannot write");
+  }
+
+  @Test
+  void a_record_whose_rules_throw_fails_alone() throws Exception {
+    RunningStore running = run(store.options);
+    SignedRecord create = RecordFactory.create(alice, 1, ChatKind.GROUP, "title", NOW);
+    Message flushesTheCreate =
+        RecordFactory.toGroup(alice, RecordFactory.group(alice, 1), ChatKind.GROUP, "hi", NOW);
+    Message bad = breakRulesFor(stamped(0));
+    CountDownLatch release = running.holdWriter();
+    Future<Outcomes> client = running.local(create, flushesTheCreate, message(1));
+    Future<Outcomes> sync = running.submit(Source.REPLICA, false, stamped(2), bad, stamped(3));
+    release.countDown();
+
+    assertThat(await(client).outcomes()).extracting(Outcome::status).containsOnly(Status.STORED);
+    assertThat(await(sync).outcomes())
+        .extracting(Outcome::refusal)
+        .containsExactly(null, Refusal.INTERNAL, null);
+    assertThat(announced(running, message(3))).hasSize(5);
+    assertThat(await(running.ask(new Query.Stats())).writable()).isTrue();
+    // The arrival log has no gap.
+    assertThat(ArrivalLog.after(store.database, 0, MANY, arrival -> {}))
+        .isEqualTo(ArrivalLog.last(store.database).number());
+    store.damage(Column.SEEN_MSG, bad.key().view(), null);
+    assertThat(store.verify()).isEmpty();
+  }
+
+  @Test
+  void a_reuploaded_record_whose_rules_throw_fails_alone() {
+    RunningStore running = run(store.options);
+    List<SignedRecord> records = List.of(stamped(1), breakRulesFor(stamped(2)), stamped(3));
+    Submission reupload = new Submission(records, Source.DEVICE, false, alice);
+
+    Outcomes outcomes =
+        await(vertx.eventBus().<Outcomes>request(running.addresses.writer(), reupload)).body();
+
+    assertThat(outcomes.outcomes())
+        .extracting(Outcome::status)
+        .containsExactly(Status.STORED, Status.REFUSED, Status.STORED);
+    assertThat(store.dialog(alice, bob)).hasSize(2);
+  }
+
+  @Test
+  void a_record_that_is_applied_again_after_an_exception_is_charged_once() {
+    MemberOp roster = RecordFactory.create(alice, 1, ChatKind.NETWORK, "Club", NOW);
+    store.close();
+    store =
+        new TestStore(StoreOptions.at(directory.resolve("club")).withNetwork(roster.chat()), NOW);
+    RunningStore running = run(store.options);
+    Message bad = breakRulesFor(message(0));
+    Bytes blob = Bytes.of(new byte[Limits.BLOB_BYTES]);
+
+    // The daily allowance covers these identities once, but not twice.
+    for (int i = 0; i < 40; i++) {
+      Identity identity = Identity.of(blob, RecordFactory.signed(alice, NOW + i));
+      assertThat(await(running.local(identity, bad)).outcomes())
+          .extracting(Outcome::refusal)
+          .containsExactly(null, Refusal.INTERNAL);
+    }
+  }
+
+  @Test
+  void a_group_whose_rows_were_half_written_before_an_exception_is_replayed() {
+    MemberOp create = RecordFactory.create(alice, 1, ChatKind.GROUP, "title", NOW);
+    MemberOp add =
+        RecordFactory.op(
+            alice, create.chat(), OpType.ADD, bob, Role.MEMBER, ChatKind.GROUP, NOW, create.key());
+    store.replica(add.withHlc(Hlc.of(NOW, 1)));
+    RunningStore running = run(store.options);
+
+    await(
+        running.submit(
+            Source.REPLICA, false, create.withHlc(Hlc.of(NOW, 0)), breakRulesFor(stamped(0))));
+
+    await().until(() -> new GroupRows(store.database).role(create.chat(), bob) == Role.MEMBER);
   }
 
   @Test
@@ -237,6 +327,31 @@ class WriterVerticleTest {
     await(Future.all(answers));
     assertThat(store.trees.of(Domain.MESSAGES).count()).isEqualTo(MANY + 1);
     assertThat(store.verify()).isEmpty();
+  }
+
+  /** Makes the rules throw for a message, by an index row that they cannot parse. */
+  private Message breakRulesFor(Message message) {
+    store.damage(Column.SEEN_MSG, message.key().view(), new byte[] {1});
+    return message;
+  }
+
+  /** Makes the storage fail when it looks a message up. */
+  private void corruptTableOf(Message message) throws RocksDBException {
+    breakRulesFor(message);
+    store.database.flush();
+    store
+        .database
+        .tables()
+        .forEach(
+            (file, column) -> {
+              if (column.equals(Column.SEEN_MSG.columnName())) {
+                DamagedFiles.alter(store.database.directory().resolve(file), 10);
+              }
+            });
+  }
+
+  private Message stamped(int number) {
+    return message(number).withHlc(Hlc.of(NOW, number));
   }
 
   private RunningStore run(StoreOptions options) {
