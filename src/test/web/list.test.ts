@@ -200,7 +200,7 @@ describe('the list of conversations', () => {
       ),
     );
     await device.engine().openChat.open(id);
-    assert.ok(device.engine().openChat.view.value!.isTooLarge);
+    assert.deepEqual(device.engine().openChat.view.value!.problems, [{ code: 'group_too_large' }]);
     await assert.rejects(device.engine().groups.current(id), { problem: { code: 'group_too_large' } });
     await new GroupWriter(device.engine().session, device.engine().groups).leave(id);
     await until(() => eve.opened.value!.members.value.length === 1, 'that the user has left');

@@ -724,7 +724,14 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       return () => outdatedListeners.delete(listener);
     },
     idle: async () => undefined,
-    diagnostics: () => ({ phase: 'ready', state: 'live', catchingUp: false, origin: 'this_machine', problems: [] }),
+    diagnostics: () => ({
+      phase: 'ready',
+      state: 'live',
+      catchingUp: false,
+      origin: 'this_machine',
+      problems: [],
+      unprocessed: [],
+    }),
     describe: change,
     arrive: (author, id, words, more) => {
       const next = message(author, Date.now(), words, more);

@@ -18,8 +18,12 @@ import { networkParts } from './network-parts';
 import { PendingLink } from './features/network/pending-link';
 import { MAX_FILE_BYTES } from './protocol/files/item';
 import { CONNECTING } from './store/status';
+import { unprocessedIn } from './sync/unprocessed';
 
 export { OutdatedClient, OutdatedDatabase } from './base/errors';
+
+/** How many ids of unprocessed records the diagnostics list. */
+const MAX_DIAGNOSED = 20;
 
 /**
  * Opens the engine with the data in this browser.
@@ -47,7 +51,7 @@ export async function openParley(
     ...(user()?.room.isFull.value ? [{ code: 'storage_full' } as const] : []),
     ...(user()?.stores.value === false || db.state.value === 'deleted' ? [{ code: 'storage_failed' } as const] : []),
     ...(db.state.value === 'lost' ? [{ code: 'storage_lost' } as const] : []),
-    ...(user()?.openChat.view.value?.isTooLarge ? [{ code: 'group_too_large' } as const] : []),
+    ...(user()?.openChat.view.value?.problems ?? []),
   ]);
 
   return {
@@ -159,7 +163,18 @@ export async function openParley(
     diagnostics() {
       const { version, state, catchingUp } = status.peek();
       const codes = problems.peek().map(({ code }) => code);
-      return { version, phase: device.phase.peek(), state, catchingUp, origin: originOf(base), problems: codes };
+      const session = device.user.peek()?.session;
+      const unprocessed = session ? tables.chat.peekAll().flatMap(chat => unprocessedIn(session, chat)) : [];
+      const phase = device.phase.peek();
+      return {
+        version,
+        phase,
+        state,
+        catchingUp,
+        origin: originOf(base),
+        problems: codes,
+        unprocessed: unprocessed.slice(0, MAX_DIAGNOSED),
+      };
     },
   };
 }

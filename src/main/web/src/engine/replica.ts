@@ -110,7 +110,7 @@ export abstract class Replica {
     this.contacts = new Contacts(session, people);
     this.files = new Files(session, this.status, end);
     const reupload = new Reupload(session, board, groups, this.files.uploadAgain, end);
-    this.outbox = new Outbox(session, board, this.sealer, chats, messages, ingest, this.history, {
+    this.outbox = new Outbox(session, board, this.sealer, groups, chats, messages, ingest, this.history, {
       sent: outgoing => reupload.wrote(outgoing),
       unreachable: () => this.sync.renew(),
     });

@@ -2,7 +2,7 @@
 import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import type { Arrival, ChatId, Conversation, Me, Unsent, UserFeatures } from '../model';
 import { BACKGROUND_JOBS, userFeatures } from '../registry/engine';
-import { isAbort, isStorageFull, reportIfUnexpected } from './base/errors';
+import { isAbort, isBrowserFailure, isStorageFull, reportIfUnexpected } from './base/errors';
 import { Deletions } from './features/deletions';
 import type { Shared } from './features/devices';
 import type { DeviceList } from './features/devices/device-list';
@@ -37,14 +37,14 @@ import type { Siblings } from './sync/node/siblings';
 import { followNode, watchAwaitedKeys, watchGroups, watchPeople, watchReadPositions } from './sync/watchers';
 import { Arrivals } from './views/arrivals';
 import { Clock } from './views/clock';
+import { retryUnprocessed } from './sync/unprocessed';
 import { Contents } from './views/contents';
 import { Conversations } from './views/conversations';
 import { meOf } from './views/me';
 import { OpenChat } from './views/open-chat';
 import { Progress } from './views/progress';
 
-const isStorageFailure = (e: unknown): boolean =>
-  e instanceof KeysUnreadable || (e instanceof DOMException && !isAbort(e));
+const isStorageFailure = (e: unknown): boolean => e instanceof KeysUnreadable || (isBrowserFailure(e) && !isAbort(e));
 
 export class User extends Replica {
   readonly typing: Typing;
@@ -244,6 +244,7 @@ export class User extends Replica {
     ];
     end.addEventListener('abort', () => stops.forEach(stop => stop()));
     session.background(this.reprocessAfterUpgrade(end));
+    session.background(retryUnprocessed(session));
     await this.replicate(end);
   }
 

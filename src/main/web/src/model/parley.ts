@@ -110,12 +110,14 @@ export interface Parley {
   diagnostics(): Diagnostics;
 }
 
-/** The engine's state for a bug report. It has only codes and numbers: no texts, names, keys or addresses. */
+/** The engine's state for a bug report. It has only codes, numbers and ids of records: no texts, names, keys or addresses. */
 export interface Diagnostics extends Pick<Connection, 'state' | 'catchingUp' | 'origin'> {
   /** The node's version, once it has answered. */
   readonly version?: string;
   readonly phase: Parley['phase']['value'];
   readonly problems: readonly Problem['code'][];
+  /** The ids of some of the records that this device has failed to process, and will try again. */
+  readonly unprocessed: readonly string[];
 }
 
 export interface Unsent {

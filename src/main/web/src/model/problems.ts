@@ -53,6 +53,8 @@ export type Problem =
   | { readonly code: 'keys_unknown' }
   /** This group has more ops than the web client can resolve, or they are too complex. */
   | { readonly code: 'group_too_large' }
+  /** A defect keeps this device from applying an op of the group or of the roster, so it sends nothing there. */
+  | { readonly code: 'op_failed' }
   /** The node withholds some ops of this group. */
   | { readonly code: 'node_withholds'; readonly chat: ChatId }
   /** Secrets can be entered only over HTTPS or on this machine. */

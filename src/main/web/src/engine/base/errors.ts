@@ -48,9 +48,15 @@ export function reportIfUnexpected(env: Environment, e: unknown): undefined {
   if (!isExpected(e)) env.report(e);
 }
 
+/** The errors by which a browser rejects the data of an operation, such as a row with a duplicate key. */
+const DATA_ERRORS = ['ConstraintError', 'DataError', 'DataCloneError', 'InvalidCharacterError', 'OperationError'];
+
+/** Whether the browser has failed or cancelled an operation whatever its data, as for a full disk or a closed database. */
+export const isBrowserFailure = (e: unknown): boolean => e instanceof DOMException && !DATA_ERRORS.includes(e.name);
+
 /** Isolates a failure in one chat from the others. Storage errors affect all chats, so they are rethrown. */
 export function reportOrRethrow(env: Environment, e: unknown): void {
-  if (e instanceof DOMException) throw e;
+  if (isBrowserFailure(e)) throw e;
   reportIfUnexpected(env, e);
 }
 

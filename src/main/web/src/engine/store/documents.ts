@@ -443,6 +443,8 @@ export interface Group {
   readonly isCursorOld?: true | undefined;
   /** Whether the node reports heads that don't follow from the ops that it delivered. */
   readonly withheld: boolean;
+  /** Whether this device has failed to apply an op. It sends nothing in the group until it has applied them all. */
+  readonly hasFailedOp?: true | undefined;
   /** The heads that the node reported last, as one text. */
   readonly heads?: string | undefined;
   /** The local log of membership changes; absent until the ops can be resolved. */

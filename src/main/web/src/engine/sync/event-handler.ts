@@ -59,23 +59,25 @@ export class EventHandler {
     return this.session.store.tables;
   }
 
-  /** Handles a batch of events. If a follow-up request fails, they are not replayed: a resync fetches the same data. */
+  /** Handles a batch of events. A failure in one kind of record does not keep the others from being stored. */
   readonly take: HandleEvents = async (queue, events, cursor) => {
-    try {
-      if (queue === PEOPLE) return await this.handleIdentities(recordsOf(events, 'identity'));
-      const ops = recordsOf<WireMember>(events, 'member');
-      if (ops.length > 0) await this.handleOps(queue, ops);
-      for (const read of recordsOf<WireRead>(events, 'read')) await this.chats.read(read);
-      const wires = recordsOf<WireMessage>(events, 'message');
-      if (wires.length > 0) await this.handleMessages(queue, wires, cursor);
-    } catch (e) {
-      reportOrRethrow(this.session.env, e);
-      // Invalid events of a hostile node are dropped.
-      if (!isTemporary(e)) return;
-      await this.tables.chat.change(queue, old => old && withRecheck(old));
-      await this.tables.node.change('current', old => old && { ...old, listed: false });
-    }
+    const failed = (e: unknown): Promise<void> => this.failed(queue, e);
+    if (queue === PEOPLE) return this.handleIdentities(recordsOf(events, 'identity')).catch(failed);
+    const ops = recordsOf<WireMember>(events, 'member');
+    if (ops.length > 0) await this.handleOps(queue, ops).catch(failed);
+    for (const read of recordsOf<WireRead>(events, 'read')) await this.chats.read(read).catch(failed);
+    const wires = recordsOf<WireMessage>(events, 'message');
+    if (wires.length > 0) await this.handleMessages(queue, wires, cursor).catch(failed);
   };
+
+  /** If a follow-up request fails, the events are not replayed: a resync fetches the same data. */
+  private async failed(queue: string, e: unknown): Promise<void> {
+    reportOrRethrow(this.session.env, e);
+    // Invalid events of a hostile node are dropped.
+    if (!isTemporary(e)) return;
+    await this.tables.chat.change(queue, old => old && withRecheck(old));
+    await this.tables.node.change('current', old => old && { ...old, listed: false });
+  }
 
   private async handleIdentities(identities: readonly WireIdentity[]): Promise<void> {
     await this.people.learnAll(identities, true);

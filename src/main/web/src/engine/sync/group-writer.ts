@@ -118,7 +118,7 @@ export class GroupWriter {
         },
       );
     } catch (e) {
-      if (!(e instanceof Refusal && e.problem.code === 'group_too_large')) throw e;
+      if (!(e instanceof Refusal && ['group_too_large', 'op_failed'].includes(e.problem.code))) throw e;
       const page = await api.get<{ heads: string[]; own_adds: string[] }>(`/groups/${chat}/invitations?limit=1`);
       const create = (await store.tables.group.read(chat))?.ops.find(({ op }) => op === 'create');
       const { kind } = required(create, 'op');

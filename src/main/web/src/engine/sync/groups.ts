@@ -1,6 +1,7 @@
 /** The state of groups, computed from their signed ops. The node's member lists are not trusted. */
 import { type ChatId, Refusal } from '../../model';
 import { required } from '../base/errors';
+import { isRecordFailure } from '../base/isolation';
 import { keepValid } from '../base/pace';
 import { type GroupState, MAX_HEADS, membershipsOf, type Op } from '../protocol/group';
 import { isSigned } from '../protocol/rules/reupload';
@@ -11,6 +12,7 @@ import { readUntil, withLoggedOps } from '../store/group-log';
 import { hasCode } from './node/api';
 import { isRemoval } from './node/problems';
 import type { Session } from './session';
+import { noteUnprocessed } from './unprocessed';
 
 interface OpsPage {
   readonly heads: readonly string[];
@@ -25,7 +27,7 @@ const MAX_PAGES = 50;
 const MAX_LISTING_NODES = 15;
 
 const hasSameListing = (one: Group, other: Group): boolean =>
-  (['cursor', 'isCursorOld', 'withheld', 'heads'] as const).every(field => one[field] === other[field]);
+  (['cursor', 'isCursorOld', 'withheld', 'heads', 'hasFailedOp'] as const).every(field => one[field] === other[field]);
 
 const hasSameOps = (ops: readonly Op[], others: readonly Op[]): boolean =>
   ops.length === others.length &&
@@ -57,6 +59,11 @@ export class Groups {
     const state = this.require(chat, ops);
     if (withheld) throw new Refusal({ code: 'node_withholds', chat });
     return state;
+  }
+
+  /** Fails while this device cannot apply one of a group's ops. */
+  async requireApplied(chat: ChatId): Promise<void> {
+    if ((await this.session.store.tables.group.read(chat))?.hasFailedOp) await this.refresh(chat);
   }
 
   /** Like `resolved`, but fails with the reason if there is no state. */
@@ -145,7 +152,7 @@ export class Groups {
       const withheld = state !== undefined && !heads.every(head => state.complete.has(head));
       // Reset the cursor if ops were withheld, or it would skip them forever.
       const listing = { cursor: withheld ? '' : cursor, withheld, heads: heads.slice(0, MAX_HEADS).join() };
-      return { ...old, ...listing, isCursorOld: undefined };
+      return { ...old, ...listing, isCursorOld: undefined, hasFailedOp: undefined };
     });
   }
 
@@ -159,8 +166,7 @@ export class Groups {
 
   /** Stores the ops with valid signatures, and drops the others. A known op adopts the node's HLC timestamp. */
   async add(chat: ChatId, ops: readonly WireOp[], edit: (group: Group) => Group = group => group): Promise<Group> {
-    const { group: table, chat: chats } = this.session.store.tables;
-    let group = await table.read(chat);
+    const group = await this.session.store.tables.group.read(chat);
     const known = new Map(group?.ops.map(op => [op.op_id, op]));
     const isNew = ({ op_id: id, hlc }: WireOp): boolean => {
       const old = known.get(id);
@@ -168,6 +174,29 @@ export class Groups {
       return old ? !isSigned(old) || old.hlc !== hlc : known.size <= MAX_OPS;
     };
     const proven = (await keepValid(this.session.env, ops.filter(isNew), op => checkOp(op, chat))).map(signedOpOf);
+    try {
+      return await this.apply(chat, group, proven, edit);
+    } catch (e) {
+      if (!isRecordFailure(e)) throw e;
+      this.session.env.report(e);
+      // Skipping an op could give keys to somebody whom it removes. Without a cursor, each sender fetches all ops first.
+      await this.session.store.tables.group.change(chat, old => old && { ...old, cursor: '', hasFailedOp: true });
+      await noteUnprocessed(
+        this.session,
+        chat,
+        proven.map(({ op_id }) => op_id),
+      );
+      throw new Refusal({ code: 'op_failed' });
+    }
+  }
+
+  private async apply(
+    chat: ChatId,
+    group: Group | undefined,
+    proven: readonly WireOp[],
+    edit: (group: Group) => Group,
+  ): Promise<Group> {
+    const { group: table, chat: chats } = this.session.store.tables;
     if (!group || proven.length > 0 || !hasSameListing(edit(group), group))
       group = await table.change(chat, (old = NOTHING) => {
         // Reuse the list in memory if it is unchanged, since its resolved state is memoized.

@@ -18,7 +18,7 @@ import type { Groups } from './groups';
 import { floorOf, isComplete, roundOf, syncedFrom } from './history-state';
 import type { Ingest } from './ingest';
 import { ApiError, type ErrorCode, hasCode } from './node/api';
-import { isRemoval } from './node/problems';
+import { isOpFailure, isRemoval } from './node/problems';
 import type { Session } from './session';
 
 const PAGE = 50;
@@ -150,7 +150,8 @@ export class History {
     const comparison = this.comparisons.get(wanted.id);
     let page: MessagesPage | undefined;
     if (comparison?.hasNewOps) {
-      await this.groups.refresh(wanted.id);
+      // An op that fails stops the sending, but the messages are still fetched.
+      await this.groups.refresh(wanted.id).catch(e => (isOpFailure(e) ? undefined : Promise.reject(e)));
       comparison.hasNewOps = false;
     } else page = await this.fetchPage(wanted, limit, pause);
     await this.skipEqualParts([wanted.id]);

@@ -5,6 +5,7 @@
  */
 import type { ChatId, MessageId } from '../../model';
 import { tolerate } from '../base/errors';
+import { processIsolated } from '../base/isolation';
 import { chunks } from '../base/lists';
 import { pacer } from '../base/pace';
 import { contentIn, EDIT, KEY_REQUEST, NOT_FOR_READING, SHARED, TEXT } from '../protocol/content';
@@ -26,6 +27,7 @@ import { Undecrypted, type Waiting } from './e2ee/undecrypted';
 import type { Groups } from './groups';
 import type { Reader } from './reader';
 import type { Session } from './session';
+import { noteUnprocessed } from './unprocessed';
 
 /** How many stored messages are decrypted in one transaction. */
 const OPENED_AT_ONCE = 500;
@@ -78,7 +80,7 @@ export class Ingest {
     return this.session.store.tables;
   }
 
-  /** Ingests records of a stored chat. Returns the new messages that have their own row. */
+  /** Ingests records of a stored chat, and skips those that fail. Returns the new messages that have their own row. */
   async take(
     id: ChatId,
     wires: readonly WireMessage[],
@@ -97,42 +99,48 @@ export class Ingest {
     const incoming = listed.filter(wire => !known.has(positionOf(wire)));
     const genuine = await this.reader.verify(chat, incoming, pause);
     if (!chat.peer && genuine.length > 0) await this.requireOps(id, genuine);
-    const opened = await this.reader.open(chat, genuine, pause);
-    const valid = renewedPins ? opened.map(message => restrictRenewed({ ...message, renewedPins })) : opened;
     const invalid = range ? incoming.filter(wire => !genuine.includes(wire)).map(positionOf) : [];
-    // Any member can become an admin, who re-uploads the deletes of those who have left.
-    const signed = genuine
-      .filter(({ author, erases }) => author === this.session.self || (erases && !chat.peer))
-      .filter(({ ts }) => ts > this.session.env.now() - REUPLOAD_MS)
-      .map(wire => this.signedCopyOf(wire));
-    const added = await this.store(chat, valid, { ...along, listing: { valid, invalid, known, range }, signed });
-    if (grants.length > 0 || valid.some(({ encrypted }) => encrypted)) added.push(...(await this.openWaiting(id)));
+    const added: Message[] = [];
+    const commit = async (some: readonly WireMessage[], listing: Omit<Listing, 'valid'>, extra?: typeof along) => {
+      const opened = await this.reader.open(chat, some, pause);
+      const valid = renewedPins ? opened.map(message => restrictRenewed({ ...message, renewedPins })) : opened;
+      const signed = this.signedCopiesOf(chat, some);
+      added.push(...(await this.store(chat, valid, { ...extra, listing: { ...listing, valid }, signed })));
+    };
+
+    // Usually one transaction stores the messages together with the progress of the sync.
+    let isComplete = false;
+    const failed = await processIsolated(this.session.env, genuine, async some => {
+      if (some !== genuine) return commit(some, { invalid: [], known });
+      await commit(some, { invalid, known, range }, along);
+      isComplete = true;
+    });
+    if (!isComplete) {
+      await noteUnprocessed(
+        this.session,
+        id,
+        failed.map(({ msg_id }) => msg_id),
+      );
+      const stored = genuine.filter(wire => !failed.includes(wire)).map(positionOf);
+      await commit([], { invalid, known: new Set([...known, ...stored]), range }, along);
+    }
+    if (grants.length > 0 || genuine.length > 0) added.push(...(await this.openWaiting(id)));
     return added;
   }
 
   /** Decrypts the stored messages whose keys have come. */
   async openWaiting(id: ChatId): Promise<Message[]> {
-    const { db } = this.session.store;
     const [waiting, keys] = [await this.undecrypted.of(id), await this.keys.of(id)];
     const added: Message[] = [];
-    for (const some of chunks(
-      waiting.filter(({ keyId }) => keys.has(keyId)),
-      OPENED_AT_ONCE,
-    )) {
-      const chat = this.tables.chat.peekRequired(id);
-      const stored = await Promise.all(some.map(one => db.message(this.tables.chat.requiredNumber(id), one.id)));
-      const opened = await this.opener.open(
-        chat,
-        stored.flatMap(message => (message?.closed ? message : [])),
-      );
-      const closed = new Set(opened.filter(({ closed }) => closed === 'waiting').map(message => message.id));
-      const decrypted = opened.filter(message => !closed.has(message.id)).map(restrictRenewed);
-      // Texts from before the join are never counted as unread, so the chat gets the mark instead.
-      const along = (await this.hasRequestedHistory(chat, some, decrypted)) ? { edit: markUnread } : undefined;
-      added.push(...(await this.store(chat, decrypted, along)));
-      this.undecrypted.remove(
+    const openable = waiting.filter(({ keyId }) => keys.has(keyId));
+    for (const chunk of chunks(openable, OPENED_AT_ONCE)) {
+      const failed = await processIsolated(this.session.env, chunk, async some => {
+        added.push(...(await this.openStored(id, some)));
+      });
+      await noteUnprocessed(
+        this.session,
         id,
-        some.filter(one => !closed.has(one.id)),
+        failed.map(one => one.id),
       );
     }
     const late = new Set(
@@ -143,6 +151,25 @@ export class Ingest {
     );
     const unread = added.filter(one => late.has(one.id));
     if (unread.length > 0) this.becameUnread(id, unread);
+    return added;
+  }
+
+  private async openStored(id: ChatId, waiting: readonly Waiting[]): Promise<Message[]> {
+    const [chat, number] = [this.tables.chat.peekRequired(id), this.tables.chat.requiredNumber(id)];
+    const stored = await Promise.all(waiting.map(one => this.session.store.db.message(number, one.id)));
+    const opened = await this.opener.open(
+      chat,
+      stored.flatMap(message => (message?.closed ? message : [])),
+    );
+    const closed = new Set(opened.filter(({ closed }) => closed === 'waiting').map(message => message.id));
+    const decrypted = opened.filter(message => !closed.has(message.id)).map(restrictRenewed);
+    // Texts from before the join are never counted as unread, so the chat gets the mark instead.
+    const along = (await this.hasRequestedHistory(chat, waiting, decrypted)) ? { edit: markUnread } : undefined;
+    const added = await this.store(chat, decrypted, along);
+    this.undecrypted.remove(
+      id,
+      waiting.filter(one => !closed.has(one.id)),
+    );
     return added;
   }
 
@@ -203,8 +230,14 @@ export class Ingest {
       : message;
   }
 
-  private signedCopyOf(wire: WireMessage): SignedCopy {
-    const withdraws = wire.erases && this.outgoingOf(wire.msg_id)?.withdraws;
-    return { wire: signedMessageOf(wire), ...(withdraws && { withdraws }) };
+  /** Any member can become an admin, who re-uploads the deletes of those who have left. */
+  private signedCopiesOf({ peer }: Chat, wires: readonly WireMessage[]): SignedCopy[] {
+    return wires
+      .filter(({ author, erases }) => author === this.session.self || (erases && !peer))
+      .filter(({ ts }) => ts > this.session.env.now() - REUPLOAD_MS)
+      .map(wire => {
+        const withdraws = wire.erases && this.outgoingOf(wire.msg_id)?.withdraws;
+        return { wire: signedMessageOf(wire), ...(withdraws && { withdraws }) };
+      });
   }
 }

@@ -55,6 +55,7 @@ import type { Chats } from './chats';
 import { isPreconditionFailure, MAX_REFUSALS, type Snapshot } from './e2ee/audiences';
 import { announcedSecret } from './e2ee/own-key';
 import type { Sealer, Sharing } from './e2ee/sealer';
+import type { Groups } from './groups';
 import type { History } from './history';
 import type { Ingest } from './ingest';
 import { queueMentionHints, watchMentionHints } from './mention-hints';
@@ -92,6 +93,7 @@ export class Outbox {
     private readonly session: Session,
     private readonly board: StatusBoard,
     private readonly sealer: Sealer,
+    private readonly groups: Groups,
     private readonly chats: Chats,
     private readonly messages: Messages,
     private readonly ingest: Ingest,
@@ -244,6 +246,7 @@ export class Outbox {
   private async sendOne(outgoing: Outgoing): Promise<void> {
     const chat = this.session.store.tables.chat.at(outgoing.chat).peek();
     if (!chat) throw new Refusal({ code: 'not_member' });
+    if (!chat.peer) await this.groups.requireApplied(chat.id);
     // A change's target precedes it in the outbox, so a target that is still there has failed.
     const [target] = changedBy(outgoing);
     const unsent = target ? this.table.at(target).peek() : undefined;

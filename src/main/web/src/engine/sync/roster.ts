@@ -16,6 +16,7 @@ import { receivedAt } from '../store/group-log';
 import type { Chats } from './chats';
 import type { Groups } from './groups';
 import { listedPeople } from './network';
+import { isOpFailure } from './node/problems';
 import type { People } from './people';
 import type { Session } from './session';
 
@@ -61,7 +62,8 @@ export class Roster {
 
   /** Like `verify`, but falls back to the node's member list if the roster cannot be resolved. */
   async refresh(): Promise<void> {
-    if (this.id) await this.verify().catch(e => (e instanceof Refusal ? undefined : Promise.reject(e)));
+    if (this.id)
+      await this.verify().catch(e => (e instanceof Refusal && !isOpFailure(e) ? undefined : Promise.reject(e)));
   }
 
   /** Applies roster ops from the event stream. */

@@ -1,6 +1,6 @@
 /** Members and events of the open group. */
 import { computed, type ReadonlySignal } from '@preact/signals';
-import type { Address, Chat, ChatId, Content, Member, Message, Person, Replacement, Time } from '../../model';
+import type { Address, Chat, ChatId, Content, Member, Message, Person, Problem, Replacement, Time } from '../../model';
 import { required } from '../base/errors';
 import { hasLeftForSuccessor, lastLeave, vacanciesIn } from '../features/succession/groups';
 import type { Successors } from '../features/succession/successors';
@@ -58,7 +58,12 @@ export class GroupView {
       .sort((a, b) => compareHlc(a.hlc, b.hlc)),
   );
 
-  readonly isTooLarge = computed(() => this.groups.isTooLarge(this.ops.value));
+  private readonly isTooLarge = computed(() => this.groups.isTooLarge(this.ops.value));
+  private readonly hasFailedOp = computed(() => this.stored.value?.hasFailedOp ?? this.roster.value?.hasFailedOp);
+
+  readonly problems = computed((): Problem[] =>
+    this.isTooLarge.value ? [{ code: 'group_too_large' }] : this.hasFailedOp.value ? [{ code: 'op_failed' }] : [],
+  );
 
   readonly description = computed(() =>
     this.session.store.purges.value.ofChat(this.chat).length > 0 ? '' : (this.state.value?.description ?? ''),

@@ -105,6 +105,6 @@ function OfflineStrip(): JSX.Element | null {
   const parley = useParley();
   if (isNodeRemoved(parley)) return <Strip urgent>{t('problem.node_removed')}</Strip>;
   const isOffline = trouble === 'offline';
-  const clock = isOffline && parley.problems.value.find(({ code }) => code === 'clock');
-  return clock ? <Strip urgent>{describeProblem(clock)}</Strip> : <SendingStrip isOffline={isOffline} />;
+  const problem = parley.problems.value.find(({ code }) => code === 'op_failed' || (isOffline && code === 'clock'));
+  return problem ? <Strip urgent>{describeProblem(problem)}</Strip> : <SendingStrip isOffline={isOffline} />;
 }

@@ -1,5 +1,6 @@
 /** The rows of the message log that are not message bubbles. */
 import type { ComponentChildren, JSX, TargetedMouseEvent } from 'preact';
+import { useErrorBoundary } from 'preact/hooks';
 import type { Chat, Message, Period } from '../../model';
 import { UI_FEATURES } from '../../registry/ui';
 import { Button } from '../components/button';
@@ -8,6 +9,7 @@ import { present } from '../components/modal';
 import { Sheet } from '../components/sheet';
 import { useParley } from '../shared/context';
 import { event, someNames } from '../shared/descriptions';
+import { pageEnvironment } from '../shared/errors';
 import { lazy } from '../shared/lazy';
 import { nameOf } from '../shared/person';
 import { go } from '../shared/route';
@@ -89,6 +91,17 @@ export function EventLine({ context, message }: { context: MessageContext; messa
         </Button>
       )}
       {delivery?.state === 'failed' && <SendFailure chat={chat} message={message} problem={delivery.problem} />}
+    </li>
+  );
+}
+
+/** The error boundary of one row, so that a message that cannot be rendered leaves the others on the screen. */
+export function RowBoundary({ id, children }: { id: string; children: ComponentChildren }): JSX.Element {
+  const [error] = useErrorBoundary(thrown => pageEnvironment.report(thrown));
+  if (!error) return <>{children}</>;
+  return (
+    <li id={id} class="event-line">
+      <p>{t('stretch.damaged', { count: 1, number: 1 })}</p>
     </li>
   );
 }

@@ -23,6 +23,7 @@ import {
   ExpiredLine,
   FeatureLine,
   isFeatureLine,
+  RowBoundary,
   MissingLine,
   ShowMore,
   StretchLine,
@@ -100,7 +101,6 @@ export function Log({ chat, scroller, isCovered }: Props): JSX.Element {
       case 'bubble':
         return (
           <MessageRow
-            key={key}
             context={context}
             message={message}
             startsRun={entry.startsRun}
@@ -110,28 +110,24 @@ export function Log({ chat, scroller, isCovered }: Props): JSX.Element {
           />
         );
       case 'event':
-        if (message.content.type === 'missing') return <MissingLine key={key} message={message} />;
-        if (message.content.type === 'expired') return <ExpiredLine key={key} id={key} period={message.content} />;
-        return <EventLine key={key} context={context} message={message} />;
+        if (message.content.type === 'missing') return <MissingLine message={message} />;
+        if (message.content.type === 'expired') return <ExpiredLine id={key} period={message.content} />;
+        return <EventLine context={context} message={message} />;
       case 'line':
-        return <FeatureLine key={key} chat={chat} message={message} />;
+        return <FeatureLine chat={chat} message={message} />;
       case 'comings':
-        return <ComingsLine key={key} id={key} messages={messages.slice(entry.first, entry.last + 1)} />;
+        return <ComingsLine id={key} messages={messages.slice(entry.first, entry.last + 1)} />;
       case 'stretch': {
         const isCutOff =
           (hasEarlier && messages.findIndex(isWritten) === entry.first) ||
           (hasLater && entry.last === messages.length - 1);
-        return <StretchLine key={key} stretch={entry} isCutOff={isCutOff} />;
+        return <StretchLine stretch={entry} isCutOff={isCutOff} />;
       }
       case 'day':
-        return (
-          <li key={key} class="date-line name">
-            {day(message.time)}
-          </li>
-        );
+        return <li class="date-line name">{day(message.time)}</li>;
       case 'unread':
         return (
-          <li key={key} class="unread-line">
+          <li class="unread-line">
             <Badge>{t('log.unread', { count: unread, number: unreadCapped ? `${unread}+` : unread })}</Badge>
           </li>
         );
@@ -157,7 +153,13 @@ export function Log({ chat, scroller, isCovered }: Props): JSX.Element {
       >
         <div>
           {hasEarlier ? !isOpening && <ShowMore chat={chat} direction="earlier" /> : <Beginning chat={chat} />}
-          <ol>{entries.map(rowOf)}</ol>
+          <ol>
+            {entries.map(entry => (
+              <RowBoundary key={entry.key} id={entry.key}>
+                {rowOf(entry)}
+              </RowBoundary>
+            ))}
+          </ol>
           {hasLater ? <ShowMore chat={chat} direction="later" /> : kind !== 'dialog' && <EmptyGroup chat={chat} />}
           {kind !== 'channel' && <TypingLine chat={chat} />}
         </div>

@@ -113,7 +113,7 @@ export function Notices(): JSX.Element {
 
 function remedy(problem: Problem, parley: Parley): JSX.Element | undefined {
   const { code } = problem;
-  if (code === 'unexpected' || code === 'storage_lost')
+  if (code === 'unexpected' || code === 'storage_lost' || code === 'op_failed')
     return (
       <>
         <Button look="link" onClick={() => copyDiagnostics(parley)}>

@@ -1,6 +1,7 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
 import { type Address, type Answer, type ChatId, type MessageId, type Person, Refusal } from '../../../model';
 import { required } from '../../base/errors';
+import { deriveIsolated } from '../../base/isolation';
 import { computedFor } from '../../base/signals';
 import { DAY, HOUR } from '../../base/time';
 import { contentIn, RESPONSE, TEXT } from '../../protocol/content';
@@ -45,7 +46,7 @@ export class UserEvents implements Events {
   private readonly rowOf = computedFor(id => this.stored.byId.value.get(id));
   private readonly storedView = computedFor(id => {
     const row = this.rowOf(id).value;
-    return row && this.viewOf(row.chat, row.message);
+    return row && deriveIsolated(this.context.session.env, () => this.viewOf(row.chat, row.message));
   });
   private readonly endBound = computedFor(id => {
     const row = this.rowOf(id).value;

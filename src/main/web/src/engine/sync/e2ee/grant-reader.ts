@@ -3,6 +3,7 @@ import type { ChatId, Time } from '../../../model';
 import { Malformed, unhex } from '../../base/bytes';
 import { Cache } from '../../base/cache';
 import { required, tolerate } from '../../base/errors';
+import { processIsolated } from '../../base/isolation';
 import { keepValid, pacer } from '../../base/pace';
 import { GRANT } from '../../protocol/content';
 import { hlcOf, isCursor } from '../../protocol/cursors';
@@ -15,6 +16,7 @@ import { checkMessage, controlOf, require, type WireMessage } from '../../protoc
 import type { ChatAddress } from '../../store/documents';
 import { roundOf } from '../history-state';
 import type { Session } from '../session';
+import { noteUnprocessed } from '../unprocessed';
 import type { Audiences } from './audiences';
 import { type KeyStore, storedKey } from './key-store';
 
@@ -107,13 +109,20 @@ export class GrantReader {
     if (grants.length === 0) return;
     const audience = chat.peer ? undefined : await this.audiences?.of(chat).catch(tolerate(env));
     const keys: StoredKey[] = [];
+    const failed: WireMessage[] = [];
     // Add the oldest first, since the key store evicts in insertion order.
     for (const wire of grants.sort((a, b) => a.ts - b.ts)) {
-      keys.push(...(await this.keysIn(wire, secret, audience)));
+      const open = async (): Promise<void> => void keys.push(...(await this.keysIn(wire, secret, audience)));
+      failed.push(...(await processIsolated(env, [wire], open)));
       await pause();
     }
     if (keys.length > 0) await this.keys.add(chat.id, keys);
-    for (const { msg_id, hlc, to } of grants) {
+    await noteUnprocessed(
+      this.session,
+      chat.id,
+      failed.map(({ msg_id }) => msg_id),
+    );
+    for (const { msg_id, hlc, to } of grants.filter(wire => !failed.includes(wire))) {
       this.opened.set(msg_id, secret);
       if (required(to, 'readers').length === 1) this.answers.set(chat.id, laterHlc(hlc, this.lastAnswer(chat.id)));
     }

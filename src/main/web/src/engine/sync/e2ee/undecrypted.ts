@@ -3,6 +3,7 @@ import type { ChatId, MessageId } from '../../../model';
 import { unbase64 } from '../../base/bytes';
 import { required } from '../../base/errors';
 import type { Session } from '../session';
+import { unprocessedIn } from '../unprocessed';
 import type { Message } from '../../store/documents';
 import { parse } from '../../protocol/e2ee/sealed';
 
@@ -26,11 +27,13 @@ export class Undecrypted {
     });
   }
 
-  /** Returns a chat's messages that wait for a key. Some may have been deleted since. */
+  /** Returns a chat's messages that wait for a key. Some may have been deleted since. It omits those that have failed. */
   async of(chat: ChatId): Promise<Waiting[]> {
     if (!this.loading.has(chat)) this.loading.set(chat, this.load(chat));
     await this.loading.get(chat);
-    return [...required(this.indexes.get(chat), 'index').values()];
+    const stored = this.session.store.tables.chat.at(chat).peek();
+    const failed = new Set(stored && unprocessedIn(this.session, stored));
+    return [...required(this.indexes.get(chat), 'index').values()].filter(({ id }) => !failed.has(id));
   }
 
   private async load(chat: ChatId): Promise<void> {

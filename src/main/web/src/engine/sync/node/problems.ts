@@ -30,6 +30,9 @@ export const isRetryable = (e: ApiError): boolean =>
     'internal',
   );
 
+/** Whether this device has failed to apply an op of a group or of the roster. */
+export const isOpFailure = (e: unknown): boolean => e instanceof Refusal && e.problem.code === 'op_failed';
+
 export const isTemporary = (e: unknown): boolean =>
   e instanceof Unreachable || (e instanceof ApiError && isRetryable(e));
 

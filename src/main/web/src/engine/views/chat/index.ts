@@ -8,6 +8,7 @@ import type {
   Draft,
   Message,
   MessageId,
+  Problem,
   QuoteOutcome,
   ReportOptions,
   Restorable,
@@ -96,8 +97,9 @@ export class ChatView implements Chat {
     this.later = this.window.later;
   }
 
-  get isTooLarge(): boolean {
-    return this.parts.group?.isTooLarge.value ?? false;
+  /** What keeps the user from sending in this group. Reactive. */
+  get problems(): readonly Problem[] {
+    return this.parts.group?.problems.value ?? [];
   }
 
   get firstUnread(): MessageId | undefined {

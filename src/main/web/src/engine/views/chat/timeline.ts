@@ -1,6 +1,7 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { Message } from '../../../model';
 import { required } from '../../base/errors';
+import { deriveIsolated } from '../../base/isolation';
 import type { QuoteSource } from '../../features/feature';
 import { DAY } from '../../base/time';
 import { DELETE } from '../../protocol/content';
@@ -68,7 +69,7 @@ export class Timeline {
       const unsent = computed(() => this.parts.contents.unsent(message));
       this.views.set(
         message,
-        computed(() => this.showStored(message, unsent.value)),
+        computed(() => deriveIsolated(this.parts.session.env, () => this.showStored(message, unsent.value))),
       );
     }
     return required(this.views.get(message), 'view');
