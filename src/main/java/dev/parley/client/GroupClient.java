@@ -26,10 +26,13 @@ public interface GroupClient {
   /** The maximum size of a group. Encrypting clients enforce it for adds, and nodes for joins. */
   int MAX_MEMBERS = Limits.GROUP_MEMBERS;
 
-  /** Creates a group or channel, with the user as its admin. The receipt has its chat id. */
+  /**
+   * Creates a group or channel, with the user as its admin. The receipt has its chat id. New
+   * members see earlier messages if the network is private; see {@link #setHistory}.
+   */
   Future<Receipt> create(ChatKind kind, String title);
 
-  /** Creates a group or channel with initial members. */
+  /** Like {@link #create(ChatKind, String)}, with initial members. */
   Future<Receipt> create(ChatKind kind, String title, Map<Address, Role> members);
 
   /**

@@ -29,6 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ListedGroupCommandsTest {
 
   private static final String PASSPHRASE = "correct horse";
+  private static final String SHARED = "New members see earlier messages.";
+  private static final String CLOSED = "New members see only what is written after they join.";
 
   @TempDir private Path directory;
   private PrivateNetworkUsers club;
@@ -138,11 +140,33 @@ class ListedGroupCommandsTest {
   }
 
   @Test
+  void a_new_group_shows_earlier_messages_unless_its_creator_turns_that_off() {
+    for (String kind : List.of("", " --announcements", " --listed")) {
+      String shared = run("ada", "chat group create Crew" + kind).out().strip();
+      String closed = run("ada", "chat group create Board --no-history" + kind).out().strip();
+
+      assertThat(run("ada", "chat group history " + shared).lines()).containsExactly(SHARED);
+      assertThat(run("ada", "chat group history " + closed).lines()).containsExactly(CLOSED);
+    }
+  }
+
+  @Test
+  void whoever_adds_a_member_or_makes_a_link_is_told_what_newcomers_see() {
+    arrives("mara");
+    String shared = run("ada", "chat group create Crew").out().strip();
+    String closed = run("ada", "chat group create Board --no-history").out().strip();
+
+    assertThat(run("ada", "chat group add " + shared + " mara").err()).contains(SHARED);
+    assertThat(run("ada", "chat group invite " + closed).err()).contains(CLOSED);
+    assertThat(run("ada", "chat group invite --json " + closed).err()).doesNotContain(CLOSED);
+  }
+
+  @Test
   void groups_are_created_listed_and_joined_by_a_unique_title_or_an_id() {
     arrives("mara");
     assertThat(attempt("mara", "chat group create Mine --listed --everyone").err())
         .contains("only an admin");
-    String juniors = run("ada", "chat group create Juniors --listed --history").out().strip();
+    String juniors = run("ada", "chat group create Juniors --listed").out().strip();
     JsonObject news =
         json(run("ada", "chat group create News --listed --everyone --announcements --json"));
 

@@ -10,6 +10,7 @@ import dev.parley.cli.shell.Failure;
 import dev.parley.cli.shell.Printable;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.Receipt;
+import dev.parley.client.chat.GroupDetails;
 import dev.parley.client.chat.KeyChangeClient;
 import dev.parley.client.groups.GroupClientImpl;
 import dev.parley.client.groups.GroupClientImpl.Undo;
@@ -69,8 +70,11 @@ final class GroupCommand extends Command {
 
     private final Argument<Boolean> announcements =
         flag("--announcements", "Only admins write, and the others react.");
-    private final Argument<Boolean> history =
-        flag("--history", "New members see earlier messages.");
+    private final Argument<@Nullable Boolean> history =
+        negatableFlag(
+            "--history",
+            "Whether new members see earlier messages.",
+            "By default they do in a private network.");
 
     Create() {
       super("Create a group; prints its chat id.");
@@ -85,19 +89,25 @@ final class GroupCommand extends Command {
       }
       try (BlockingClient link = chat.open()) {
         ChatKind kind = announcements.get() ? ChatKind.CHANNEL : ChatKind.GROUP;
+        Boolean hasHistory = history.get();
         if (listed.get()) {
           GroupListing made =
               link.await(
                   link.chat()
                       .network()
-                      .createListed(kind, title.get(), history.get(), everyone.get()));
+                      .createListed(
+                          kind, title.get(), hasHistory == null || hasHistory, everyone.get()));
           chat.print(ChatJson.listed(made), made.chat());
           return;
         }
         Map<Address, Role> roles = new LinkedHashMap<>();
         members.get().forEach(member -> roles.put(link.resolve().user(member), Role.MEMBER));
+        GroupClientImpl groups = link.client().groups();
         printChat(
-            link.await(link.client().groups().create(kind, title.get(), roles, history.get())));
+            link.await(
+                hasHistory == null
+                    ? groups.create(kind, title.get(), roles)
+                    : groups.create(kind, title.get(), roles, hasHistory)));
       }
     }
   }
@@ -120,6 +130,7 @@ final class GroupCommand extends Command {
         Address user = link.resolve().user(member.get());
         Role role = admin.get() ? Role.ADMIN : Role.MEMBER;
         change(link, yes.get(), groups -> groups.add(groupId, user, role));
+        explainHistory(chat, link, groupId);
       }
     }
   }
@@ -385,6 +396,15 @@ final class GroupCommand extends Command {
     LinkActions actions = new LinkActions(this, link.client(), chat.json(), yes);
     Receipt receipt = actions.confirmingJoins(client -> change.apply(client.groups()));
     chat.print(receipt);
+  }
+
+  /** Says what newcomers see. A failure is ignored, since the add or the link has succeeded. */
+  static void explainHistory(ChatCommand chat, BlockingClient link, Hash group) {
+    GroupDetails details =
+        chat.json() ? null : link.await(link.chat().group(group).otherwiseEmpty());
+    if (details != null) {
+      chat.err().println(GroupInfoText.history(details.hasHistory()));
+    }
   }
 
   private void printChat(Receipt created) {

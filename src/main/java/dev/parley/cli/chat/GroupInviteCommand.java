@@ -7,6 +7,7 @@ import dev.parley.cli.shell.BlockingClient;
 import dev.parley.cli.shell.Command;
 import dev.parley.client.network.LinkOptions;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
 import org.jspecify.annotations.Nullable;
 
 /** {@code parley chat group invite}: makes, lists and revokes the links of a group. */
@@ -52,8 +53,9 @@ final class GroupInviteCommand extends Command implements Runnable {
       } else if (revokes) {
         actions.revoke(link.resolve().group(group.get()), revoke.get(), removeInvitees.get());
       } else {
-        actions.print(
-            link.await(link.chat().links().forGroup(link.resolve().group(group.get()), options)));
+        Hash groupId = link.resolve().group(group.get());
+        actions.print(link.await(link.chat().links().forGroup(groupId, options)));
+        GroupCommand.explainHistory(chat, link, groupId);
       }
     }
   }

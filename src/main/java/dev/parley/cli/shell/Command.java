@@ -54,6 +54,12 @@ public abstract class Command {
     return add(new Argument<>(option.type(boolean.class), false));
   }
 
+  /** Declares a flag that {@code --no-…} turns off. Its value is null if neither form is given. */
+  public final Argument<@Nullable Boolean> negatableFlag(String name, String... help) {
+    OptionSpec.Builder option = OptionSpec.builder(name).description(help).negatable(true);
+    return add(new Argument<>(option.type(Boolean.class), null));
+  }
+
   /** Declares {@code --json} for a command that prints a list. */
   public final Argument<Boolean> jsonLinesFlag() {
     return flag("--json", "Print JSON, one object per line.");

@@ -174,7 +174,10 @@ public final class GroupClientImpl implements GroupClient {
 
   @Override
   public Future<Receipt> create(ChatKind kind, String title, Map<Address, Role> members) {
-    return create(kind, title, members, Terms.NONE, "");
+    return requests
+        .node()
+        .compose(
+            node -> create(kind, title, members, node.isPrivate() && kind != ChatKind.NETWORK));
   }
 
   @Override

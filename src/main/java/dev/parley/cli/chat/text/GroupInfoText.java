@@ -20,6 +20,8 @@ public final class GroupInfoText {
   }
 
   public static String history(boolean isOn) {
-    return isOn ? "New members see earlier messages." : "New members do not see earlier messages.";
+    return isOn
+        ? "New members see earlier messages."
+        : "New members see only what is written after they join.";
   }
 }
