@@ -11,6 +11,7 @@ import dev.parley.cli.shell.BlockingClient;
 import dev.parley.cli.shell.Printable;
 import dev.parley.cli.shell.TimeText;
 import dev.parley.client.ConversationPage.Conversation;
+import dev.parley.client.ConversationPage.Preview;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.MessagePage.Rejected;
@@ -44,6 +45,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -95,7 +97,10 @@ final class ChatFormat {
     Map<Address, String> names =
         link.names(messages.stream().flatMap(message -> message.users().stream()).toList());
     return new MessageLines(
-        self, user -> name(user, names), one -> ' ' + MessageLookup.id(one.id()));
+        self,
+        user -> name(user, names),
+        one -> ' ' + MessageLookup.id(one.id()),
+        link.chat().skipped());
   }
 
   /**
@@ -317,7 +322,7 @@ final class ChatFormat {
         found.chat(),
         TimeText.date(found.time()),
         found.own() ? "you" : found.author(),
-        Printable.of(summary(found.content(), names)));
+        Printable.of(summary(found.chat(), found.id(), () -> summary(found.content(), names))));
   }
 
   private String inbox(
@@ -340,12 +345,17 @@ final class ChatFormat {
       // Omits the author's name in a dialog, where the title already shows it.
       Map<Address, String> shown = line.peer() == null ? names : Map.of();
       text.append("  ").append(name(line.last().author(), shown)).append("> ");
-      String said = summary(line.last().content(), names);
+      Preview last = line.last();
+      String said = summary(line.recipient(), last.id(), () -> summary(last.content(), names));
       String instead =
           line.last().type() == Content.Type.TEXT.number() ? "[encrypted]" : "[no text]";
       text.append(said.isEmpty() ? instead : Printable.of(said));
     }
     return text.toString();
+  }
+
+  private String summary(Recipient chat, Hash id, Supplier<String> render) {
+    return link.chat().skipped().attempt(chat.chat(self), id, render).orElse("[not shown]");
   }
 
   private String summary(Content last, Map<Address, String> names) {

@@ -7,6 +7,7 @@ import dev.parley.client.ConversationPage.Preview;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.MessagePage.Rejected;
 import dev.parley.client.Receipt;
+import dev.parley.client.SkippedMessages;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatMessages;
 import dev.parley.client.chat.ChatPage;
@@ -37,9 +38,13 @@ final class ChatJson {
   private ChatJson() {}
 
   /** The rejected messages of a page, then the others, the oldest first. */
-  static List<JsonObject> page(ChatPage page, List<Hash> pins) {
+  static List<JsonObject> page(ChatPage page, List<Hash> pins, SkippedMessages skipped) {
     List<JsonObject> lines = new ArrayList<>();
-    page.all().forEach(read -> lines.add(putFlag(message(read), "pinned", read.isPinnedBy(pins))));
+    for (ChatMessage one : page.all()) {
+      skipped
+          .attempt(ChatMessages.read(one).message().chat(), one.id(), () -> message(one))
+          .ifPresent(json -> lines.add(putFlag(json, "pinned", one.isPinnedBy(pins))));
+    }
     page.rejected().forEach(rejected -> lines.add(rejected(rejected)));
     Collections.reverse(lines);
     return lines;

@@ -3,6 +3,7 @@ package dev.parley.cli.chat;
 import static dev.parley.cli.shell.Await.await;
 import static java.util.Objects.requireNonNull;
 
+import dev.parley.base.ParleyException;
 import dev.parley.base.failure.FailureText;
 import dev.parley.cli.chat.text.ContentText;
 import dev.parley.cli.chat.text.ListedGroupText;
@@ -280,7 +281,7 @@ final class LineChat implements Outbox.Listener {
   private void printAll(BlockingEvents events) {
     try {
       while (true) {
-        handle(events.next());
+        handleOrSkip(events.next());
       }
     } catch (InterruptedException quit) {
       Thread.currentThread().interrupt();
@@ -288,6 +289,16 @@ final class LineChat implements Outbox.Listener {
       if (!Thread.currentThread().isInterrupted()) {
         error("No more messages will arrive: " + Notices.of(e));
       }
+    }
+  }
+
+  private void handleOrSkip(ChatEvent event) {
+    try {
+      handle(event);
+    } catch (ParleyException e) {
+      throw e;
+    } catch (RuntimeException e) {
+      notice("A message could not be shown: " + Notices.of(e));
     }
   }
 

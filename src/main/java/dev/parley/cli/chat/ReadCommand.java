@@ -68,7 +68,8 @@ final class ReadCommand extends Command implements Runnable {
               : Optional.empty();
       List<Hash> pins = group.map(GroupDetails::pins).orElse(List.of());
       if (chat.json()) {
-        ChatJson.page(page, pins).forEach(line -> out().println(Printable.json(line)));
+        ChatJson.page(page, pins, link.chat().skipped())
+            .forEach(line -> out().println(Printable.json(line)));
       } else {
         // Only the user's last message shows a read receipt, so earlier pages have none.
         ReadPosition peerRead = paging.after() == null ? page.peerRead() : null;

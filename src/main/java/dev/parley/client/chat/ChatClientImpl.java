@@ -17,6 +17,7 @@ import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.RefusedException;
 import dev.parley.client.Sent;
+import dev.parley.client.SkippedMessages;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.IdentityBlob;
 import dev.parley.client.content.Markup;
@@ -701,6 +702,10 @@ public final class ChatClientImpl implements ChatClient {
         .transform(done -> nodes.saveWrites())
         .transform(saved -> procedures.start(storage::release))
         .transform(released -> client.plain().close());
+  }
+
+  public SkippedMessages skipped() {
+    return storage.skipped();
   }
 
   ChatStorageImpl storage() {

@@ -8,6 +8,7 @@ import dev.parley.client.ApiException;
 import dev.parley.client.ClosedException;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.Recipient;
+import dev.parley.client.SkippedMessages;
 import dev.parley.client.StorageException;
 import dev.parley.client.UnreachableException;
 import dev.parley.client.UntrustedResponseException;
@@ -44,6 +45,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -132,6 +134,9 @@ final class ChatFeed {
     } catch (RuntimeException failure) {
       if (failure instanceof StorageException || mustRetry(chatOf(event), failure)) {
         throw failure;
+      }
+      if (event instanceof NewMessageImpl it && SkippedMessages.isCausedByRecord(failure)) {
+        reader.storage.skipped().log(it.message().chat(), it.message().key(), failure);
       }
       failures = 0;
       events = List.of(new FailedImpl(event.cursor(), chatOf(event), failure));
@@ -376,7 +381,8 @@ final class ChatFeed {
       @Nullable String cursor,
       BiFunction<String, ChatMessage, ChatEvent> ifShown) {
     if (message.content().type().isChange()) {
-      return reader.view().mayApply(message.chat(), message.posted())
+      BooleanSupplier mayApply = () -> reader.view().mayApply(message.chat(), message.posted());
+      return reader.storage.skipped().test(message.chat().chat(self), message.id(), mayApply)
           ? Optional.of(new ChangedImpl(cursor, message))
           : Optional.empty();
     } else if (!message.isShown()) {

@@ -36,7 +36,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -86,6 +88,19 @@ final class StoreView {
     return chats.computeIfAbsent(chat, storage.chats()::get);
   }
 
+  /** Computes something from a stored message; empty if that is null or fails. */
+  private <T> Optional<T> attempt(FullMessage message, Supplier<@Nullable T> work) {
+    return storage.skipped().attempt(message.attempts().get(0).chat(), message.posted().id(), work);
+  }
+
+  private boolean test(FullMessage message, BooleanSupplier condition) {
+    return attempt(message, condition::getAsBoolean).orElse(false);
+  }
+
+  private Optional<ChatMessage> showIfVisible(Recipient chat, FullMessage message) {
+    return attempt(message, () -> isVisible(chat, message) ? show(chat, message) : null);
+  }
+
   /** Whether a stored message is exposed to the user at all. */
   private boolean isVisible(Recipient chat, FullMessage message) {
     Posted posted = message.posted();
@@ -130,10 +145,11 @@ final class StoreView {
   }
 
   private Quote quote(Recipient chat, Hash id) {
-    FullMessage original = history.find(chat.chat(self), id);
-    return original == null || !isVisible(chat, original)
-        ? QuoteImpl.unknown(id)
-        : QuoteImpl.of(original.posted(), original.view(facts(chat), nowMs));
+    return Optional.ofNullable(history.find(chat.chat(self), id))
+        .filter(one -> test(one, () -> isVisible(chat, one)))
+        .flatMap(
+            one -> attempt(one, () -> QuoteImpl.of(one.posted(), one.view(facts(chat), nowMs))))
+        .orElse(QuoteImpl.unknown(id));
   }
 
   /**
@@ -159,12 +175,12 @@ final class StoreView {
   /** Finds a message by id; empty if it is not stored or is hidden. */
   Optional<ChatMessage> find(Recipient chat, Hash id) {
     return Optional.ofNullable(history.find(chat.chat(self), id))
-        .filter(one -> isVisible(chat, one))
-        .map(one -> show(chat, one));
+        .flatMap(one -> showIfVisible(chat, one));
   }
 
   private Stream<FullMessage> shown(Recipient chat, Stream<FullMessage> stored) {
-    return stored.filter(one -> one.attempts().get(0).isShown() && isVisible(chat, one));
+    return stored.filter(
+        one -> one.attempts().get(0).isShown() && test(one, () -> isVisible(chat, one)));
   }
 
   /**
@@ -203,11 +219,9 @@ final class StoreView {
       } else if (isOfShownKind && !posted.author().equals(self)) {
         readPosition = Math.max(readPosition, posted.hlc());
       }
-      boolean isVisible = isVisible(chat, message);
-      if (isVisible) {
-        all.add(show(chat, message));
-      }
-      if (isVisible && isOfShownKind ? ++shown == limit : ++passed == MAX_HIDDEN) {
+      Optional<ChatMessage> visible = showIfVisible(chat, message);
+      visible.ifPresent(all::add);
+      if (visible.isPresent() && isOfShownKind ? ++shown == limit : ++passed == MAX_HIDDEN) {
         return new Rows(
             withEachGapOnce(all), strangers, readPosition, message.position(), stored.hasNext());
       }
@@ -255,10 +269,10 @@ final class StoreView {
             .iterator();
     while (found.size() <= filter.limit() && stored.hasNext()) {
       FullMessage message = stored.next();
-      Recipient chat = Recipient.of(message.read().message(), self);
+      Recipient chat = Recipient.of(message.attempts().get(0).read().message(), self);
       if ((author == null || author.equals(message.posted().author()))
-          && matches(chat, message, wanted)) {
-        found.add(show(chat, message).withoutGap());
+          && test(message, () -> matches(chat, message, wanted))) {
+        showIfVisible(chat, message).ifPresent(one -> found.add(one.withoutGap()));
       }
     }
     List<ChatMessage> page = found.stream().limit(filter.limit()).toList();
@@ -274,8 +288,7 @@ final class StoreView {
         && !(view.content() instanceof Content.Unreadable)
         && wanted.areIn(
             Markdown.withLabels(
-                view.content().searchText(), view.content().markup(), mention -> " "))
-        && isVisible(chat, message);
+                view.content().searchText(), view.content().markup(), mention -> " "));
   }
 
   /** Whether a change has an effect, or may have one when its target arrives. */
@@ -362,7 +375,9 @@ final class StoreView {
         group == null ? "" : group.requireGroup().title(),
         isAccepted(chat),
         newest == null ? chat.listedHlc : newest.posted().hlc(),
-        newest == null ? null : preview(newest, newest.view(facts(with), nowMs)),
+        newest == null
+            ? null
+            : attempt(newest, () -> preview(newest, newest.view(facts(with), nowMs))).orElse(null),
         Math.min(MAX_UNREAD, unread),
         unread > MAX_UNREAD
             || unread > 0 && unread == chat.listedUnread && chat.isListedUnreadCapped,
@@ -418,6 +433,8 @@ final class StoreView {
   private Stream<FullMessage> unreadAmong(Recipient chat, Stream<FullMessage> stored) {
     return shown(chat, stored)
         .filter(one -> one.posted().isText() && !one.posted().author().equals(self))
-        .filter(one -> one.view(facts(chat), nowMs).state() == MessageView.State.SHOWN);
+        .filter(
+            one ->
+                test(one, () -> one.view(facts(chat), nowMs).state() == MessageView.State.SHOWN));
   }
 }

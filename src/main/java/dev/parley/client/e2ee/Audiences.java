@@ -254,7 +254,9 @@ final class Audiences {
           new Computed(
               group,
               network,
-              Audience.ofGroup(chat, group.history().ops(), group.state(), network));
+              groups.applying(
+                  chat,
+                  () -> Audience.ofGroup(chat, group.history().ops(), group.state(), network)));
       groups.readers().noteReaders(chat, group.state(), known.audience.readers());
       computed.put(chat, known);
     }

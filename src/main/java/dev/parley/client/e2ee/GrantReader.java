@@ -6,6 +6,7 @@ import dev.parley.base.BoundedMap;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
+import dev.parley.client.SkippedMessages;
 import dev.parley.client.content.Draft;
 import dev.parley.client.http.Results.MessagePageImpl;
 import dev.parley.protocol.Hash;
@@ -54,6 +55,7 @@ final class GrantReader {
   private final Device device;
   private final Keyrings keyrings;
   private final ChatLocks locks;
+  private final SkippedMessages skipped = new SkippedMessages();
   private final Map<Hash, Search> searches = new BoundedMap<>(MAX_CHATS);
 
   /** The progress of the search through one chat's grants, with one user secret. */
@@ -188,12 +190,17 @@ final class GrantReader {
       if (message.type() == KeyGrant.TYPE && search.opened.put(message.key(), true) == null) {
         grants.put(
             message,
-            KeyGrant.open(
+            skipped.attempt(
                 message.chat(),
-                message.author(),
-                Draft.of(message),
-                client.address(),
-                search.secret));
+                message.key(),
+                () ->
+                    KeyGrant.open(
+                            message.chat(),
+                            message.author(),
+                            Draft.of(message),
+                            client.address(),
+                            search.secret)
+                        .orElse(null)));
       }
     }
     grants

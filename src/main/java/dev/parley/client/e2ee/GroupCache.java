@@ -40,7 +40,18 @@ public final class GroupCache {
   }
 
   public @Nullable GroupState state(Hash chat) {
-    List<MemberOp> ops = read(chat).ops();
+    return stateOf(read(chat).ops());
+  }
+
+  /**
+   * Like {@link #state}, but without the journal, whose ops are stored before they are resolved.
+   */
+  @Nullable GroupState snapshotState(Hash chat) {
+    Bytes content = store.child(chat.toHex()).read();
+    return content.isEmpty() ? null : stateOf(decode(content.view()).ops());
+  }
+
+  private static @Nullable GroupState stateOf(List<MemberOp> ops) {
     return ops.isEmpty() ? null : GroupState.of(ops).forClients(ops);
   }
 

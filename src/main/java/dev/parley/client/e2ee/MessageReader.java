@@ -9,6 +9,7 @@ import dev.parley.client.MessageFilter;
 import dev.parley.client.MessagePage.Rejected;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
+import dev.parley.client.SkippedMessages;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Draft;
 import dev.parley.client.content.Drafts;
@@ -38,6 +39,7 @@ final class MessageReader {
   private final VerifiedGroups groups;
   private final Audiences audiences;
   private final KeyExchange exchange;
+  private final SkippedMessages skipped = new SkippedMessages();
 
   MessageReader(
       ParleyClientImpl client, VerifiedGroups groups, Audiences audiences, KeyExchange exchange) {
@@ -58,7 +60,9 @@ final class MessageReader {
 
   /** Reads a chat's newest page for its keys and its key requests. */
   void readNewest(Recipient with) {
-    read(with, await(client.recordPage(with, MessageFilter.latest(NEWEST_PAGE))).records());
+    skipped.runBatch(
+        await(client.recordPage(with, MessageFilter.latest(NEWEST_PAGE))).records(),
+        some -> read(with, some));
   }
 
   /** Authorizes and decrypts records. Only authorized messages affect the key exchange. */
@@ -143,7 +147,6 @@ final class MessageReader {
     return isByWriter(message, group)
         || !message.directive().erases().isEmpty()
         || message.type() == KeyRequest.TYPE
-        || message.type() == ReadMessage.PUBLICATION
         || read.content().type().isResponse()
         || read.isKeyMissing() && mayApply(message, group);
   }

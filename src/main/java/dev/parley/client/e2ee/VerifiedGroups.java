@@ -4,6 +4,8 @@ import static dev.parley.client.Procedures.await;
 
 import dev.parley.base.BoundedMap;
 import dev.parley.client.ParleyClientImpl;
+import dev.parley.client.SkippedMessages;
+import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.groups.GroupClientImpl.History;
 import dev.parley.client.groups.GroupClientImpl.OpStore;
 import dev.parley.protocol.Address;
@@ -18,8 +20,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.function.ToLongBiFunction;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** A cache of {@link VerifiedGroup}s. After a minute, the node is asked for newer ops. */
 final class VerifiedGroups {
@@ -33,6 +37,9 @@ final class VerifiedGroups {
   private final BiConsumer<Hash, Address> added;
   private final ToLongBiFunction<Hash, Address> newestText;
   private final Map<Hash, Entry> memory = Collections.synchronizedMap(new BoundedMap<>(MAX));
+
+  /** The groups whose failure has been logged. */
+  private final Map<Hash, Boolean> logged = Collections.synchronizedMap(new BoundedMap<>(MAX));
 
   /**
    * @param readMs when the ops were last fetched; 0 if the entry has been invalidated
@@ -173,13 +180,42 @@ final class VerifiedGroups {
       // Restarts without a cursor, since a malicious node's cursor may have skipped ops.
       read = await(client.groups().history(chat, new History(read.ops(), List.of(), "")));
     }
-    return resolve(chat, old, read.with(more), nowMs);
+    History all = read.with(more);
+    return applying(chat, () -> resolve(chat, old, all, nowMs));
   }
 
-  /** Returns the locally known state of a group, without a request. */
+  /**
+   * Runs work on a group's ops. An op is never skipped, since it may be a removal: after a failure,
+   * each send fetches the ops again, and fails until they can be applied.
+   */
+  <T extends @Nullable Object> T applying(Hash chat, Supplier<T> work) {
+    try {
+      return work.get();
+    } catch (RuntimeException e) {
+      throw SkippedMessages.isCausedByRecord(e) ? suspend(chat, e) : e;
+    }
+  }
+
+  private UntrustedResponseException suspend(Hash chat, RuntimeException cause) {
+    forget(chat);
+    if (logged.put(chat, true) == null) {
+      LoggerFactory.getLogger(VerifiedGroups.class)
+          .warn("An op of the group {} cannot be applied", chat, cause);
+    }
+    return new UntrustedResponseException(chat, cause);
+  }
+
+  /**
+   * Returns the locally known state of a group, without a request. It is for display only: if an op
+   * cannot be applied, it is the state of the last snapshot.
+   */
   @Nullable GroupState knownState(Hash chat) {
     Entry entry = memory.get(chat);
-    return entry == null ? disk.state(chat) : entry.ops.group().state();
+    try {
+      return applying(chat, () -> entry == null ? disk.state(chat) : entry.ops.group().state());
+    } catch (UntrustedResponseException e) {
+      return applying(chat, () -> disk.snapshotState(chat));
+    }
   }
 
   /** Resolves the locally stored ops, incrementally if they are in memory. Makes no request. */
@@ -219,10 +255,10 @@ final class VerifiedGroups {
       startLog(chat, known);
     }
     readers.noteMembers(chat, group.state());
-    memory.put(chat, new Entry(new KnownOps(group), readMs, group.history().isComplete()));
     if (!history.cursor().equals(known.cursor()) || history.ops().size() != known.ops().size()) {
       disk.write(chat, group.history());
     }
+    memory.put(chat, new Entry(new KnownOps(group), readMs, group.history().isComplete()));
     return group;
   }
 

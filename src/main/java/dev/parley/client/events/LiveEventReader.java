@@ -28,7 +28,6 @@ import dev.parley.protocol.clock.Hlc;
 import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.Message;
 import dev.parley.protocol.signal.Signal;
-import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Objects;
@@ -71,11 +70,7 @@ public final class LiveEventReader {
         case "resync" -> new ResyncImpl(cursor(event), data(event).getString("reason", ""));
         default -> null;
       };
-    } catch (MalformedException
-        | IllegalArgumentException
-        | ClassCastException
-        | NullPointerException
-        | DecodeException e) {
+    } catch (RuntimeException e) {
       return new RejectedImpl(cursor(event), event.type(), String.valueOf(e.getMessage()));
     }
   }

@@ -85,7 +85,7 @@ public final class ResponseReader {
     for (JsonObject item : objects(json, "messages")) {
       try {
         messages.add(message(item, chat, isDialog));
-      } catch (MalformedException | ClassCastException e) {
+      } catch (RuntimeException e) {
         rejected.add(
             new RejectedImpl(
                 String.valueOf(item.getValue("msg_id")), String.valueOf(e.getMessage())));

@@ -1,5 +1,6 @@
 package dev.parley.client.store;
 
+import dev.parley.client.SkippedMessages;
 import dev.parley.client.devices.DeviceMap;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.GroupCache;
@@ -24,6 +25,7 @@ public final class ChatStorageImpl implements ChatStorage {
   private final Inventory inventory;
   private final SignedCopies signed;
   private final History history;
+  private final SkippedMessages skipped = new SkippedMessages();
 
   ChatStorageImpl(DeviceDatabase database, long maxBytes, UnaryOperator<DeviceStore> watchKeys) {
 
@@ -34,7 +36,7 @@ public final class ChatStorageImpl implements ChatStorage {
     this.chats = new ChatTable(new Folder(database, "chats"));
     this.inventory = new Inventory(database);
     this.signed = new SignedCopies(database);
-    this.history = new History(database, inventory, signed, maxBytes);
+    this.history = new History(database, inventory, signed, skipped, maxBytes);
     this.keys = watchKeys.apply(device.document("keys"));
   }
 
@@ -96,6 +98,10 @@ public final class ChatStorageImpl implements ChatStorage {
 
   public History history() {
     return history;
+  }
+
+  public SkippedMessages skipped() {
+    return skipped;
   }
 
   public Inventory inventory() {

@@ -273,10 +273,15 @@ final class DeviceDatabase {
     }
   }
 
-  /** Wraps a failure, and evicts the statement from the cache, since the driver has closed it. */
-  private StorageException failed(String sql, SQLException cause) {
+  /**
+   * Wraps a failure, and evicts the statement from the cache, since the driver has closed it. A
+   * rejected row is no {@link StorageException}, since the database still accepts others.
+   */
+  private RuntimeException failed(String sql, SQLException cause) {
     statements.remove(sql);
     return switch (SQLiteErrorCode.getErrorCode(cause.getErrorCode())) {
+      case SQLITE_CONSTRAINT, SQLITE_TOOBIG ->
+          new IllegalArgumentException(this + " rejects a row: " + cause.getMessage(), cause);
       case SQLITE_CORRUPT, SQLITE_NOTADB -> damaged(cause);
       case SQLITE_FULL ->
           new StorageException(

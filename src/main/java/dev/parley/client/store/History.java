@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
+import dev.parley.client.SkippedMessages;
 import dev.parley.client.content.Content;
 import dev.parley.client.conversation.ChatFacts;
 import dev.parley.client.conversation.MessageView;
@@ -56,12 +57,19 @@ public final class History {
   private final DeviceDatabase database;
   private final MessageTable rows;
   private final SignedCopies signed;
+  private final SkippedMessages skipped;
   private final long maxBytes;
 
-  History(DeviceDatabase database, Inventory inventory, SignedCopies signed, long maxBytes) {
+  History(
+      DeviceDatabase database,
+      Inventory inventory,
+      SignedCopies signed,
+      SkippedMessages skipped,
+      long maxBytes) {
     this.database = database;
     this.rows = new MessageTable(database, inventory);
     this.signed = signed;
+    this.skipped = skipped;
     this.maxBytes = maxBytes;
   }
 
@@ -290,13 +298,19 @@ public final class History {
   private boolean awaitsAdmins(StoredMessage due, long nowMs) {
     return due.posted().isText()
         && due.read().message().kind() != ChatKind.DM
-        && !load(due).posted().hasDisappeared(nowMs);
+        && tryLoad(due).filter(text -> !text.posted().hasDisappeared(nowMs)).isPresent();
   }
 
   private void eraseDue(Predicate<StoredMessage> which, ChatFacts facts, long nowMs) {
     Supplier<List<StoredMessage>> due = () -> rows.due(nowMs).stream().filter(which).toList();
     if (!database.read(due).isEmpty()) {
-      database.change(() -> due.get().forEach(row -> eraseIfDue(row, facts, nowMs)));
+      database.change(
+          () ->
+              due.get()
+                  .forEach(
+                      row ->
+                          skipped.tryRun(
+                              row.chat(), row.id(), () -> eraseIfDue(row, facts, nowMs))));
     }
   }
 
@@ -326,7 +340,7 @@ public final class History {
   /** Finds a message by the id of any of its attempts. */
   public @Nullable FullMessage find(Hash chat, Hash id) {
     return database.read(
-        () -> Optional.ofNullable(anyAttempt(chat, id)).map(this::load).orElse(null));
+        () -> Optional.ofNullable(anyAttempt(chat, id)).flatMap(this::tryLoad).orElse(null));
   }
 
   /** Like {@link #find}, but does not load the message's changes, which may be many. */
@@ -386,6 +400,10 @@ public final class History {
       candidates.put(first, named);
     }
     return FullMessage.of(row, first, List.copyOf(candidates.values()));
+  }
+
+  private Optional<FullMessage> tryLoad(StoredMessage row) {
+    return skipped.attempt(row.chat(), row.id(), () -> load(row));
   }
 
   private FullMessage load(StoredMessage row) {
@@ -479,10 +497,9 @@ public final class History {
       if (mayMatch.test(row)
           || rows.hasChanges(row.chat(), row.id())
           || row.firstAttempt() != null) {
-        FullMessage message = load(row);
-        if (message.attempts().get(0).id().equals(row.id())) {
-          into.add(message);
-        }
+        tryLoad(row)
+            .filter(one -> one.attempts().get(0).id().equals(row.id()))
+            .ifPresent(into::add);
       }
     }
     return found.isEmpty() ? null : range.after(found.get(found.size() - 1).position());
@@ -513,7 +530,7 @@ public final class History {
         () ->
             rows.unseen(chat, BATCH).stream()
                 .filter(row -> !row.needsKeys())
-                .map(this::load)
+                .flatMap(row -> tryLoad(row).stream())
                 .filter(one -> one.attempts().stream().allMatch(StoredMessage::isLate))
                 .toList());
   }

@@ -1,6 +1,6 @@
 package dev.parley.client.store;
 
-import dev.parley.base.MalformedException;
+import dev.parley.client.SkippedMessages;
 import dev.parley.client.StorageException;
 import dev.parley.client.content.Content;
 import dev.parley.client.conversation.Posted;
@@ -345,20 +345,21 @@ final class MessageTable {
     long id = row.getLong(2);
     try {
       return StoredMessage.decode(cipher.open(id ^ chat, row.getBytes(5)));
-    } catch (MalformedException e) {
+    } catch (RuntimeException e) {
       Position position = Position.ofColumns(row.getLong(3), row.getLong(4));
-      repairs.add(() -> removeDamaged(chat, id, position));
+      repairs.add(() -> removeDamaged(chat, id, position, e));
       return null;
     }
   }
 
   /** Deletes a damaged row and its inventory entry, so that the next sync fetches it again. */
-  private void removeDamaged(long chat, long id, Position position) {
+  private void removeDamaged(long chat, long id, Position position, RuntimeException cause) {
     database.update("DELETE FROM messages WHERE id = ?", id);
     inventory.remove(chat, position);
     LoggerFactory.getLogger(ChatStorage.class)
         .warn(
             "A message in {} was damaged. `parley chat fetch` gets it again if the node has it.",
-            database);
+            database,
+            SkippedMessages.traceOf(cause));
   }
 }

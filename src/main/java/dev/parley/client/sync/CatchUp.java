@@ -12,12 +12,17 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.Message;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * One sync pass over a chat, from the newest message to the oldest. It compares the node's range
@@ -42,6 +47,9 @@ public final class CatchUp {
 
   private final List<Rejected> rejected = new ArrayList<>();
   private final Set<Address> authors = new HashSet<>();
+
+  /** The messages that this pass could not store. They count as progress all the same. */
+  private final NavigableSet<Position> skipped = new TreeSet<>();
 
   /** The lower bound of the pass. Nothing before it is compared or fetched. */
   private Position floor;
@@ -104,11 +112,18 @@ public final class CatchUp {
     } else {
       fetch(parts.isEmpty() ? limit : Math.min(limit, countDiffering()));
     }
-    emptySteps =
-        isDone() || !inventory.between(id, reached, before, 1).isEmpty() ? 0 : emptySteps + 1;
+    emptySteps = isDone() || newestBetween(reached, before).isPresent() ? 0 : emptySteps + 1;
     if (emptySteps > MAX_EMPTY_STEPS) {
       throw new UntrustedResponseException("it sends pages without a new message; try again");
     }
+  }
+
+  /** Returns the newest message in {@code [from, before)} that is known or was skipped. */
+  private Optional<Position> newestBetween(Position from, Position before) {
+    return Stream.concat(
+            inventory.between(id, from, before, 1).stream(),
+            Stream.ofNullable(skipped.lower(before)).filter(one -> !one.isBefore(from)))
+        .max(Comparator.naturalOrder());
   }
 
   /**
@@ -194,8 +209,10 @@ public final class CatchUp {
             .filter(message -> message != null && !message.directive().isAddressed())
             .toList();
 
-    sync.ingest.take(chat, fresh, stored -> stored.addPeerRead(page.peerRead()));
-    fresh.forEach(message -> listed.add(Position.of(message)));
+    sync.ingest
+        .take(chat, fresh, stored -> stored.addPeerRead(page.peerRead()))
+        .forEach(message -> skipped.add(Position.of(message)));
+    fresh.stream().map(Position::of).filter(one -> !skipped.contains(one)).forEach(listed::add);
     fresh.forEach(message -> authors.add(message.author()));
     boolean hasLost =
         sync.storage.write(() -> inventory.replace(id, page.from(), page.before(), listed));
@@ -209,11 +226,7 @@ public final class CatchUp {
 
   private void reach(Position from) {
     if (reached.equals(Position.END)) {
-      newestListed =
-          inventory.between(id, from, Position.END, 1).stream()
-              .mapToLong(Position::hlc)
-              .findFirst()
-              .orElse(from.hlc());
+      newestListed = newestBetween(from, Position.END).orElse(from).hlc();
     }
     reached = from;
     sync.storage

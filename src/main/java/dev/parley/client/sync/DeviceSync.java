@@ -183,8 +183,15 @@ public final class DeviceSync {
     Recipient chat = new Recipient.Group(group);
     List<Message> records = Renewals.fetch(plain, group, pin, cutoffMs());
     if (!records.isEmpty()) {
-      ingest.ingestDecrypted(
-          chat, Renewals.textAndEdits(pin, await(client.openAll(chat, records))), stored -> {});
+      storage
+          .skipped()
+          .runBatch(
+              records,
+              some ->
+                  ingest.ingestDecrypted(
+                      chat,
+                      Renewals.textAndEdits(pin, await(client.openAll(chat, some))),
+                      stored -> {}));
     }
   }
 
@@ -282,7 +289,7 @@ public final class DeviceSync {
   public void arrived(Recipient chat, Message message) {
     long connection = client.connection();
     boolean isCurrent = connection != 0 && current.getOrDefault(chat, 0L) == connection;
-    ingest.take(
+    ingest.takeOrThrow(
         chat,
         List.of(message),
         stored -> {
@@ -296,13 +303,7 @@ public final class DeviceSync {
 
   /** Stores a sent message that a node has just acknowledged. */
   public void sent(Recipient chat, Message message) {
-    ingest.ingestDecrypted(
-        chat,
-        List.of(client.openOffline(message)),
-        stored -> {
-          stored.isAccepted = true;
-          stored.addFirst(message.hlc());
-        });
+    storage.skipped().tryRun(message.chat(), message.key(), () -> storeSent(chat, message));
     NodeList nodes = plain.requests().nodes();
     if (client.connection() != 0
         && nodes.mayHaveSiblings(nodes.current())
@@ -316,6 +317,16 @@ public final class DeviceSync {
                 scheduleReupload(0, 0);
               });
     }
+  }
+
+  private void storeSent(Recipient chat, Message message) {
+    ingest.ingestDecrypted(
+        chat,
+        List.of(client.openOffline(message)),
+        stored -> {
+          stored.isAccepted = true;
+          stored.addFirst(message.hlc());
+        });
   }
 
   /** Stores an op from a live event. In an accepted group, also fetches its ancestors. */
@@ -386,12 +397,21 @@ public final class DeviceSync {
    * and whose keys are not requested.
    */
   public void decryptWaiting(Recipient chat) {
-    inGroup(chat, () -> ingest.decryptWaiting(chat, ingest.expiredBefore()));
+    decryptFrom(chat, ingest.expiredBefore());
   }
 
   /** Retries the undecrypted messages of a chat after a key has arrived, even the expired ones. */
   public void decryptWithNewKeys(Recipient chat) {
-    inGroup(chat, () -> ingest.decryptWaiting(chat, Position.START));
+    decryptFrom(chat, Position.START);
+  }
+
+  private void decryptFrom(Recipient chat, Position from) {
+    inGroup(
+        chat,
+        () -> {
+          ingest.decryptWaiting(chat, from);
+          return true;
+        });
   }
 
   /**

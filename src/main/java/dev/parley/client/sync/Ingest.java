@@ -46,18 +46,24 @@ final class Ingest {
   }
 
   /**
-   * Decrypts and stores verified messages of a chat, and adds them to its inventory.
+   * Decrypts and stores verified messages of a chat, and adds them to its inventory. A message that
+   * fails is skipped. It stays out of the inventory, so the next comparison fetches it again.
    *
    * @param inTransaction runs last in the same transaction
-   * @return whether the store has changed
+   * @return the skipped messages
    */
-  boolean take(Recipient chat, List<Message> records, Consumer<StoredChat> inTransaction) {
-    return ingestDecrypted(
+  List<Message> take(Recipient chat, List<Message> records, Consumer<StoredChat> inTransaction) {
+    return storage.skipped().runBatch(records, some -> takeOrThrow(chat, some, inTransaction));
+  }
+
+  /** Like {@link #take}, but stores all messages or none. */
+  void takeOrThrow(Recipient chat, List<Message> records, Consumer<StoredChat> inTransaction) {
+    ingestDecrypted(
         chat, records.isEmpty() ? List.of() : await(client.openAll(chat, records)), inTransaction);
   }
 
-  /** Like {@link #take}, for messages that are already decrypted. */
-  boolean ingestDecrypted(
+  /** Like {@link #takeOrThrow}, for messages that are already decrypted. */
+  void ingestDecrypted(
       Recipient chat, List<ReadMessage> opened, Consumer<StoredChat> inTransaction) {
     long nowMs = client.plain().nowMs();
     ChatFacts facts = factsOf.apply(chat);
@@ -66,24 +72,22 @@ final class Ingest {
         opened.stream()
             .filter(read -> isKept(chat, read.record(), facts.group(), settings, nowMs))
             .toList();
-    boolean hasChanged =
-        storage.write(
-            () -> {
-              storage
-                  .inventory()
-                  .add(
-                      chat.chat(self),
-                      opened.stream().map(read -> Position.of(read.record())).toList());
-              // Stores the signed copies first, so that the history erases them together with any
-              // deleted text.
-              kept.stream()
-                  .map(ReadMessage::record)
-                  .filter(record -> mayNeedReupload(record, nowMs))
-                  .forEach(storage.signed()::put);
-              return store(chat, kept, facts, inTransaction);
-            });
+    storage.write(
+        () -> {
+          storage
+              .inventory()
+              .add(
+                  chat.chat(self),
+                  opened.stream().map(read -> Position.of(read.record())).toList());
+          // Stores the signed copies first, so that the history erases them together with any
+          // deleted text.
+          kept.stream()
+              .map(ReadMessage::record)
+              .filter(record -> mayNeedReupload(record, nowMs))
+              .forEach(storage.signed()::put);
+          return store(chat, kept, facts, inTransaction);
+        });
     shareTimer(chat, kept);
-    return hasChanged;
   }
 
   private static boolean isKept(
@@ -162,35 +166,39 @@ final class Ingest {
 
   /**
    * Decrypts the stored messages whose keys have arrived. This also reports the still missing keys
-   * and the stored key requests to the key exchange.
+   * and the stored key requests to the key exchange. A message that fails keeps waiting.
    *
    * @param from earlier messages are skipped
-   * @return whether the store has changed
    */
-  boolean decryptWaiting(Recipient chat, Position from) {
-    boolean hasChanged = false;
+  void decryptWaiting(Recipient chat, Position from) {
     Position expiry = expiredBefore();
     List<StoredMessage> waiting =
         storage.history().needingKeys(chat.chat(self), from, Position.END);
     while (!waiting.isEmpty()) {
       List<Message> records =
           waiting.stream()
-              .map(StoredMessage::read)
-              .filter(read -> isWorthDecrypting(read, expiry))
-              .map(ReadMessage::record)
+              .filter(
+                  one ->
+                      storage
+                          .skipped()
+                          .test(one.chat(), one.id(), () -> isWorthDecrypting(one.read(), expiry)))
+              .map(one -> one.read().record())
               .toList();
       if (!records.isEmpty()) {
-        List<ReadMessage> opened = await(client.openAll(chat, records));
-        ChatFacts facts = factsOf.apply(chat);
-        hasChanged |= storage.write(() -> store(chat, opened, facts, stored -> {}));
-        shareTimer(chat, opened);
+        storage.skipped().runBatch(records, some -> decrypt(chat, some));
       }
       waiting =
           storage
               .history()
               .needingKeys(chat.chat(self), from, waiting.get(waiting.size() - 1).position());
     }
-    return hasChanged;
+  }
+
+  private void decrypt(Recipient chat, List<Message> records) {
+    List<ReadMessage> opened = await(client.openAll(chat, records));
+    ChatFacts facts = factsOf.apply(chat);
+    storage.write(() -> store(chat, opened, facts, stored -> {}));
+    shareTimer(chat, opened);
   }
 
   /**

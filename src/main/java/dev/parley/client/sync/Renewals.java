@@ -2,7 +2,6 @@ package dev.parley.client.sync;
 
 import static dev.parley.client.Procedures.await;
 
-import dev.parley.base.MalformedException;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
@@ -12,7 +11,6 @@ import dev.parley.client.http.ResponseReader;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.Message;
-import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -108,12 +106,13 @@ final class Renewals {
         .toList();
   }
 
+  /** Parses the record in a renewal. Its JSON is arbitrary, since no node has checked it. */
   private static Optional<Message> recordIn(Message renewal) {
     try {
       return Optional.of(renewal)
           .filter(one -> one.type() == TYPE)
           .map(one -> ResponseReader.message(new JsonObject(one.text()), one.chat(), false));
-    } catch (DecodeException | MalformedException | ClassCastException junk) {
+    } catch (RuntimeException junk) {
       return Optional.empty();
     }
   }

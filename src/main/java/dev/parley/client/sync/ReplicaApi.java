@@ -78,10 +78,7 @@ final class ReplicaApi {
     @Nullable Message verify(Recipient chat, Address self, List<Rejected> rejected) {
       try {
         return ResponseReader.message(json, chat.chat(self), chat instanceof Recipient.Peer);
-      } catch (MalformedException
-          | ClassCastException
-          | IllegalArgumentException
-          | NullPointerException e) {
+      } catch (RuntimeException e) {
         rejected.add(
             new RejectedImpl(
                 String.valueOf(json.getValue("msg_id")), String.valueOf(e.getMessage())));

@@ -2,6 +2,8 @@ package dev.parley.client.store;
 
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hash;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,5 +50,38 @@ public final class TestStorage {
 
   public static void freeDisk(ChatStorageImpl storage) {
     storage.database.number("PRAGMA max_page_count = 1000000");
+  }
+
+  /** Makes every write of one message violate a constraint, until {@link #repair}. */
+  public static void failToStore(ChatStorageImpl storage, Hash chat, Hash message) {
+    failToInsert(storage, "messages", storage.database.cipher.tag(chat, message));
+  }
+
+  /** Makes every write of a group's ops violate a constraint, until {@link #repair}. */
+  public static void failToStoreOps(ChatStorageImpl storage, Hash group) {
+    long id = storage.database.cipher.tag(utf8("groups"), utf8("/" + group.toHex()));
+    failToInsert(storage, "documents", id);
+  }
+
+  private static void failToInsert(ChatStorageImpl storage, String table, long id) {
+    storage.database.update(
+        "CREATE TRIGGER \"fail "
+            + id
+            + "\" BEFORE INSERT ON "
+            + table
+            + " WHEN NEW.id = "
+            + id
+            + " BEGIN SELECT RAISE(ABORT, 'injected'); END");
+  }
+
+  public static void repair(ChatStorageImpl storage) {
+    storage
+        .database
+        .query("SELECT name FROM sqlite_master WHERE type = 'trigger'", row -> row.getString(1))
+        .forEach(name -> storage.database.update("DROP TRIGGER \"" + name + '"'));
+  }
+
+  private static Bytes utf8(String text) {
+    return Bytes.of(text.getBytes(StandardCharsets.UTF_8));
   }
 }

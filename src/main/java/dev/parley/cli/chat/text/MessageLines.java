@@ -2,6 +2,7 @@ package dev.parley.cli.chat.text;
 
 import dev.parley.cli.shell.Printable;
 import dev.parley.cli.shell.TimeText;
+import dev.parley.client.SkippedMessages;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ReadReceipt;
 import dev.parley.client.content.Content;
@@ -19,7 +20,10 @@ import java.util.stream.Collectors;
  * @param save what follows the name of a file: how to save it
  */
 public record MessageLines(
-    Address self, Function<Address, String> name, Function<ChatMessage, String> save) {
+    Address self,
+    Function<Address, String> name,
+    Function<ChatMessage, String> save,
+    SkippedMessages skipped) {
 
   /**
    * Renders messages as lines, with a read receipt below the user's last one.
@@ -52,11 +56,18 @@ public record MessageLines(
     return lines;
   }
 
+  /** Renders one message, or a placeholder if that fails. */
+  public List<String> of(String prefix, ChatMessage entry) {
+    return skipped
+        .attempt(entry.chat().chat(self), entry.id(), () -> render(prefix, entry))
+        .orElse(List.of("!! not shown: " + entry.id().toHex()));
+  }
+
   /**
    * Renders one message. Quotes, gaps, poll options and reactions get separate lines, which message
    * text cannot spoof.
    */
-  public List<String> of(String prefix, ChatMessage entry) {
+  private List<String> render(String prefix, ChatMessage entry) {
     List<String> lines = new ArrayList<>();
     if (entry.missingBefore()) {
       lines.add("-- " + ContentText.MISSING);
