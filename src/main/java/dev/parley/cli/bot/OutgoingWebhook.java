@@ -27,6 +27,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -35,8 +36,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Posts the {@link Updates} to the URL of {@code setWebhook}, one at a time and in order. An update
- * is retried until it is acknowledged or has expired, unless the program itself keeps failing on
- * it. The URL is a secret, and is never logged. Thread-safe; the methods block.
+ * is retried until it is acknowledged or has expired, unless the program refuses it or keeps
+ * failing on it. The URL is a secret, and is never logged. Thread-safe; the methods block.
  */
 final class OutgoingWebhook {
 
@@ -49,6 +50,12 @@ final class OutgoingWebhook {
    * throws, and one such update must not block all others. Polling would not repeat it at all.
    */
   private static final int MAX_HANDLER_FAILURES = 7;
+
+  /**
+   * The statuses that refuse an update for its content, which any member can choose. A retry would
+   * fail again, and only delay the other updates.
+   */
+  private static final Set<Integer> CONTENT_REFUSALS = Set.of(400, 406, 413, 422);
 
   private static final long TIMEOUT_MS = 60_000;
   private static final int MAX_RESPONSE_BYTES = 256 * 1024;
@@ -220,20 +227,21 @@ final class OutgoingWebhook {
     JsonObject update = json.update(next, kinds).orElse(null);
     if (update != null) {
       Response response = await(post(http, settings, update));
+      String reason =
+          "Wrong response from the webhook: "
+              + response.status
+              + " "
+              + Printable.of(response.reason);
       if (response.status / 100 == 2) {
         noteDelivered();
         if (settings.equals(secrets.outgoingWebhook())) {
           runCallIn(response, caller);
         }
-      } else if (response.status == 500 && ++handlerFailures == MAX_HANDLER_FAILURES) {
-        LOG.warn("Update {} was dropped: the webhook keeps responding to it with 500", next.id());
-        resetBackoff();
+      } else if (CONTENT_REFUSALS.contains(response.status)
+          || response.status == 500 && ++handlerFailures == MAX_HANDLER_FAILURES) {
+        noteDropped(next, reason);
       } else {
-        backOff(
-            "Wrong response from the webhook: "
-                + response.status
-                + " "
-                + Printable.of(response.reason));
+        backOff(reason);
         return;
       }
     }
@@ -293,10 +301,12 @@ final class OutgoingWebhook {
     if (failures > 0) {
       LOG.warn("Delivery to the webhook has resumed");
     }
-    resetBackoff();
+    failures = 0;
   }
 
-  private synchronized void resetBackoff() {
+  private synchronized void noteDropped(Updates.Update update, String reason) {
+    LOG.warn("Update {} was dropped: {}", update.id(), reason);
+    lastError = new LastError(clock.instant(), reason);
     failures = 0;
   }
 

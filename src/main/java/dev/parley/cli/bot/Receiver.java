@@ -138,8 +138,14 @@ final class Receiver {
     cursor = next;
   }
 
-  /** Queues a message as an update. Messages from bots are ignored, to prevent reply loops. */
   private void onMessage(ChatMessage message) {
+    client
+        .skipped()
+        .tryRun(message.chat().chat(client.address()), message.id(), () -> queue(message));
+  }
+
+  /** Queues a message as an update. Messages from bots are ignored, to prevent reply loops. */
+  private void queue(ChatMessage message) {
     Content content = message.content();
     boolean isUpdate =
         content instanceof Content.Text
@@ -151,6 +157,10 @@ final class Receiver {
   }
 
   private void onPress(Recipient chat, Message record) {
+    client.skipped().tryRun(record.chat(), record.key(), () -> queuePress(chat, record));
+  }
+
+  private void queuePress(Recipient chat, Message record) {
     client
         .encrypted()
         .ephemeral()

@@ -151,12 +151,18 @@ final class TelegramJson {
   }
 
   /**
-   * Builds an Update object; empty if it is obsolete, for example because its message was deleted.
+   * Builds an Update object; empty if it is obsolete, for example because its message was deleted,
+   * or if it cannot be built.
    *
    * @param kinds the wanted kinds of update; empty for all
    */
   Optional<JsonObject> update(Updates.Update update, List<String> kinds) {
-    return update(update)
+    return client
+        .skipped()
+        .attempt(
+            update.chat().chat(client.address()),
+            update.record(),
+            () -> update(update).orElse(null))
         .filter(json -> kinds.isEmpty() || kinds.stream().anyMatch(json::containsKey));
   }
 
