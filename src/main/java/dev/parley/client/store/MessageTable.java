@@ -1,6 +1,6 @@
 package dev.parley.client.store;
 
-import dev.parley.client.SkippedMessages;
+import dev.parley.base.MalformedException;
 import dev.parley.client.StorageException;
 import dev.parley.client.content.Content;
 import dev.parley.client.conversation.Posted;
@@ -345,21 +345,20 @@ final class MessageTable {
     long id = row.getLong(2);
     try {
       return StoredMessage.decode(cipher.open(id ^ chat, row.getBytes(5)));
-    } catch (RuntimeException e) {
+    } catch (MalformedException e) {
       Position position = Position.ofColumns(row.getLong(3), row.getLong(4));
-      repairs.add(() -> removeDamaged(chat, id, position, e));
+      repairs.add(() -> removeDamaged(chat, id, position));
       return null;
     }
   }
 
   /** Deletes a damaged row and its inventory entry, so that the next sync fetches it again. */
-  private void removeDamaged(long chat, long id, Position position, RuntimeException cause) {
+  private void removeDamaged(long chat, long id, Position position) {
     database.update("DELETE FROM messages WHERE id = ?", id);
     inventory.remove(chat, position);
     LoggerFactory.getLogger(ChatStorage.class)
         .warn(
             "A message in {} was damaged. `parley chat fetch` gets it again if the node has it.",
-            database,
-            SkippedMessages.traceOf(cause));
+            database);
   }
 }

@@ -16,7 +16,6 @@ import dev.parley.protocol.records.Directive;
 import dev.parley.protocol.records.Identity;
 import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.Message;
-import dev.parley.protocol.records.OpType;
 import dev.parley.protocol.records.SignedRecord;
 import dev.parley.protocol.records.Terms;
 import java.nio.file.Path;
@@ -87,20 +86,6 @@ class ReplayedRecordAttackTest {
 
     assertThat(store.local(identities.get(0)).status()).isEqualTo(Outcome.Status.KNOWN);
     assertThat(store.local(identity()).refusal()).isEqualTo(Refusal.TOO_MANY_UPDATES);
-  }
-
-  /** A sibling may have stored the leave, and shown it to the group's members. */
-  @Test
-  void the_repeats_of_a_rejected_leave_end_without_blocking_the_next_leave() {
-    ScriptedGroup group =
-        new ScriptedGroup(store, RecordFactory.create(ben, 2, ChatKind.GROUP, "", store.nowMs));
-    group.accepted(group.add(ben, ada, Role.MEMBER, Terms.NONE));
-    MemberOp unknown = group.add(ben, RecordFactory.user(4), Role.MEMBER, Terms.NONE);
-    MemberOp leave =
-        group.op(ada, OpType.REMOVE, ada, Role.MEMBER, Terms.NONE, List.of(unknown.key()));
-
-    assertThat(replay(leave, 10_000)).containsExactly(Refusal.STALE_PREV, Refusal.TOO_MANY_OPS);
-    group.accepted(group.remove(ada, ada, Role.MEMBER, List.of()));
   }
 
   /** Returns the distinct refusals, with null for a success. */

@@ -17,7 +17,6 @@ import dev.parley.node.store.rows.Column;
 import dev.parley.node.store.rows.FileRows;
 import dev.parley.node.store.rows.RosterRows;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.clock.HybridClock;
 import dev.parley.protocol.records.Domain;
@@ -76,19 +75,11 @@ public final class ClientQuotas {
 
   private static final int DAY_SECONDS = 86_400;
 
-  /** The kinds of ops with separate allowances, so that no kind can exhaust that of another. */
-  private enum OpKind {
-    REMOVAL,
-    /**
-     * A leave for which its author has paid once. Others can replay a leave that is rejected here,
-     * if a sibling has stored it. The repeats cannot be free, since checking a leave can be
-     * expensive.
-     */
-    REPEATED_LEAVE,
-    OTHER
-  }
-
-  private record OpAllowance(Address user, OpKind kind) {}
+  /**
+   * The key of a user's op allowance. Removals have a separate one, so that other ops cannot
+   * exhaust it.
+   */
+  private record OpAllowance(Address user, boolean isForRemovals) {}
 
   private final Database database;
   private final Batch batch;
@@ -114,9 +105,6 @@ public final class ClientQuotas {
 
   /** The rate limit on creating listed groups. A token is a second, so a full bucket is a day. */
   private final TokenBuckets<Address> listedGroups = new TokenBuckets<>(1, DAY_SECONDS, MAX_USERS);
-
-  /** The ids of the latest leaves that were charged. */
-  private final Map<Hash, Boolean> chargedLeaves = new BoundedMap<>(MAX_USERS);
 
   private boolean isDiskLow;
 
@@ -233,19 +221,11 @@ public final class ClientQuotas {
     if (rosterRows.id() != null && !op.chat().equals(rosterRows.id())) {
       int bytes = (int) Math.min(MAX_OP_BYTES_PER_DAY, scannedRows * BYTES_PER_ROW);
       opAllowances.takeInAdvance(allowanceOf(op, sender), bytes, clock.nowMs());
-      if (op.isLeave()) {
-        chargedLeaves.put(op.key(), true);
-      }
     }
   }
 
   private OpAllowance allowanceOf(MemberOp op, @Nullable Address sender) {
-    OpKind kind = op.type() == OpType.REMOVE ? OpKind.REMOVAL : OpKind.OTHER;
-    if (sender != null) {
-      return new OpAllowance(sender, kind);
-    }
-    return new OpAllowance(
-        payer(op), chargedLeaves.containsKey(op.key()) ? OpKind.REPEATED_LEAVE : kind);
+    return new OpAllowance(sender == null ? payer(op) : sender, op.type() == OpType.REMOVE);
   }
 
   /**
