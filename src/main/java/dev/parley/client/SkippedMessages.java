@@ -88,7 +88,7 @@ public final class SkippedMessages {
   }
 
   /** Returns a failure's type and stack without its text, which may quote a message's content. */
-  public static Throwable traceOf(RuntimeException failure) {
+  private static Throwable traceOf(RuntimeException failure) {
     Throwable trace = new Throwable(failure.getClass().getName());
     trace.setStackTrace(failure.getStackTrace());
     return trace;

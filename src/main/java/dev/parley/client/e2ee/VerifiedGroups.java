@@ -38,8 +38,9 @@ final class VerifiedGroups {
   private final ToLongBiFunction<Hash, Address> newestText;
   private final Map<Hash, Entry> memory = Collections.synchronizedMap(new BoundedMap<>(MAX));
 
-  /** The groups whose failure has been logged. */
-  private final Map<Hash, Boolean> logged = Collections.synchronizedMap(new BoundedMap<>(MAX));
+  /** The groups with an op that could not be applied when they were last fetched. */
+  private final Map<Hash, UntrustedResponseException> suspended =
+      Collections.synchronizedMap(new BoundedMap<>(MAX));
 
   /**
    * @param readMs when the ops were last fetched; 0 if the entry has been invalidated
@@ -181,7 +182,14 @@ final class VerifiedGroups {
       read = await(client.groups().history(chat, new History(read.ops(), List.of(), "")));
     }
     History all = read.with(more);
-    return applying(chat, () -> resolve(chat, old, all, nowMs));
+    VerifiedGroup group = applying(chat, () -> resolve(chat, old, all, nowMs));
+    suspended.remove(chat);
+    return group;
+  }
+
+  /** Returns why a group's ops could not be applied; null if they could. */
+  @Nullable UntrustedResponseException failureOf(Hash chat) {
+    return suspended.get(chat);
   }
 
   /**
@@ -198,11 +206,12 @@ final class VerifiedGroups {
 
   private UntrustedResponseException suspend(Hash chat, RuntimeException cause) {
     forget(chat);
-    if (logged.put(chat, true) == null) {
+    UntrustedResponseException failure = new UntrustedResponseException(chat, cause);
+    if (suspended.put(chat, failure) == null) {
       LoggerFactory.getLogger(VerifiedGroups.class)
           .warn("An op of the group {} cannot be applied", chat, cause);
     }
-    return new UntrustedResponseException(chat, cause);
+    return failure;
   }
 
   /**

@@ -54,6 +54,9 @@ final class VerifiedRoster {
 
   private volatile boolean isElsewhere;
 
+  /** Why an op of the last download could not be applied; null if all were. */
+  private volatile @Nullable UntrustedResponseException opFailure;
+
   VerifiedRoster(ParleyClientImpl client, VerifiedGroups groups, GroupCache disk) {
     this.client = client;
     this.groups = groups;
@@ -86,11 +89,18 @@ final class VerifiedRoster {
 
   /**
    * Returns the roster for sending. A stale copy is fine, since its cursor becomes a precondition
-   * of the send.
+   * of the send. Fails while an op cannot be applied, since that may be a removal.
    */
   Roster forWriting() {
+    if (opFailure != null) {
+      forget();
+    }
     if (view().cursor() == null || queriedMs == 0) {
       find();
+    }
+    UntrustedResponseException failure = opFailure;
+    if (failure != null) {
+      throw failure;
     }
     applyStoredOps();
     return view();
@@ -179,8 +189,13 @@ final class VerifiedRoster {
         await(client.node()).isPrivate() ? await(network.find()) : Optional.empty();
     Hash id = found.map(Network::id).filter(this::isOwn).orElse(null);
     isElsewhere = id == null;
-    if (id != null) {
+    if (id == null) {
+      return;
+    }
+    try {
       keep(id, groups.readWith(id, await(network.leavesWithSuccessor(id))));
+    } finally {
+      opFailure = groups.failureOf(id);
     }
   }
 
@@ -198,7 +213,8 @@ final class VerifiedRoster {
       disk.setNetwork(id);
     }
     if (known.group() != roster) {
-      known = new Known(id, roster, Roster.of(ops, roster.state()).at(roster.history().cursor()));
+      Roster resolved = groups.applying(id, () -> Roster.of(ops, roster.state()));
+      known = new Known(id, roster, resolved.at(roster.history().cursor()));
     }
   }
 
