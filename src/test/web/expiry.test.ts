@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { base64 } from 'engine/base/bytes';
 import { DAY } from 'engine/base/time';
+import { eventFormat, withText } from 'engine/features/events/format';
 import { entropyOf, secretOf } from 'engine/features/keys/words';
 import { DELETE, encodeContent, NOT_FOR_READING, RENEWAL } from 'engine/protocol/content';
 import { newKey } from 'engine/protocol/e2ee/chat-key';
@@ -29,7 +30,7 @@ import {
   synced,
   withoutAdmin,
 } from './key-stories';
-import { addressOf, closeAll, closeTabs, loggedIn, openGroup, say } from './people';
+import { addressOf, closeAll, closeTabs, loggedIn, openGroup, say, storedIn } from './people';
 import { apiOf } from './private-network';
 import { eventually, until } from './wait.mjs';
 
@@ -93,6 +94,34 @@ test('a pin outlives its records as last edited, whatever forgeries a member ren
   const mara = await addNewcomer(group);
   await seesPins(mara, group, 'Ben: door 2222');
 
+  await closeTabs(mara);
+});
+
+test('a member cannot bring a pinned event back without its changes', async () => {
+  const eve = await rogue('Eve');
+  const group = await admin.groups.create('group', 'Club', [eve.address], true);
+  const fields = { title: 'Regatta', start: env.now() + 500 * DAY, minutes: 0, place: '', count: 1, zone: 'UTC' };
+  const event = withText(fields, 'next year');
+  const chat = await openGroup(admin, group);
+  await chat.send(eventFormat.encode(event));
+  await say(chat);
+  const [record] = await allRecords(group);
+  await chat.features.pins.set(await idOf(admin, group, event.text), true);
+
+  for (const days of [200, 200]) {
+    await passDays(days);
+    const to = [addressOfPin(record!.msg_id)];
+    await postRecord(eve.api, groupAt(group), {
+      msg_type: RENEWAL,
+      text: JSON.stringify(record),
+      control: new Uint8Array(),
+      to,
+    });
+  }
+
+  const mara = await addNewcomer(group);
+  await until(async () => /"closed":"damaged"|Regatta/.test(await storedIn(mara)), 'the renewal');
+  assert.deepEqual((await (await mara.features.events()).upcoming()).value, []);
   await closeTabs(mara);
 });
 

@@ -24,6 +24,16 @@ async function assertInView(page, selector) {
   });
 }
 
+test('a message that cannot be rendered leaves the others on the screen', () =>
+  visit('', { expectedErrors: /TypeError/ }, async page => {
+    await chat('Rowing club')(page);
+
+    await write(page, 'Rowing club', ['Before', { type: 'text', text: 'Broken', files: [null] }, 'After']);
+
+    await expect(page.locator('.log li').last()).toContainText('After');
+    await expect(page.locator('.log')).toContainText(/Before.*1 message is damaged.*After/s);
+  }));
+
 test('a chat opens at its first unread message, also if its outbox is shown before the others', () =>
   visit('', PHONE, async page => {
     await write(page, 'Wilhelmina', numbered(60, 'Unread'));
