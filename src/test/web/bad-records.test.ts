@@ -189,7 +189,7 @@ test('a device that fails to apply an op sends nothing in that group, says so, a
 
 test('a device that fails to apply an op of the roster sends nothing at all', async context => {
   const [fay, gus] = [await colleague('Fay'), await colleague('Gus')];
-  const id = await groupWith(fay, gus);
+  const id = await groupWith(fay);
   environmentOf(fay).expectReports(defect);
   failToRemove(context, addressOf(fay), addressOf(gus));
 
