@@ -1,0 +1,215 @@
+/** Runs one seed in a new world: rounds of hostile records and honest actions, each ending with the oracles. */
+import { inspect } from 'node:util';
+import { until } from '../wait.mjs';
+import { MINUTE, SECOND } from '../histories/clock';
+import type { Device } from '../histories/device';
+import { inWorld } from '../histories/oracle';
+import { SeededRandom } from '../histories/seeded-random';
+import type { Tab } from '../histories/tab';
+import { anotherDevice, found } from '../histories/user-actions';
+import type { World } from '../histories/world';
+import { Attacker } from './attacker';
+import { Corpus } from './corpus';
+import { MESSAGES } from './generators';
+import { ACTIONS, planEvent, Visit, write } from './honest';
+import { Ledger } from './ledger';
+import { type Finding, Oracles } from './oracles';
+import type { Room } from './rooms';
+
+const STEPS_PER_ROUND = 100;
+const FLOOD_SIZE = 24;
+/** Before a device counts as lacking something, it gets more time than any backoff takes. */
+const PATIENCE_MS = 10 * MINUTE;
+const REPORTED_STEPS = 25;
+
+export class Violation extends Error {
+  /** Each as "oracle: check". */
+  readonly checks: readonly string[];
+
+  constructor(seed: number, findings: readonly Finding[], { story }: World) {
+    const firsts = new Map(findings.toReversed().map(one => [`${one.oracle}: ${one.check}`, one.details]));
+    const lines = [...firsts].map(([check, details]) => `${check}\n  ${details}`);
+    const steps = story.slice(-REPORTED_STEPS).map(({ line }) => `  ${line}`);
+    super([`Seed ${seed} fails.`, ...lines, `The last steps; seed-${seed}.log has all:`, ...steps].join('\n'));
+    this.checks = [...firsts.keys()];
+  }
+}
+
+class Run {
+  private readonly oracles: Oracles;
+  private honestActions = 0;
+  private checked = { entries: 0, ops: 0 };
+  /** Each seed leaves out half of the types (swarm testing), so that a frequent failure does not hide the others. */
+  private readonly types: string[];
+
+  constructor(
+    private readonly seed: number,
+    private readonly world: World,
+    private readonly corpus: Corpus,
+    private readonly ledger: Ledger,
+    private readonly attacker: Attacker,
+  ) {
+    this.oracles = new Oracles(world, ledger, corpus, attacker.address);
+    this.types = Object.entries(MESSAGES)
+      .filter(([type]) => type === '0' || new SeededRandom(`${seed} type ${type}`).oneIn(2))
+      .flatMap(([type, [weight]]) => Array<string>(weight).fill(type));
+  }
+
+  async setUp(): Promise<void> {
+    const { world, ledger, attacker } = this;
+    const [ada, ben, cem, dora] = world.devices as [Device, Device, Device, Device];
+    const add = (id: string, name: string, kind: Room['kind'], devices: Device[], role: Room['attackerRole']) =>
+      ledger.rooms.push({ id, name, kind, members: new Set(devices.map(({ person }) => person)), attackerRole: role });
+    const createGroup = async (name: string, devices: Device[], role: Room['attackerRole']) => {
+      const [{ app }, ...others] = devices as [Device, ...Device[]];
+      const members = [...others.map(({ person }) => person.address), ...(role === 'member' ? [attacker.address] : [])];
+      add((await app.finish(app.createGroup(name, members, this.seed % 2 === 0)))!, name, 'group', devices, role);
+    };
+    const { conversations } = (ada.app as Tab).parley;
+    const general = await until(() => conversations.value.find(({ listed }) => listed), 'General');
+    add(general.id, 'General', 'group', world.devices, 'member');
+    await createGroup('Club', this.seed % 3 === 0 ? [dora, ada, ben] : [ben, ada, dora], 'member');
+    await createGroup('Board', [cem, ben, dora], 'stranger');
+    await ben.app.finish(ben.app.startDialog(dora.person.address));
+    const dialog = await dora.app.finish(dora.app.startDialog(ben.person.address));
+    add(dialog!, 'the dialog of Ben and Dora', 'dm', [ben, dora], 'stranger');
+    await world.clock.quiet();
+
+    const rng = new SeededRandom(`${this.seed} setup`);
+    for (const room of ledger.rooms) for (const action of [write, planEvent]) await this.act(ben, room, rng, action);
+    await attacker.startDialog(rng.pick(world.record.people)!);
+    for (const group of [1, 2]) await attacker.found(attacker.draw(`${this.seed} group ${group}`, ledger.rooms[0]!));
+  }
+
+  private async act(device: Device, room: Room, rng: SeededRandom, action: (visit: Visit) => Promise<void>) {
+    await this.world.clock.quiet();
+    const chat = await device.app.open(room.id);
+    if (chat) await action(new Visit(this.ledger, device, room, chat, this.attacker.address, rng));
+    this.honestActions++;
+    await this.world.clock.quiet();
+    await this.corpus.update();
+  }
+
+  /** Each step has its own dice, so another timing changes no later choice. */
+  private async step(name: string): Promise<void> {
+    const { world, ledger, attacker } = this;
+    const rng = new SeededRandom(`${this.seed} ${name}`);
+    const drawIn = (room: Room) => attacker.draw(`${this.seed} ${name} values`, room);
+    const kind = rng.pickFrom({
+      message: [75, 'message'],
+      op: [6, 'op'],
+      group: [1, 'group'],
+      action: [16, 'action'],
+      pause: [2, 'pause'],
+    });
+    if (kind === 'message') return attacker.send(drawIn(this.targetRoom(rng)), rng.pick(this.types)!);
+    if (kind === 'op') return attacker.sendOp(drawIn(this.targetRoom(rng)));
+    if (kind === 'group') return attacker.found(drawIn(this.targetRoom(rng)));
+    if (kind === 'pause') return this.pause();
+    const device = rng.pick(world.devices)!;
+    const rooms = ledger.rooms.filter(({ id, members }) => members.has(device.person) && device.app.rowOf(id));
+    if (rooms.length > 0) await this.act(device, rng.pick(rooms)!, rng, rng.pickFrom(ACTIONS));
+  }
+
+  /** She seldom tries a chat that she is not in, since the node refuses that. */
+  private targetRoom(rng: SeededRandom): Room {
+    const triesAll = rng.oneIn(20);
+    return rng.pick(this.ledger.rooms.filter(({ attackerRole }) => triesAll || attackerRole !== 'stranger'))!;
+  }
+
+  private async pause(): Promise<void> {
+    await this.world.clock.quiet();
+    await this.world.clock.skip(7 * SECOND);
+    await this.world.clock.quiet();
+    await this.corpus.update();
+  }
+
+  async round(round: number): Promise<void> {
+    for (let step = 0; step < STEPS_PER_ROUND; step++) await this.step(`${round} ${step}`);
+    await this.check();
+  }
+
+  /** She repeats one record while nobody else acts, so that an amplifier stands out. */
+  async flood(round: number): Promise<void> {
+    const rng = new SeededRandom(`${this.seed} flood ${round}`);
+    const [room, type] = [this.targetRoom(rng), rng.pick(this.types)!];
+    const entries = [...this.corpus.entries];
+    for (let step = 0; step < FLOOD_SIZE; step++) {
+      await this.attacker.send(this.attacker.draw(`${this.seed} flood ${round} values`, room, entries), type);
+      await this.pause();
+    }
+    this.failOn(this.checkRecords());
+  }
+
+  /** What was only in memory must not matter, and a new device gets all from the node. */
+  async restart(): Promise<void> {
+    const { world } = this;
+    const rng = new SeededRandom(`${this.seed} restart`);
+    world.tell('All devices restart');
+    for (const device of world.devices) {
+      device.kill();
+      await device.start();
+    }
+    await anotherDevice(rng.pick(world.devices)!, rng.oneIn(3) ? 'Java' : 'page', world.servers.nodes[0]!);
+    await this.check();
+  }
+
+  async check(): Promise<void> {
+    const { world, oracles } = this;
+    await world.settle();
+    await this.corpus.update();
+    let findings = await oracles.checkDevices();
+    if (findings.length > 0 && world.errors.length === 0) {
+      await world.settle(PATIENCE_MS);
+      findings = await oracles.checkDevices();
+    }
+    await this.corpus.update();
+    this.failOn([...this.checkRecords(), ...findings]);
+  }
+
+  private checkRecords(): Finding[] {
+    const { corpus, attacker, checked, honestActions } = this;
+    this.checked = { entries: corpus.entries.length, ops: attacker.accepted.ops };
+    this.honestActions = 0;
+    const hostileOps = attacker.accepted.ops - checked.ops;
+    return this.oracles.checkRecords({ honestActions, hostileOps, entries: corpus.entries.slice(checked.entries) });
+  }
+
+  private failOn(findings: readonly Finding[]): void {
+    if (findings.length > 0) throw new Violation(this.seed, findings, this.world);
+  }
+
+  /** An honest action that throws or never ends is a failure too. */
+  async failWith(error: unknown): Promise<void> {
+    if (error instanceof Violation) throw error;
+    await this.corpus.update();
+    const details = inspect([error, ...this.world.errors.slice(0, 1).map(one => one.error)]);
+    this.failOn([...this.checkRecords(), { oracle: 'availability', check: 'a step fails', details }]);
+  }
+}
+
+/** Throws a `Violation` at the first round that fails. Returns how many hostile records the node has accepted. */
+export const runSeed = (seed: number, rounds: number): Promise<number> =>
+  inWorld(`seed-${seed}`, 1, async world => {
+    const [corpus, ledger] = [new Corpus(), new Ledger()];
+    world.servers.nodes[0]!.settings.PARLEY_FIRST_GROUP = 'General';
+    await found(world, { Ada: 'page', Ben: 'page', Cem: 'page', Dora: 'Java', Mallory: 'page' });
+    const mallory = world.record.people.pop()!;
+    mallory.devices[0]!.kill();
+    for (const person of [...world.record.people, mallory]) corpus.addReader(person);
+    world.filters.push(corpus.observe);
+
+    const attacker = await Attacker.of(mallory, world, corpus, ledger);
+    const run = new Run(seed, world, corpus, ledger, attacker);
+    await run.setUp();
+    try {
+      for (let round = 1; round <= rounds; round++) {
+        await run.round(round);
+        await run.flood(round);
+      }
+      await run.restart();
+    } catch (error) {
+      await run.failWith(error);
+    }
+    return attacker.accepted.messages + attacker.accepted.ops;
+  });
