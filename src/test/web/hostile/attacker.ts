@@ -18,8 +18,8 @@ import { postGrant, type Reader, readerAt, type Writer, writerOf } from '../dial
 import { random, TestEnvironment } from '../environment';
 import type { Person } from '../histories/record';
 import type { World } from '../histories/world';
-import type { Corpus, Entry } from './corpus';
-import { Draw } from './draw';
+import type { Corpus } from './corpus';
+import { Draw, type Scene } from './draw';
 import { type Draft, MESSAGES, OPS, replay, someIds, somePeople, titled } from './generators';
 import type { Ledger } from './ledger';
 import { addressOf, type Room } from './rooms';
@@ -55,10 +55,10 @@ export class Attacker {
     return this.self.address;
   }
 
-  draw(seed: string, room: Room, entries: readonly Entry[] = this.corpus.entries): Draw {
+  draw(seed: string, scene: Pick<Scene, 'room' | 'entries' | 'correlation'>): Draw {
     const publicKeys = new Map(this.readers.map(({ address, publicKey }) => [address, publicKey]));
-    const [now, heads] = [this.world.clock.now(), this.heads.get(room) ?? []];
-    return new Draw(seed, { room, corpus: this.corpus, entries, now, attacker: this.address, publicKeys, heads });
+    const [now, heads] = [this.world.clock.now(), this.heads.get(scene.room) ?? []];
+    return new Draw(seed, { ...scene, corpus: this.corpus, now, attacker: this.address, publicKeys, heads });
   }
 
   async startDialog(person: Person): Promise<void> {

@@ -18,6 +18,8 @@ export interface Scene {
   readonly corpus: Corpus;
   /** The records that values are copied from. */
   readonly entries: readonly Entry[];
+  /** In percent, how many records take all their values from one record of the corpus. */
+  readonly correlation: number;
   readonly now: Time;
   readonly attacker: Address;
   /** The encryption keys of all people, the attacker included. */
@@ -29,15 +31,15 @@ export interface Scene {
 export class Draw extends SeededRandom {
   /** One in so many values is mutated, or comes from another record than `model`. Half of all records are well-formed. */
   private readonly noise = this.pick([Infinity, Infinity, Infinity, 20, 8, 3])!;
-  /** The record that all values come from, so that they are correlated as in a real record. */
-  private model: Entry;
+  /** The record that all values come from, so that they fit together. If undefined, each value has its own source. */
+  private model: Entry | undefined;
 
   constructor(
     seed: string,
     readonly scene: Scene,
   ) {
     super(seed);
-    this.model = this.anyEntry();
+    this.nextModel();
   }
 
   isNoisy(): boolean {
@@ -63,12 +65,12 @@ export class Draw extends SeededRandom {
 
   /** Takes the following values from another record, for the next element of a list. */
   nextModel(): this {
-    this.model = this.anyEntry();
+    this.model = this.below(100) < this.scene.correlation ? this.anyEntry() : undefined;
     return this;
   }
 
   entry(): Entry {
-    return this.isNoisy() ? this.anyEntry() : this.model;
+    return (!this.isNoisy() && this.model) || this.anyEntry();
   }
 
   some<T>(limit: number, make: () => T): T[] {
@@ -152,8 +154,8 @@ export class Draw extends SeededRandom {
   }
 
   json(value: Record<string, unknown> | unknown[]): Uint8Array {
-    const odd = [null, -1, 1e300, '', [], {}, [[null]]];
-    return this.mutate(utf8(JSON.stringify(value, (_, one) => (this.isNoisy() ? this.pick(odd) : one))));
+    const odd = () => this.pick([null, -1, 1e300, '', [], {}]);
+    return this.mutate(utf8(JSON.stringify(value, (_, one) => (this.isNoisy() ? odd() : one))));
   }
 }
 

@@ -1,5 +1,6 @@
 /** Compares what honest devices show and sign with the ledger. */
 import { inspect } from 'node:util';
+import type { EventView } from 'engine/features/events/api';
 import { voteFor } from 'engine/features/polls/format';
 import { DELETE, EDIT, GRANT, KEY_REQUEST, REACTION, RENEWAL } from 'engine/protocol/content';
 import { type Content, RESPONSE, SHARED, targetsOf, TEXT } from 'engine/protocol/content';
@@ -115,14 +116,18 @@ export class Oracles {
     const { app, name } = device;
     if (!device.isLive || app.problems.length > 0)
       this.find('availability', 'a device has a problem', `${name} is ${app.connection}: ${inspect(app.problems)}`);
+    const events = app instanceof Tab ? await app.finish(app.parley.features.events()) : undefined;
+    const upcoming = events && (await app.finish(events.upcoming()));
     for (const room of this.ledger.rooms) {
       const { row, messages = [] } = (app.rowOf(room.id) && (await app.scrollThrough(room.id))) ?? {};
       const where = `${name} in ${room.name}`;
       if (row) this.checkPreview(row, room, where);
       for (const message of messages) this.checkRow(message, room, where);
-      for (const text of this.textsDueAt(device, room)) this.checkArrival(text, messages, where);
+      const due = this.textsDueAt(device, room);
+      for (const text of due) this.checkArrival(text, messages, where);
+      const views = upcoming?.value.filter(({ chat }) => chat.id === room.id);
+      if (views) this.checkUpcoming(views, messages, due, room, where);
     }
-    if (app instanceof Tab) await this.checkUpcoming(app);
   }
 
   private hostileEntriesIn(room: Room): Entry[] {
@@ -235,20 +240,31 @@ export class Oracles {
         fail('a response is missing');
   }
 
-  private async checkUpcoming(tab: Tab): Promise<void> {
-    const { device, parley } = tab;
-    const upcoming = (await tab.finish(parley.features.events().then(events => events.upcoming())))!.value;
-    for (const room of this.ledger.rooms) {
-      const where = `${device.name} in ${room.name}`;
-      // An event's row has its author, and `checkRow` compares the two.
-      const views = upcoming.filter(({ chat }) => chat.id === room.id);
-      const isShown = ({ versions }: Text) => views.some(({ event }) => event.text === versions[0]);
-      const due = this.textsDueAt(device, room).filter(({ form }) => form === 'event');
-      for (const text of room.attackerRole === 'admin' ? [] : due.filter(one => !isShown(one)))
-        this.find('availability', 'Upcoming lacks an event', `${where}: ${JSON.stringify(text.versions[0])}`, room);
-      if (room.attackerRole === 'stranger' && views.length > due.length)
-        this.find('isolation', 'Upcoming has a forged event', `${where}: ${views.map(({ event }) => event.title)}`);
+  /** An event in Upcoming has the author of its row. */
+  private checkUpcoming(
+    views: readonly EventView[],
+    rows: readonly Shown[],
+    due: readonly Text[],
+    room: Room,
+    where: string,
+  ): void {
+    for (const { id, event, occurrences } of views) {
+      // The row of an own text keeps the id that it had in the outbox.
+      const isOwnRow = (row: Shown) => row.own && isText(row) && row.content.text === event.text;
+      const author = (rows.find(row => row.id === id) ?? rows.find(isOwnRow))?.author.address;
+      const text = author ? this.textWith(author, room, event.text) : undefined;
+      const isAnswered = (by: Address) =>
+        !this.mustBeHonest(by, room) ||
+        this.ledger.responses.some(one => one.author.address === by && one.room === room && one.target === text);
+      const answers = occurrences.flatMap(({ answers }) => Object.values(answers).flat());
+      if (!author || (!text && this.mustBeHonest(author, room)) || !answers.every(one => isAnswered(one.author)))
+        this.find('authenticity', 'Upcoming is forged', `${where}: ${JSON.stringify([event.text, answers])}`, room);
     }
+    // As an admin she may amend an event, or move it into the past.
+    if (room.attackerRole === 'admin') return;
+    for (const { form, versions } of due)
+      if (form === 'event' && !views.some(({ event }) => event.text === versions[0]))
+        this.find('availability', 'Upcoming lacks an event', `${where}: ${JSON.stringify(versions[0])}`, room);
   }
 }
 

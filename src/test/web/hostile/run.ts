@@ -10,6 +10,7 @@ import { anotherDevice, found } from '../histories/user-actions';
 import type { World } from '../histories/world';
 import { Attacker } from './attacker';
 import { Corpus } from './corpus';
+import type { Draw } from './draw';
 import { MESSAGES } from './generators';
 import { ACTIONS, planEvent, Visit, write } from './honest';
 import { Ledger } from './ledger';
@@ -26,21 +27,27 @@ export class Violation extends Error {
   /** Each as "oracle: check". */
   readonly checks: readonly string[];
 
-  constructor(seed: number, findings: readonly Finding[], { story }: World) {
-    const firsts = new Map(findings.toReversed().map(one => [`${one.oracle}: ${one.check}`, one.details]));
-    const lines = [...firsts].map(([check, details]) => `${check}\n  ${details}`);
-    const steps = story.slice(-REPORTED_STEPS).map(({ line }) => `  ${line}`);
-    super([`Seed ${seed} fails.`, ...lines, `The last steps; seed-${seed}.log has all:`, ...steps].join('\n'));
-    this.checks = [...firsts.keys()];
+  constructor(seed: number, findings: ReadonlyMap<string, string>, steps: readonly string[]) {
+    const lines = [...findings].map(([check, details]) => `${check}\n  ${details}`);
+    const heading = `The steps before the first finding; seed-${seed}.log has all:`;
+    super([`Seed ${seed} fails.`, ...lines, heading, ...steps.map(step => `  ${step}`)].join('\n'));
+    this.checks = [...findings.keys()];
   }
 }
 
 class Run {
   private readonly oracles: Oracles;
+  /** The first finding of each check. */
+  private readonly findings = new Map<string, string>();
+  private lastSteps: readonly string[] = [];
   private honestActions = 0;
   private checked = { entries: 0, ops: 0 };
-  /** Each seed leaves out half of the types (swarm testing), so that a frequent failure does not hide the others. */
+  /**
+   * Each seed leaves out half of the types, and has its own correlation (swarm testing). So a frequent failure does not
+   * hide the others.
+   */
   private readonly types: string[];
+  private readonly correlation: number;
 
   constructor(
     private readonly seed: number,
@@ -53,6 +60,11 @@ class Run {
     this.types = Object.entries(MESSAGES)
       .filter(([type]) => type === '0' || new SeededRandom(`${seed} type ${type}`).oneIn(2))
       .flatMap(([type, [weight]]) => Array<string>(weight).fill(type));
+    this.correlation = new SeededRandom(`${seed} correlation`).pick([0, 70, 100])!;
+  }
+
+  private draw(name: string, room: Room, entries = this.corpus.entries): Draw {
+    return this.attacker.draw(`${this.seed} ${name} values`, { room, entries, correlation: this.correlation });
   }
 
   async setUp(): Promise<void> {
@@ -78,7 +90,7 @@ class Run {
     const rng = new SeededRandom(`${this.seed} setup`);
     for (const room of ledger.rooms) for (const action of [write, planEvent]) await this.act(ben, room, rng, action);
     await attacker.startDialog(rng.pick(world.record.people)!);
-    for (const group of [1, 2]) await attacker.found(attacker.draw(`${this.seed} group ${group}`, ledger.rooms[0]!));
+    for (const group of [1, 2]) await attacker.found(this.draw(`group ${group}`, ledger.rooms[0]!));
   }
 
   private async act(device: Device, room: Room, rng: SeededRandom, action: (visit: Visit) => Promise<void>) {
@@ -94,7 +106,7 @@ class Run {
   private async step(name: string): Promise<void> {
     const { world, ledger, attacker } = this;
     const rng = new SeededRandom(`${this.seed} ${name}`);
-    const drawIn = (room: Room) => attacker.draw(`${this.seed} ${name} values`, room);
+    const draw = () => this.draw(name, this.targetRoom(rng));
     const kind = rng.pickFrom({
       message: [75, 'message'],
       op: [6, 'op'],
@@ -102,9 +114,9 @@ class Run {
       action: [16, 'action'],
       pause: [2, 'pause'],
     });
-    if (kind === 'message') return attacker.send(drawIn(this.targetRoom(rng)), rng.pick(this.types)!);
-    if (kind === 'op') return attacker.sendOp(drawIn(this.targetRoom(rng)));
-    if (kind === 'group') return attacker.found(drawIn(this.targetRoom(rng)));
+    if (kind === 'message') return attacker.send(draw(), rng.pick(this.types)!);
+    if (kind === 'op') return attacker.sendOp(draw());
+    if (kind === 'group') return attacker.found(draw());
     if (kind === 'pause') return this.pause();
     const device = rng.pick(world.devices)!;
     const rooms = ledger.rooms.filter(({ id, members }) => members.has(device.person) && device.app.rowOf(id));
@@ -124,25 +136,25 @@ class Run {
     await this.corpus.update();
   }
 
-  async round(round: number): Promise<void> {
+  private async round(round: number): Promise<void> {
     for (let step = 0; step < STEPS_PER_ROUND; step++) await this.step(`${round} ${step}`);
     await this.check();
   }
 
   /** She repeats one record while nobody else acts, so that an amplifier stands out. */
-  async flood(round: number): Promise<void> {
+  private async flood(round: number): Promise<void> {
     const rng = new SeededRandom(`${this.seed} flood ${round}`);
     const [room, type] = [this.targetRoom(rng), rng.pick(this.types)!];
     const entries = [...this.corpus.entries];
     for (let step = 0; step < FLOOD_SIZE; step++) {
-      await this.attacker.send(this.attacker.draw(`${this.seed} flood ${round} values`, room, entries), type);
+      await this.attacker.send(this.draw(`flood ${round}`, room, entries), type);
       await this.pause();
     }
-    this.failOn(this.checkRecords());
+    this.note(this.checkRecords());
   }
 
   /** What was only in memory must not matter, and a new device gets all from the node. */
-  async restart(): Promise<void> {
+  private async restart(): Promise<void> {
     const { world } = this;
     const rng = new SeededRandom(`${this.seed} restart`);
     world.tell('All devices restart');
@@ -154,7 +166,7 @@ class Run {
     await this.check();
   }
 
-  async check(): Promise<void> {
+  private async check(): Promise<void> {
     const { world, oracles } = this;
     await world.settle();
     await this.corpus.update();
@@ -164,7 +176,7 @@ class Run {
       findings = await oracles.checkDevices();
     }
     await this.corpus.update();
-    this.failOn([...this.checkRecords(), ...findings]);
+    this.note([...this.checkRecords(), ...findings]);
   }
 
   private checkRecords(): Finding[] {
@@ -175,25 +187,39 @@ class Run {
     return this.oracles.checkRecords({ honestActions, hostileOps, entries: corpus.entries.slice(checked.entries) });
   }
 
-  private failOn(findings: readonly Finding[]): void {
-    if (findings.length > 0) throw new Violation(this.seed, findings, this.world);
+  private note(findings: readonly Finding[]): void {
+    if (this.findings.size === 0) this.lastSteps = this.world.story.slice(-REPORTED_STEPS).map(({ line }) => line);
+    for (const { oracle, check, details } of findings) {
+      const name = `${oracle}: ${check}`;
+      if (!this.findings.has(name)) this.findings.set(name, details);
+      this.world.trace(`${name}: ${details}`);
+    }
   }
 
-  /** An honest action that throws or never ends is a failure too. */
-  async failWith(error: unknown): Promise<void> {
-    if (error instanceof Violation) throw error;
-    await this.corpus.update();
-    const details = inspect([error, ...this.world.errors.slice(0, 1).map(one => one.error)]);
-    this.failOn([...this.checkRecords(), { oracle: 'availability', check: 'a step fails', details }]);
+  /** Goes on after a finding, since it may hide others, unless a device has stopped. */
+  async run(rounds: number): Promise<void> {
+    const { world } = this;
+    try {
+      for (let round = 1; round <= rounds && world.errors.length === 0; round++) {
+        await this.round(round);
+        if (world.errors.length === 0) await this.flood(round);
+      }
+      if (world.errors.length === 0) await this.restart();
+    } catch (error) {
+      const details = inspect([error, ...world.errors.slice(0, 1).map(one => one.error)]);
+      this.note([{ oracle: 'availability', check: 'a step throws or never ends', details }]);
+    }
+    if (this.findings.size > 0) throw new Violation(this.seed, this.findings, this.lastSteps);
   }
 }
 
-/** Throws a `Violation` at the first round that fails. Returns how many hostile records the node has accepted. */
+/** Returns how many hostile records the node has accepted, or throws a `Violation`. */
 export const runSeed = (seed: number, rounds: number): Promise<number> =>
   inWorld(`seed-${seed}`, 1, async world => {
     const [corpus, ledger] = [new Corpus(), new Ledger()];
     world.servers.nodes[0]!.settings.PARLEY_FIRST_GROUP = 'General';
     await found(world, { Ada: 'page', Ben: 'page', Cem: 'page', Dora: 'Java', Mallory: 'page' });
+    // Mallory has used the page only to join.
     const mallory = world.record.people.pop()!;
     mallory.devices[0]!.kill();
     for (const person of [...world.record.people, mallory]) corpus.addReader(person);
@@ -202,14 +228,6 @@ export const runSeed = (seed: number, rounds: number): Promise<number> =>
     const attacker = await Attacker.of(mallory, world, corpus, ledger);
     const run = new Run(seed, world, corpus, ledger, attacker);
     await run.setUp();
-    try {
-      for (let round = 1; round <= rounds; round++) {
-        await run.round(round);
-        await run.flood(round);
-      }
-      await run.restart();
-    } catch (error) {
-      await run.failWith(error);
-    }
+    await run.run(rounds);
     return attacker.accepted.messages + attacker.accepted.ops;
   });
