@@ -1,5 +1,5 @@
 /** A member with a valid key and without an engine. She signs and encrypts correctly whatever the generators draw. */
-import { base64, hex, unhex } from 'engine/base/bytes';
+import { base64, hex } from 'engine/base/bytes';
 import { entropyOf, secretOf, signingKey } from 'engine/features/keys/words';
 import { NOT_FOR_READING, TEXT } from 'engine/protocol/content';
 import { dialogAudience, groupAudience } from 'engine/protocol/e2ee/audience';
@@ -10,6 +10,7 @@ import { NOTHING } from 'engine/protocol/items';
 import { dialogId, groupId, hlcAt, messageId, type OpFields, pathOf } from 'engine/protocol/records';
 import { resolve } from 'engine/protocol/rules/resolve';
 import { keySigner } from 'engine/protocol/signing';
+import type { ChatAddress } from 'engine/store/documents';
 import { Api, ApiError } from 'engine/sync/node/api';
 import { signOp } from 'engine/sync/op-sender';
 import { contentOfRecord, type Fields } from 'engine/sync/post';
@@ -21,15 +22,20 @@ import type { World } from '../histories/world';
 import type { Corpus } from './corpus';
 import { Draw, type Scene } from './draw';
 import { type Draft, MESSAGES, OPS, replay, someIds, somePeople, titled } from './generators';
-import type { Ledger } from './ledger';
-import { addressOf, type Room } from './rooms';
+import type { Ledger, Room } from './ledger';
 
 /** How far a signed time may be from the node's, unless the record is re-uploaded. */
 const MAX_SKEW_MS = 25_000;
 
+const addressOf = ({ id, kind, members }: Room): ChatAddress => ({
+  id,
+  kind,
+  peer: kind === 'dm' ? [...members][0]!.address : undefined,
+});
+
 export class Attacker {
   /** How many of her messages and ops the node has accepted. */
-  readonly accepted = { messages: 0, ops: 0 };
+  accepted = 0;
   private readonly heads = new Map<Room, readonly string[]>();
   /** The key that she has last granted to all members of a chat. */
   private readonly keys = new Map<Room, ChatKey>();
@@ -91,7 +97,7 @@ export class Attacker {
     const fields = await this.wrap(draw, draft);
     const ts = draw.isNoisy() ? draw.anyTime() : draw.oneIn(8) ? now + MAX_SKEW_MS - draw.below(2 * MAX_SKEW_MS) : now;
     const what = `type ${draft.type} ${describe(draft, fields)}, signed at ${ts - now} ms`;
-    if (await this.attempt(room, what, () => this.post(room, fields, ts))) this.accepted.messages++;
+    await this.attempt(room, what, () => this.post(room, fields, ts));
     await this.corpus.update();
   }
 
@@ -184,7 +190,7 @@ export class Attacker {
       return id;
     });
     if (!isDone) return false;
-    this.accepted.ops++;
+    this.ledger.membershipChanges++;
     this.keys.delete(room);
     await this.refresh(room);
     return true;
@@ -207,6 +213,7 @@ export class Attacker {
   private async attempt(room: Room, what: string, post: () => Promise<string>): Promise<boolean> {
     try {
       this.world.tell(`She sends ${(await post()).slice(0, 8)} to ${room.name}: ${what}`);
+      this.accepted++;
       return true;
     } catch (error) {
       if (!(error instanceof ApiError) || error.status >= 500) throw error;
@@ -217,7 +224,7 @@ export class Attacker {
 }
 
 function describe({ text, control }: Draft, { msg_type, to, erases, until }: Fields): string {
-  const short = (ids?: readonly string[]) => ids?.map(id => hex(unhex(id)).slice(0, 8));
+  const short = (ids?: readonly string[]) => ids?.map(id => id.slice(0, 8));
   const inner = { text: text?.slice(0, 60), control: control && hex(control).slice(0, 160) };
   return JSON.stringify({ ...inner, outer: msg_type, to: short(to), erases: short(erases), until });
 }

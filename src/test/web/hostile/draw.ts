@@ -6,7 +6,7 @@ import { LATEST } from 'engine/protocol/records';
 import type { Address, MessageId, Time } from 'model';
 import { SeededRandom } from '../histories/seeded-random';
 import type { Corpus, Entry } from './corpus';
-import type { Room } from './rooms';
+import type { Room } from './ledger';
 
 /** How many of the newest records count as recent. */
 const RECENT = 8;

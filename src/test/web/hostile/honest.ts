@@ -8,8 +8,7 @@ import type { Device } from '../histories/device';
 import type { SeededRandom, Table } from '../histories/seeded-random';
 import { Tab } from '../histories/tab';
 import { actionOf, attempt } from '../histories/user-actions';
-import type { Change, Ledger, Text } from './ledger';
-import type { Room } from './rooms';
+import type { Change, Ledger, Room, Text } from './ledger';
 
 export type TextRow = Shown & { readonly content: Extract<Content, { type: 'text' }> };
 
@@ -46,19 +45,12 @@ export class Visit {
 
   /** Performs an action, and returns whether the device has accepted it. */
   do(what: string, work: () => Promise<unknown>): Promise<boolean> {
+    this.ledger.actions++;
     return attempt(actionOf(this.device), `${what} in ${this.room.name}`, {}, work);
   }
 
   async write(form: Text['form'], words: string, send: () => Promise<unknown>, room = this.room): Promise<void> {
-    const hasTimer = room === this.room ? this.chat.hasTimer : (this.device.app as Tab).rowOf(room.id)!.timer > 0;
-    const text = {
-      author: this.device.person,
-      room,
-      versions: [words],
-      readers: new Set(room.members),
-      form,
-      hasTimer,
-    };
+    const text = { author: this.device.person, room, versions: [words], readers: new Set(room.members), form };
     this.ledger.texts.push(text);
     if (!(await this.do(`writes ${JSON.stringify(words)} for ${room.name}`, send))) text.readers.clear();
   }

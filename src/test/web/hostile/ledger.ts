@@ -1,7 +1,16 @@
 /** What the honest people have really written. It is recorded before their devices send it. */
-import type { Answer } from 'model';
+import type { Answer, ChatId } from 'model';
 import type { Person } from '../histories/record';
-import type { Room } from './rooms';
+
+export interface Room {
+  readonly id: ChatId;
+  readonly name: string;
+  readonly kind: 'group' | 'dm';
+  /** The current honest members. */
+  readonly members: Set<Person>;
+  /** The attacker is an admin only of the groups that she has founded. */
+  readonly attackerRole: 'admin' | 'member' | 'stranger';
+}
 
 export interface Text {
   readonly author: Person;
@@ -11,8 +20,6 @@ export interface Text {
   /** The members at the time, unless they were removed since. */
   readonly readers: Set<Person>;
   readonly form: 'text' | 'forward' | 'poll' | 'event';
-  /** Whether the attacker had set a timer for the chat. */
-  readonly hasTimer: boolean;
 }
 
 /** A reaction or a response. */
@@ -37,6 +44,10 @@ export class Ledger {
   readonly texts: Text[] = [];
   readonly reactions: Change<string>[] = [];
   readonly responses: Change<Answer>[] = [];
+  /** How many actions the users have taken, pins and deletes included. */
+  actions = 0;
+  /** Each op of the attacker counts, since it can force a new chat key. A new device counts once for each chat. */
+  membershipChanges = 0;
 
   /** Finds a text by the words of any version. An event is also found after an amendment. */
   find(author: string, room: Room, words: string): Text | undefined {

@@ -12,9 +12,8 @@ import { Tab } from '../histories/tab';
 import type { World } from '../histories/world';
 import type { Corpus, Entry } from './corpus';
 import { isText, type TextRow } from './honest';
-import { type Change, type Ledger, partsOfEvent, type Text } from './ledger';
+import { type Change, type Ledger, partsOfEvent, type Room, type Text } from './ledger';
 import { ownContentsOf } from './publications';
-import type { Room } from './rooms';
 
 export interface Finding {
   readonly oracle: 'authenticity' | 'isolation' | 'availability' | 'amplification';
@@ -26,7 +25,7 @@ export interface Finding {
 /** What has happened in a round. */
 export interface Round {
   readonly honestActions: number;
-  readonly hostileOps: number;
+  readonly membershipChanges: number;
   /** The round's part of the corpus. */
   readonly entries: readonly Entry[];
 }
@@ -64,15 +63,15 @@ export class Oracles {
   }
 
   /** Checks the records that honest devices have signed in a round. */
-  checkRecords({ entries, honestActions, hostileOps }: Round): Finding[] {
+  checkRecords({ entries, honestActions, membershipChanges }: Round): Finding[] {
     this.findings = [];
     const honest = entries.filter(({ wire }) => wire.author !== this.attacker);
     const hostile = entries.filter(({ wire }) => wire.author === this.attacker);
     for (const entry of honest) this.checkSigned(entry);
 
-    // An action may need a grant and a mention hint beside its own record. After an op or a restart, each device may ask
-    // for keys and answer. Beyond that, four hostile messages may cause one record, and no more bytes than they have.
-    const allowed = 3 * honestActions + 2 * this.world.devices.length * (hostileOps + 1);
+    // An action may need a grant and a mention hint beside its own record. A membership change may cost each device a
+    // record. Beyond that, four hostile messages may cause one record, and no more bytes than they have.
+    const allowed = 3 * honestActions + this.world.devices.length * (membershipChanges + 2);
     const [maxCount, maxBytes] = [allowed + hostile.length / 4, 3_000 * allowed + sizeOf(hostile)];
     if (honest.length > maxCount || sizeOf(honest) > maxBytes) {
       const types = honest.map(({ wire, fields }) => `${this.nameOf(wire.author)} ${fields?.type}`).join(', ');
@@ -198,24 +197,21 @@ export class Oracles {
     }
   }
 
-  /** The texts that a device must show: all that its user may read, unless a timer or a delete of an admin applies. */
+  /** The texts that a device must show: all that its user may read, unless the attacker has rightly ended them. */
   private textsDueAt({ person }: Device, room: Room): Text[] {
-    const hostile = room.attackerRole === 'admin' ? this.hostileEntriesIn(room) : [];
-    const deleted = hostile.flatMap(
+    const isAdmin = room.attackerRole === 'admin';
+    const maySetTimer = isAdmin || room.kind === 'dm';
+    const deleted = (isAdmin ? this.hostileEntriesIn(room) : []).flatMap(
       ({ wire, content }) => wire.erases ?? (content?.type === DELETE ? targetsOf(content) : []),
     );
-    const isDeleted = ({ author, versions }: Text) =>
-      this.corpus.entries.some(
-        ({ wire, content }) =>
-          deleted.includes(wire.msg_id) &&
-          wire.chat_id === room.id &&
-          wire.author === author.address &&
-          content?.type === TEXT &&
-          content.text === versions[0],
-      );
-    return this.ledger.texts.filter(
-      text => text.room === room && text.readers.has(person) && !text.hasTimer && !isDeleted(text),
+    const ended = this.corpus.entries.flatMap(({ wire, content }) =>
+      content?.type === TEXT &&
+      wire.chat_id === room.id &&
+      (deleted.includes(wire.msg_id) || (maySetTimer && content.timer))
+        ? (this.ledger.find(wire.author, room, content.text) ?? [])
+        : [],
     );
+    return this.ledger.texts.filter(text => text.room === room && text.readers.has(person) && !ended.includes(text));
   }
 
   private checkArrival(text: Text, messages: readonly Shown[], where: string): void {

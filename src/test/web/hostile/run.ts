@@ -13,12 +13,14 @@ import { Corpus } from './corpus';
 import type { Draw } from './draw';
 import { MESSAGES } from './generators';
 import { ACTIONS, planEvent, Visit, write } from './honest';
-import { Ledger } from './ledger';
+import { Ledger, type Room } from './ledger';
 import { type Finding, Oracles } from './oracles';
-import type { Room } from './rooms';
 
 const STEPS_PER_ROUND = 100;
-const FLOOD_SIZE = 24;
+/** On how many devices and chats an honest action is tried, since most do not offer it. */
+const ATTEMPTS = 6;
+const PROBES = 20;
+const REPEATS = 24;
 /** Before a device counts as lacking something, it gets more time than any backoff takes. */
 const PATIENCE_MS = 10 * MINUTE;
 const REPORTED_STEPS = 25;
@@ -40,8 +42,8 @@ class Run {
   /** The first finding of each check. */
   private readonly findings = new Map<string, string>();
   private lastSteps: readonly string[] = [];
-  private honestActions = 0;
-  private checked = { entries: 0, ops: 0 };
+  /** The counts at the last check of the records. */
+  private checked = { entries: 0, changes: 0, actions: 0 };
   /**
    * Each seed leaves out half of the types, and has its own correlation (swarm testing). So a frequent failure does not
    * hide the others.
@@ -97,7 +99,6 @@ class Run {
     await this.world.clock.quiet();
     const chat = await device.app.open(room.id);
     if (chat) await action(new Visit(this.ledger, device, room, chat, this.attacker.address, rng));
-    this.honestActions++;
     await this.world.clock.quiet();
     await this.corpus.update();
   }
@@ -108,25 +109,32 @@ class Run {
     const rng = new SeededRandom(`${this.seed} ${name}`);
     const draw = () => this.draw(name, this.targetRoom(rng));
     const kind = rng.pickFrom({
-      message: [75, 'message'],
-      op: [6, 'op'],
+      message: [70, 'message'],
+      op: [8, 'op'],
       group: [1, 'group'],
-      action: [16, 'action'],
+      action: [19, 'action'],
       pause: [2, 'pause'],
     });
     if (kind === 'message') return attacker.send(draw(), rng.pick(this.types)!);
-    if (kind === 'op') return attacker.sendOp(draw());
+    if (kind === 'op') return attacker.sendOp(this.draw(name, this.targetRoom(rng, ['admin'])));
     if (kind === 'group') return attacker.found(draw());
     if (kind === 'pause') return this.pause();
-    const device = rng.pick(world.devices)!;
-    const rooms = ledger.rooms.filter(({ id, members }) => members.has(device.person) && device.app.rowOf(id));
-    if (rooms.length > 0) await this.act(device, rng.pick(rooms)!, rng, rng.pickFrom(ACTIONS));
+    const [action, before] = [rng.pickFrom(ACTIONS), ledger.actions];
+    for (let attempt = 0; attempt < ATTEMPTS && ledger.actions === before; attempt++) {
+      const device = rng.pick(world.devices)!;
+      const room = rng.pick(
+        ledger.rooms.filter(({ id, members }) => members.has(device.person) && device.app.rowOf(id)),
+      );
+      if (room) await this.act(device, room, rng, action);
+    }
   }
 
-  /** She seldom tries a chat that she is not in, since the node refuses that. */
-  private targetRoom(rng: SeededRandom): Room {
-    const triesAll = rng.oneIn(20);
-    return rng.pick(this.ledger.rooms.filter(({ attackerRole }) => triesAll || attackerRole !== 'stranger'))!;
+  /** She seldom tries a chat where she lacks the role, since the node refuses that. */
+  private targetRoom(rng: SeededRandom, roles: readonly Room['attackerRole'][] = ['admin', 'member']): Room {
+    const { rooms } = this.ledger;
+    return (
+      (!rng.oneIn(20) && rng.pick(rooms.filter(({ attackerRole }) => roles.includes(attackerRole)))) || rng.pick(rooms)!
+    );
   }
 
   private async pause(): Promise<void> {
@@ -141,14 +149,19 @@ class Run {
     await this.check();
   }
 
-  /** She repeats one record while nobody else acts, so that an amplifier stands out. */
+  /** While nobody else acts, she looks for a record that makes a device sign something, and then repeats it. */
   private async flood(round: number): Promise<void> {
-    const rng = new SeededRandom(`${this.seed} flood ${round}`);
-    const [room, type] = [this.targetRoom(rng), rng.pick(this.types)!];
-    const entries = [...this.corpus.entries];
-    for (let step = 0; step < FLOOD_SIZE; step++) {
-      await this.attacker.send(this.draw(`flood ${round}`, room, entries), type);
-      await this.pause();
+    const { corpus, attacker } = this;
+    for (let probe = 0; probe < PROBES; probe++) {
+      const name = `${round} probe ${probe}`;
+      const rng = new SeededRandom(`${this.seed} ${name}`);
+      const [room, type, entries] = [this.targetRoom(rng), rng.pick(this.types)!, [...corpus.entries]];
+      const send = () => attacker.send(this.draw(name, room, entries), type).then(() => this.pause());
+      await send();
+      if (corpus.entries.slice(entries.length).every(({ wire }) => wire.author === attacker.address)) continue;
+      this.note(this.checkRecords());
+      for (let repeat = 0; repeat < REPEATS; repeat++) await send();
+      break;
     }
     this.note(this.checkRecords());
   }
@@ -163,6 +176,7 @@ class Run {
       await device.start();
     }
     await anotherDevice(rng.pick(world.devices)!, rng.oneIn(3) ? 'Java' : 'page', world.servers.nodes[0]!);
+    this.ledger.membershipChanges += this.ledger.rooms.length;
     await this.check();
   }
 
@@ -180,11 +194,13 @@ class Run {
   }
 
   private checkRecords(): Finding[] {
-    const { corpus, attacker, checked, honestActions } = this;
-    this.checked = { entries: corpus.entries.length, ops: attacker.accepted.ops };
-    this.honestActions = 0;
-    const hostileOps = attacker.accepted.ops - checked.ops;
-    return this.oracles.checkRecords({ honestActions, hostileOps, entries: corpus.entries.slice(checked.entries) });
+    const { corpus, ledger, checked } = this;
+    this.checked = { entries: corpus.entries.length, changes: ledger.membershipChanges, actions: ledger.actions };
+    return this.oracles.checkRecords({
+      entries: corpus.entries.slice(checked.entries),
+      honestActions: ledger.actions - checked.actions,
+      membershipChanges: ledger.membershipChanges - checked.changes,
+    });
   }
 
   private note(findings: readonly Finding[]): void {
@@ -229,5 +245,5 @@ export const runSeed = (seed: number, rounds: number): Promise<number> =>
     const run = new Run(seed, world, corpus, ledger, attacker);
     await run.setUp();
     await run.run(rounds);
-    return attacker.accepted.messages + attacker.accepted.ops;
+    return attacker.accepted;
   });
