@@ -3,6 +3,8 @@ import { randomUUID } from 'node:crypto';
 import { after, test } from 'node:test';
 import { AccountActions } from 'engine/features/actions/account';
 import { base64, concat, hex } from 'engine/base/bytes';
+import { sleep } from 'engine/base/environment';
+import { BATCH_MS } from 'engine/features/devices/sharing';
 import { SHARED } from 'engine/protocol/content';
 import { Device } from 'engine/device';
 import { encodeEntries, Kind } from 'engine/protocol/shared-entries';
@@ -10,9 +12,20 @@ import { u64 } from 'engine/features/devices/fields';
 import { hlcAt } from 'engine/protocol/records';
 import type { Parley } from 'model';
 import { env, random } from './environment';
-import { addressOf, closeAll, dialog, localNode, person, previewIn, restored, say } from './people';
+import {
+  addressOf,
+  closeAll,
+  dialog,
+  environmentOf,
+  localNode,
+  person,
+  previewIn,
+  restored,
+  rowOf,
+  say,
+} from './people';
 import { atNode, blocking, keysOf, post, sent } from './shared-settings';
-import { eventually, until } from './wait.mjs';
+import { eventually, idle, until } from './wait.mjs';
 
 after(closeAll);
 
@@ -27,6 +40,29 @@ async function assertNobodyElseIsBlocked(user: Parley): Promise<void> {
   await until(() => blocked(user).includes(marker), 'the genuine entry');
   assert.deepEqual(blocked(user), [marker]);
 }
+
+test('the other user of a dialog cannot make a device send a message for each change of the timer', async () => {
+  const [ada, eve] = await Promise.all([person('Ada'), person('Eve')]);
+  await say(await dialog(ada, eve), 'Hello');
+  const [chat, keys] = [await dialog(eve, ada), await keysOf(ada)];
+  const timersSent = async () => (await atNode(keys)).flat().filter(({ kind }) => kind === Kind.timer).length;
+  const setTimer = async (seconds: number): Promise<void> => {
+    await chat.setTimer(seconds);
+    await until(() => rowOf(ada, chat.id)?.timer === seconds, 'the timer');
+    await idle(ada);
+  };
+  await setTimer(3_600);
+  await until(timersSent, 'the entry');
+
+  await setTimer(7_200);
+  // Timers of equal length run in order, so this one follows the batch of the device map.
+  await sleep(environmentOf(ada), BATCH_MS);
+  await idle(ada);
+
+  assert.equal(await timersSent(), 1);
+  await ada.people.block(addressOf(eve));
+  await eventually(async () => assert.equal(await timersSent(), 2, 'the entry goes out with the next change'));
+});
 
 test('entries from somebody else, in another chat, in plain text or from a foreign key do not count', async () => {
   const [ada, eve] = await Promise.all([person('Ada'), person('Eve')]);

@@ -11,7 +11,6 @@ import { Term, type TermValues, writeTerms } from 'engine/protocol/terms';
 import type { Table } from '../histories/seeded-random';
 import type { Draw } from './draw';
 import { anyResponse, anyText, item, items, responseValue } from './items';
-import { publication } from './publications';
 
 /** A message before it is encrypted and signed. */
 export interface Draft extends Directive {
@@ -121,7 +120,7 @@ export const MESSAGES: Table<Generator> = {
       }),
   ],
   22: [1, draw => ({ isPlain: true, erases: ['00'.repeat(32)], control: items(draw, 1) })],
-  23: [8, publication],
+  23: [1, opaque],
   24: [1, draw => ephemeral(draw, botInfo(24), { target: hex(draw.id()), data: draw.words() })],
   25: [1, draw => ephemeral(draw, botInfo(25), { press: hex(draw.id()), text: draw.words(), alert: true })],
   /** Stands for the unassigned types. */

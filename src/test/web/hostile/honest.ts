@@ -105,10 +105,7 @@ export async function planEvent(visit: Visit): Promise<void> {
   const { page, device } = visit;
   const name = visit.newName('event');
   const schedule = { start: device.world.clock.now() + 3 * DAY, minutes: 90, place: '', count: 2, zone: 'UTC' };
-  const event = withText(
-    { ...schedule, title: `The ${name}`, description: `About ${name}`, isPublishable: true },
-    name,
-  );
+  const event = withText({ ...schedule, title: `The ${name}`, description: `About ${name}` }, name);
   if (page) await visit.write('event', event.text, () => page.opened.value!.send(eventFormat.encode(event)));
 }
 

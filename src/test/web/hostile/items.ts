@@ -36,7 +36,6 @@ export const RESPONSES: Readonly<Record<number, (draw: Draw) => Response>> = {
   7: () => ({}),
   8: draw => ({ text: draw.words() }),
   9: draw => ({ text: draw.words() }),
-  10: draw => ({ payload: draw.uint(1, 2) }),
 };
 
 /** A response of any kind, also of an unassigned one. */
@@ -77,7 +76,6 @@ export const ITEMS: Readonly<Record<number, (draw: Draw) => Uint8Array>> = {
     ),
   16: draw => concat(draw.chat(), draw.id(), draw.uint(1, 2)),
   17: draw => concat(draw.uint(1, 2), draw.bytes(16), draw.time(6), utf8(draw.entry().wire.origin)),
-  18: flag,
   19: flag,
   20: draw => draw.id(),
   21: draw => concat(draw.uint(1, 3), draw.json([[{ label: draw.words(), data: 'data' }]])),
@@ -108,8 +106,8 @@ const FORMATS: readonly ((draw: Draw) => [text: string, ...items: number[]])[] =
   draw => [pollText(draw), 11],
   draw => [pollText(draw), 11, 12],
   draw => [`📅 ${draw.words()}\nsoon`, 15],
-  draw => [`📅 ${draw.words()}\nsoon\n${draw.words()}\n\n${draw.words()}`, 15, 18],
-  draw => [`📅 ${draw.words()}\nsoon`, 15, 18, 20],
+  draw => [`📅 ${draw.words()}\nsoon\n${draw.words()}\n\n${draw.words()}`, 15],
+  draw => [`📅 ${draw.words()}\nsoon`, 15, 20],
   draw => [draw.words(), 17],
 ];
 

@@ -13,7 +13,6 @@ import type { World } from '../histories/world';
 import type { Corpus, Entry } from './corpus';
 import { isText, type TextRow } from './honest';
 import { type Change, type Ledger, partsOfEvent, type Room, type Text } from './ledger';
-import { ownContentsOf } from './publications';
 
 export interface Finding {
   readonly oracle: 'authenticity' | 'isolation' | 'availability' | 'amplification';
@@ -81,8 +80,7 @@ export class Oracles {
     return this.findings;
   }
 
-  private checkSigned(entry: Entry): void {
-    const { wire, fields, content } = entry;
+  private checkSigned({ wire, fields, content }: Entry): void {
     const isHint = wire.to && wire.until && wire.msg_type === TEXT && /^[0-9a-f]{64}$/.test(wire.text);
     if (isHint || (fields && WORDLESS.includes(fields.type))) return;
     const room = this.ledger.rooms.find(({ id }) => id === wire.chat_id);
@@ -96,8 +94,8 @@ export class Oracles {
       if (one.type !== TEXT && one.type !== EDIT) return false;
       return this.ledger.find(wire.author, room!, one.text)?.versions.includes(one.text) === true;
     };
-    const invented = content ? ownContentsOf(entry).find(one => !isWritten(one)) : (fields ?? wire);
-    if (!invented) return;
+    const invented = content ?? fields ?? wire;
+    if (content && isWritten(content)) return;
     const details = `${this.nameOf(wire.author)} in ${room?.name}, as type ${fields?.type}: ${JSON.stringify(invented)}`;
     this.find('authenticity', 'a device signs what its user has not written', details);
   }
@@ -135,7 +133,7 @@ export class Oracles {
 
   /** The words of the attacker's amendments of one kind, if she is the group's admin. */
   private amendmentsIn(room: Room, kind: number): string[] {
-    const contents = room.attackerRole === 'admin' ? this.hostileEntriesIn(room).flatMap(ownContentsOf) : [];
+    const contents = room.attackerRole === 'admin' ? this.hostileEntriesIn(room).flatMap(one => one.content ?? []) : [];
     return contents.flatMap(one => (one.type === RESPONSE && one.kind === kind ? (one.text ?? '') : []));
   }
 
@@ -244,11 +242,17 @@ export class Oracles {
     room: Room,
     where: string,
   ): void {
-    for (const { id, event, occurrences } of views) {
+    for (const { id, event, occurrences, edits } of views) {
       // The row of an own text keeps the id that it had in the outbox.
       const isOwnRow = (row: Shown) => row.own && isText(row) && row.content.text === event.text;
       const author = (rows.find(row => row.id === id) ?? rows.find(isOwnRow))?.author.address;
       const text = author ? this.textWith(author, room, event.text) : undefined;
+      const written = text && partsOfEvent(text.versions[0]!);
+      for (const part of ['title', 'description'] as const) {
+        const isNamed = edits.some(({ type, by }) => type === part && by.address === this.attacker);
+        if (written && (event[part] ?? '') !== written[part] && !isNamed)
+          this.find('authenticity', 'an editor is not named', `${where}: ${JSON.stringify(event.text)}`, room);
+      }
       const isAnswered = (by: Address) =>
         !this.mustBeHonest(by, room) ||
         this.ledger.responses.some(one => one.author.address === by && one.room === room && one.target === text);

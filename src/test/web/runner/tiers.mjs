@@ -3,6 +3,7 @@
 /** Selected by measured cost: `.ci/run` must stay within eight minutes on two cores. */
 const GATE = [
   'api',
+  'bad-records',
   'browser/smoke',
   'call-rules',
   'compatibility',
@@ -15,6 +16,7 @@ const GATE = [
   'group',
   'group-log',
   'history-shrink',
+  'hostile-member',
   'incremental',
   'invitations',
   'key-rules',
@@ -28,6 +30,7 @@ const GATE = [
   'stories',
   'successions',
   'talk',
+  'unsigned-rows',
   'wait',
   'words',
   'workarounds',

@@ -31,7 +31,7 @@ import { Mirror } from './mirror';
 import { sendEntries } from './send';
 
 /** Changes within this window are batched into one message. */
-const BATCH_MS = 500;
+export const BATCH_MS = 500;
 const CHECK_MS = 10 * 60_000;
 const MAX_BACKOFF_MS = 60_000;
 /**
@@ -40,6 +40,8 @@ const MAX_BACKOFF_MS = 60_000;
 const SIGN_AHEAD_MS = 2_000;
 const PAGE = 500;
 const MAX_PAGES = 20;
+
+const isTimer = ({ kind }: StoredEntry): boolean => kind === Kind.timer;
 
 export interface SharingParts {
   readonly session: Session;
@@ -55,6 +57,8 @@ export interface SharingParts {
 export class Sharing {
   private readonly stops: (() => void)[] = [];
   private readonly mutes: MuteUploader;
+  /** On the monotonic clock. */
+  private timersPausedUntil = 0;
   private readonly mirrors: readonly Pick<Mirror<never>, 'revision' | 'collect' | 'apply'>[];
 
   constructor(
@@ -225,8 +229,11 @@ export class Sharing {
     const retentionMs = (this.parts.status.peek().messageDays || Infinity) * DAY;
     const isOld = (sent: Time): boolean => sent > 0 && now - sent >= retentionMs / 2;
     const due = all.some(({ sent }) => isOld(sent)) ? all : all.filter(({ sent }) => sent === 0);
+    // The other user of a dialog can change its timer at will, and must not make this device sign a message each time.
+    if (due.every(isTimer) && this.parts.session.env.monotonic() < this.timersPausedUntil) return;
     for (const entries of inMessages(due))
       await this.map.carried(entries, await sendEntries(this.parts.session, entries));
+    if (due.some(isTimer)) this.timersPausedUntil = this.parts.session.env.monotonic() + CHECK_MS;
   }
 
   /** Whether sending can be skipped, because the account is new and has nothing that a later device would need. */
