@@ -93,7 +93,7 @@ for (const [client, newAuthor] of Object.entries(AUTHORS))
         await sees((phone = await reopened(phone)), id, 'hello');
         await goOffline(phone);
       });
-      assert.deepEqual(await requestsOf(id, address), [1, 0]);
+      assert.deepEqual(await requestsOf(id, address), [2, 0]);
     });
 
     test('on a device that is restored from the words while nobody else is online', async () => {
@@ -191,16 +191,17 @@ for (const [client, newAuthor] of Object.entries(AUTHORS))
     });
   });
 
-test('a bad box and a junk answer are repaired by a second request', async () => {
+test('a bad box and two junk answers are repaired by a second request', async () => {
   let ben = await colleague('Ben');
-  const [address, eve] = [addressOf(ben), await rogue('Eve')];
-  const id = await admin.groups.create('group', 'Club', [address, eve.address], true);
+  const [address, eve, kai] = [addressOf(ben), await rogue('Eve'), await rogue('Kai')];
+  const id = await admin.groups.create('group', 'Club', [address, eve.address, kai.address], true);
   const key = await grantBadly(eve, id, addressOf(admin), address);
   const requests = async () => (await recordsOf(eve.api, groupAt(id))).filter(({ author }) => author === address);
   await withoutAdmin(async () => {
     await postSealed(eve, groupAt(id), key, 'hello');
     await until(async () => (await requests()).length === 1, 'the request');
-    await postGrant(eve, groupAt(id), junkKey().bytes, [await readerAt(eve.api, address)]);
+    for (const one of [eve, kai])
+      await postGrant(one, groupAt(id), junkKey().bytes, [await readerAt(one.api, address)]);
     await goOffline(ben);
   });
   await sees(admin, id, 'hello');
@@ -210,8 +211,27 @@ test('a bad box and a junk answer are repaired by a second request', async () =>
   ben = await reopened(ben);
 
   await sees(ben, id, 'hello');
-  await until(async () => (await requestsOf(id, address)).join() === '1,2,0', 'the withdrawal');
+  await until(async () => (await requestsOf(id, address)).join() === '2,4,0', 'the withdrawal');
   await closeTabs(ben);
+});
+
+test('one member cannot close a key request with an answer that the requester never sees', async () => {
+  const ben = await colleague('Ben');
+  const [address, eve] = [addressOf(ben), await rogue('Eve')];
+  const id = await admin.groups.create('group', 'Club', [address, eve.address], true);
+  const key = await grantBadly(eve, id, addressOf(admin), address);
+  await withoutAdmin(async () => {
+    await postSealed(eve, groupAt(id), key, 'hello');
+    await until(async () => (await recordsOf(eve.api, groupAt(id))).some(one => one.author === address), 'the request');
+    await goOffline(ben);
+    const junk = { msg_type: GRANT, text: '', control: Uint8Array.of(0), to: [address], until: env.now() + 60_000 };
+    await postRecord(eve.api, groupAt(id), junk);
+  });
+
+  await sees(admin, id, 'hello');
+
+  const isAnswered = async () => (await allRecords(id, address)).some(({ author }) => author === addressOf(admin));
+  await until(isAnswered, 'the answer');
 });
 
 test('a maker who crashes between two grants makes another key', async context => {

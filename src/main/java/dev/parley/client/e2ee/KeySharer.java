@@ -16,9 +16,11 @@ import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.Message;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.slf4j.LoggerFactory;
 
@@ -30,6 +32,13 @@ final class KeySharer {
 
   private static final int WAIT_MS_PER_READER = 100;
   private static final int MAX_CHATS = 256;
+  private static final int MAX_USERS = 10_000;
+
+  /**
+   * Beyond this, a user's requests wait for the next day. Otherwise planted keys could use up the
+   * granter's quota.
+   */
+  private static final int MAX_KEYS_PER_USER_AND_DAY = 5_000;
 
   private final ParleyClientImpl client;
   private final Device device;
@@ -42,7 +51,13 @@ final class KeySharer {
   /** The newest key request of each user seen since startup, by chat. */
   private final Map<Recipient, Map<Address, PendingRequest>> pending = new BoundedMap<>(MAX_CHATS);
 
+  /** How many keys were granted in all chats. */
+  private final Map<UserAndDay, Integer> granted =
+      Collections.synchronizedMap(new BoundedMap<>(MAX_USERS));
+
   private record PendingRequest(Address requester, long hlc, KeyRequest request) {}
+
+  private record UserAndDay(Address user, long day) {}
 
   KeySharer(
       ParleyClientImpl client,
@@ -170,8 +185,13 @@ final class KeySharer {
     Keyring ring = keyrings.get(audience.chat());
     return one.hlc > ring.answered.getOrDefault(one.requester, 0L)
         && !(one.requester.equals(client.address()) && one.hlc <= ring.request.hlc())
+        && granted.getOrDefault(today(one.requester), 0) < MAX_KEYS_PER_USER_AND_DAY
         && one.request.ids().stream()
             .anyMatch(keysToShare(ring, one.requester, audience)::containsKey);
+  }
+
+  private UserAndDay today(Address user) {
+    return new UserAndDay(user, TimeUnit.MILLISECONDS.toDays(client.nowMs()));
   }
 
   private Map<Hash, ChatKey> keysToShare(Keyring ring, Address user, Audience audience) {
@@ -234,6 +254,7 @@ final class KeySharer {
     await(client.send(to.to(), grant.get(), WriteConcern.ACCEPTED, to.conditions()));
     List<Hash> ids = keys.stream().map(key -> key.id(chat)).toList();
     keyrings.update(chat, ring -> ring.gave(user, ids, client.nowMs()));
+    granted.merge(today(user), ids.size(), Integer::sum);
   }
 
   private static void log(Throwable failure) {

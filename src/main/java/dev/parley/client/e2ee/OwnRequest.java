@@ -18,6 +18,9 @@ record OwnRequest(KeyRequest request, long hlc, boolean isAnswered) {
   /** The shortest time between two requests in a chat. */
   private static final long MIN_INTERVAL_MS = Duration.ofMinutes(1).toMillis();
 
+  /** More than one, so that no single member can suppress the others' answers with a junk grant. */
+  private static final int FIRST_ANSWERS = 2;
+
   boolean isPending() {
     return request.answers() > 0;
   }
@@ -31,7 +34,7 @@ record OwnRequest(KeyRequest request, long hlc, boolean isAnswered) {
     if (missing.isEmpty()) {
       return isPending() ? Optional.of(KeyRequest.NONE) : Optional.empty();
     } else if (!isPending() || nowMs - Hlc.physicalMs(hlc) >= retentionMs) {
-      return Optional.of(new KeyRequest(1, missing));
+      return Optional.of(new KeyRequest(FIRST_ANSWERS, missing));
     }
     int answers = Math.min(KeyRequest.MAX_ANSWERS, request.answers() * (isAnswered ? 2 : 1));
     return answers == request.answers() && request.ids().containsAll(missing)

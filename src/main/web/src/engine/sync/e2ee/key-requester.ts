@@ -23,6 +23,8 @@ import type { Waiting } from './undecrypted';
 /** The grace period before a key request, since replication can reorder a grant and its message. */
 const GRACE_MS = 5_000;
 const REQUEST_EVERY_MS = 60_000;
+/** More than one, so that no single member can suppress the others' answers with a junk grant. */
+const FIRST_ANSWERS = 2;
 /** For this long after joining, a user requests keys without a grace period, since no grants are in transit. */
 const NEWCOMER_MS = 60_000;
 
@@ -130,7 +132,7 @@ export class KeyRequester {
   /** How many answers a new key request should ask for; 0 if the pending request suffices. */
   private answersToAskFor(keyIds: readonly string[], { sent, standing }: KeyRequests): number {
     const { session } = this.parts;
-    if (!sent?.answers || session.env.now() - sent.asked > expiryMs(session.store)) return 1;
+    if (!sent?.answers || session.env.now() - sent.asked > expiryMs(session.store)) return FIRST_ANSWERS;
     if (sent.isAnswered && sent.answers < MAX_ANSWERS) return Math.min(2 * sent.answers, MAX_ANSWERS);
     // Another device of the user may have withdrawn the request. If that device requests keys too, the answers reach
     // both.

@@ -3,7 +3,7 @@ import type { Address, ChatId, Time } from '../../../model';
 import { Cache } from '../../base/cache';
 import { tolerate } from '../../base/errors';
 import { chunks } from '../../base/lists';
-import { HOUR } from '../../base/time';
+import { DAY, HOUR } from '../../base/time';
 import { GRANT } from '../../protocol/content';
 import { MAX_GRANTED_KEYS } from '../../protocol/e2ee/grant';
 import { MAX_ANSWERS } from '../../protocol/e2ee/key-request';
@@ -25,6 +25,8 @@ import type { KeyStore } from './key-store';
 const WAIT_MS_PER_READER = 100;
 /** The minimum interval between two grants of the same key to the same user. */
 const GRANT_INTERVAL_MS = HOUR;
+/** Beyond this, a user's requests wait for the next day. Otherwise planted keys could use up the granter's quota. */
+const MAX_KEYS_PER_USER_AND_DAY = 5_000;
 
 interface KeySharerParts {
   readonly session: Session;
@@ -41,6 +43,8 @@ export class KeySharer {
   private readonly refreshedFor = new Cache<string, true>(10_000);
   /** When each key was last granted, by chat and reader. A reader's first change of public key resets this. */
   private readonly given = new Cache<string, Map<string, Time>>(10_000);
+  /** How many keys were granted in all chats, by `userAndDay`. */
+  private readonly granted = new Cache<string, number>(10_000);
 
   constructor(private readonly parts: KeySharerParts) {}
 
@@ -72,8 +76,21 @@ export class KeySharer {
     const { standing = [], sent } = session.store.tables.keyRequests.at(chat).peek() ?? {};
     const oldest = session.env.now() - expiryMs(session.store);
     return standing.filter(
-      ({ id, ts, answers, isAnswered }) => answers && !isAnswered && ts > oldest && id !== sent?.id,
+      ({ id, author, ts, answers, isAnswered }) =>
+        answers &&
+        !isAnswered &&
+        ts > oldest &&
+        id !== sent?.id &&
+        this.grantedToday(author) < MAX_KEYS_PER_USER_AND_DAY,
     );
+  }
+
+  private userAndDay(user: Address): string {
+    return `${user} ${Math.floor(this.parts.session.env.now() / DAY)}`;
+  }
+
+  private grantedToday(user: Address): number {
+    return this.granted.get(this.userAndDay(user)) ?? 0;
   }
 
   /** Returns the pending requests for a key that this device may grant to the requester. */
@@ -166,6 +183,7 @@ export class KeySharer {
       // Abort if the audience changes, since any op can change which keys may be granted.
       await grantWriter.grant(chat, some, [to], audience, () => false);
       some.forEach(({ id }) => given.set(id, session.env.now()));
+      this.granted.set(this.userAndDay(to), this.grantedToday(to) + some.length);
     }
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.TestSize;
 import dev.parley.client.ClientTestNode;
+import dev.parley.client.Recipient;
 import dev.parley.client.cipher.ByteWriter;
 import dev.parley.client.content.Draft;
 import dev.parley.client.content.Drafts;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -115,6 +117,39 @@ class KeyFloodAttackTest {
 
     assertThat(ada.records(group, mallory.address())).hasSize(2);
     assertThat(ada.texts(group)).isSubsetOf("honest");
+  }
+
+  @Test
+  void hourly_requests_for_planted_keys_go_unanswered_after_5000_keys_until_the_next_day() {
+    long dayMs = Duration.ofDays(1).toMillis();
+    CLOCK.advance(Duration.ofMillis(dayMs - CLOCK.millis() % dayMs));
+    Hash group = ada.createsGroup(true, mallory);
+    Hash state = mallory.audience(group).state();
+    List<ChatKey> keys =
+        Stream.generate(() -> ChatKey.random(state, CLOCK.millis(), true))
+            .limit(KeyGrant.MAX_KEYS)
+            .toList();
+    mallory.grants(group, List.of(), keys, ada);
+    keys.forEach(
+        key ->
+            mallory.post(
+                group, SealedControl.seal(key, group, mallory.address(), Draft.text("junk"))));
+    await(ada.client().openAll(new Recipient.Group(group), ada.records(group, null)));
+    Runnable request =
+        () -> {
+          mallory.post(group, new KeyRequest(1, List.of(keys.get(0).id(group))).toDraft());
+          ada.visits(group);
+        };
+
+    for (int hour = 0; hour < 22; hour++) {
+      request.run();
+      CLOCK.advance(Duration.ofMinutes(61));
+    }
+
+    assertThat(ada.records(group, mallory.address())).hasSize(20);
+    CLOCK.advance(Duration.ofDays(1));
+    request.run();
+    assertThat(ada.records(group, mallory.address())).hasSize(21);
   }
 
   @Test

@@ -94,7 +94,7 @@ class MissingKeysTest {
     anew(ada).send(group, "two");
 
     assertThat(anew(late).visits(group)).containsExactly("one", "two");
-    assertThat(requests(ada, group)).extracting(KeyRequest::answers).containsExactly(0, 1);
+    assertThat(requests(ada, group)).extracting(KeyRequest::answers).containsExactly(0, 2);
   }
 
   @Test
@@ -132,8 +132,9 @@ class MissingKeysTest {
   }
 
   @Test
-  void after_a_bad_box_and_a_junk_answer_more_members_are_asked() {
-    Hash group = ada.createsGroup(false, ben, cy);
+  void after_a_bad_box_and_two_junk_answers_more_members_are_asked() {
+    TestDevice accomplice = TestDevice.published(node.url(), CLOCK);
+    Hash group = ada.createsGroup(false, ben, cy, accomplice);
     ChatKey key = ChatKey.random(cy.audience(group).state(), CLOCK.millis(), false);
     Draft junk =
         Drafts.withDirective(
@@ -145,6 +146,7 @@ class MissingKeysTest {
     cy.post(group, SealedControl.seal(key, group, cy.address(), Draft.text("hello")));
     anew(ben).accepts(group).visits(group);
     cy.post(group, junk);
+    accomplice.post(group, junk);
 
     anew(ada).visits(group);
     assertThat(anew(ben).visits(group)).containsExactly(WAITING);
@@ -153,7 +155,7 @@ class MissingKeysTest {
     anew(ada).visits(group);
 
     assertThat(anew(ben).visits(group)).containsExactly("hello");
-    assertThat(requests(ada, group)).extracting(KeyRequest::answers).containsExactly(0, 2, 1);
+    assertThat(requests(ada, group)).extracting(KeyRequest::answers).containsExactly(0, 4, 2);
   }
 
   @Test
