@@ -3,6 +3,7 @@ import { signal } from '@preact/signals';
 import type { Events, EventView } from 'engine/features/events/api';
 import {
   type CalendarEvent,
+  currentEventOf,
   editTypeOf,
   encodeChange,
   encodeEdit,
@@ -41,7 +42,7 @@ export function sampleEvent(fields: NewEvent): Pick<Message, 'content' | 'respon
 
 const viewsIn = ({ conversation: chat, messages }: Scene): EventView[] =>
   messages.flatMap(({ id, content, responses }) => {
-    const event = content.type === 'text' && eventFormat.decode(content);
+    const event = content.type === 'text' && currentEventOf(content, responses);
     return event
       ? {
           chat,

@@ -1,5 +1,5 @@
 /** Checks the title, the cancellations and the answers of an event. Only the page applies those. */
-import { eventFormat } from 'engine/features/events/format';
+import { currentEventOf } from 'engine/features/events/format';
 import { occurrencesOf } from 'engine/features/events/occurrences';
 import { isSent, type Shown } from './app';
 import { type Guarantees, possibleValues } from './guarantees';
@@ -8,7 +8,7 @@ import type { View } from './view';
 
 /** The words of an event, and its last date. */
 function stateOf({ content, responses }: Shown) {
-  const event = eventFormat.decode(content as Extract<Shown['content'], { type: 'text' }>)!;
+  const event = currentEventOf(content as Extract<Shown['content'], { type: 'text' }>, responses)!;
   return { words: event.text, ...occurrencesOf(event, responses).at(-1)! };
 }
 

@@ -1,6 +1,7 @@
 /** Compares what honest devices show and sign with the ledger. */
 import { inspect } from 'node:util';
 import type { EventView } from 'engine/features/events/api';
+import { currentEventOf } from 'engine/features/events/format';
 import { voteFor } from 'engine/features/polls/format';
 import { DELETE, EDIT, GRANT, KEY_REQUEST, REACTION, RENEWAL } from 'engine/protocol/content';
 import { type Content, RESPONSE, SHARED, targetsOf, TEXT } from 'engine/protocol/content';
@@ -137,8 +138,14 @@ export class Oracles {
     return contents.flatMap(one => (one.type === RESPONSE && one.kind === kind ? (one.text ?? '') : []));
   }
 
-  /** Returns the ledger's text with these words, or with the words that an admin may have given it. */
+  /** Returns the ledger's text that has had exactly these words. */
   private textWith(author: Address, room: Room, words: string): Text | undefined {
+    const text = this.ledger.find(author, room, words);
+    return text?.versions.includes(words) ? text : undefined;
+  }
+
+  /** Returns the ledger's event with these words, or with the words that an admin may have given it. */
+  private eventWith(author: Address, room: Room, words: string): Text | undefined {
     const text = this.ledger.find(author, room, words);
     if (!text || text.versions.includes(words)) return text;
     const [shown, written] = [partsOfEvent(words)!, partsOfEvent(text.versions[0]!)!];
@@ -160,8 +167,7 @@ export class Oracles {
       .filter(text => text.author.address === author && text.room === room)
       .flatMap(({ form, versions: [first] }) => {
         if (form === 'poll') return `📊 ${first!.split('\n')[0]}`;
-        if (form !== 'event') return [];
-        return [partsOfEvent(first!)!.title, ...this.amendmentsIn(room, NEW_TITLE)].map(title => `📅 ${title}`);
+        return form === 'event' ? `📅 ${partsOfEvent(first!)!.title}` : [];
       });
     if (!lines.includes(words)) this.find('authenticity', check, `${where}, by ${this.nameOf(author)}: ${words}`, room);
   }
@@ -244,9 +250,10 @@ export class Oracles {
   ): void {
     for (const { id, event, occurrences, edits } of views) {
       // The row of an own text keeps the id that it had in the outbox.
-      const isOwnRow = (row: Shown) => row.own && isText(row) && row.content.text === event.text;
+      const isOwnRow = (row: Shown) =>
+        row.own && isText(row) && currentEventOf(row.content, row.responses)?.text === event.text;
       const author = (rows.find(row => row.id === id) ?? rows.find(isOwnRow))?.author.address;
-      const text = author ? this.textWith(author, room, event.text) : undefined;
+      const text = author ? this.eventWith(author, room, event.text) : undefined;
       const written = text && partsOfEvent(text.versions[0]!);
       for (const part of ['title', 'description'] as const) {
         const isNamed = edits.some(({ type, by }) => type === part && by.address === this.attacker);

@@ -7,6 +7,7 @@ import type { Successors } from '../features/succession/successors';
 import { EDIT, TEXT } from '../protocol/content';
 import type { MessageView } from '../protocol/conversation/message-view';
 import { hlcOf, orderOf } from '../protocol/cursors';
+import { amendedText } from '../protocol/extensions';
 import { ALL } from '../protocol/items';
 import { timeOf } from '../protocol/records';
 import { isVisible } from '../store/chat-state';
@@ -28,9 +29,11 @@ export interface MessageSearchParts {
 const has = (words: readonly string[], wanted: string): boolean => words.some(word => indexIn(word, wanted) >= 0);
 
 /** Whether a message has all words: in its text as it is shown, or in the names of its files. */
-function matches({ contents }: MessageSearchParts, { content }: MessageView, wanted: readonly string[]): boolean {
+function matches({ contents }: MessageSearchParts, view: MessageView, wanted: readonly string[]): boolean {
+  const { content, responses = [] } = view;
   if (content?.type !== TEXT) return false;
-  const words = wordsOf([contents.withNames(content), ...(content.files ?? []).map(({ name }) => name)].join(' '));
+  const text = contents.withNames({ ...content, text: amendedText(content, responses) });
+  const words = wordsOf([text, ...(content.files ?? []).map(({ name }) => name)].join(' '));
   return wanted.every(one => has(words, one));
 }
 

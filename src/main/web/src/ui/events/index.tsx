@@ -1,4 +1,4 @@
-import { decodeLink, eventFormat, REMINDER_SYMBOL } from '../../engine/features/events/format';
+import { currentEventOf, decodeLink, eventFormat, REMINDER_SYMBOL } from '../../engine/features/events/format';
 import type { UiFeature } from '../chat/feature';
 import { IconButton } from '../components/button';
 import { present } from '../components/modal';
@@ -14,9 +14,9 @@ const Upcoming = lazy(async () => (await import('./upcoming')).Upcoming);
 
 export const events: UiFeature = {
   messageBody({ searched, ...props }) {
-    const { content } = props.message;
+    const { content, responses } = props.message;
     if (content.type !== 'text') return undefined;
-    const event = eventFormat.decode(content);
+    const event = currentEventOf(content, responses);
     const link = event ? undefined : decodeLink(content);
     if (!event && !link) return undefined;
     const Words = event ? 'b' : 'span';

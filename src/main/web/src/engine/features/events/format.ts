@@ -310,6 +310,9 @@ function withEdit(event: CalendarEvent, edit: Answer): CalendarEvent {
   return withText({ ...event, [editTypeOf(edit)]: text }, when);
 }
 
+const withEdits = (event: CalendarEvent, responses: readonly Answer[]): CalendarEvent =>
+  latestEdits(responses).reduce(withEdit, event);
+
 export const endOf = ({ start, minutes }: Period): Time => start + (minutes * MINUTE || OPEN_END_MS);
 
 /** Returns an upper bound for the end of an event's last occurrence, without expanding the series. */
@@ -350,9 +353,15 @@ export const eventFormat: TextFormat<CalendarEvent> = {
     },
     hash: hashOfEvent,
     allows: (event, answer) => decodeResponse(event, answer) !== undefined,
-    amend: (event, responses) => latestEdits(responses).reduce(withEdit, event),
+    amend: withEdits,
   },
 };
+
+/** Decodes an event with its current title and description, whoever has changed them. */
+export function currentEventOf(text: ExtendedText, responses: readonly Answer[] = []): CalendarEvent | undefined {
+  const event = eventFormat.decode(text);
+  return event && withEdits(event, responses);
+}
 
 export const encodeLink = ({ chat, event, index }: EventLink): Extensions =>
   base64(encodeItem(Item.link, concat(unhex(chat), unhex(event), uint(index, 1))));

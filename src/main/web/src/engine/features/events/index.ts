@@ -5,7 +5,7 @@ import { TEXT } from '../../protocol/content';
 import type { Store } from '../../store/store';
 import type { Forwarder, UserContext } from '../feature';
 import type { Events } from './api';
-import { eventFormat } from './format';
+import { currentEventOf } from './format';
 
 /** Returns the loader of a user's events. */
 export function lazyEvents(context: UserContext): () => Promise<Events> {
@@ -20,7 +20,7 @@ export const hasEvents = ({ tables }: Store): ReadonlySignal<boolean> =>
   computed(() => tables.chat.all().some(chat => chat.hasAmendable));
 
 export const forwardEvent: Forwarder = async ({ content, responses = [] }, now) => {
-  const event = content?.type === TEXT ? eventFormat.decode(content) : undefined;
+  const event = content?.type === TEXT ? currentEventOf(content, responses) : undefined;
   return event && (await import('./forward')).forwardedCopyOf(event, responses, now);
 };
 

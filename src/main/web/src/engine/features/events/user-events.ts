@@ -2,13 +2,14 @@ import { computed, type ReadonlySignal } from '@preact/signals';
 import { type Address, type Answer, type ChatId, type MessageId, type Person, Refusal } from '../../../model';
 import { required } from '../../base/errors';
 import { deriveIsolated } from '../../base/isolation';
+import { append } from '../../base/lists';
 import { computedFor } from '../../base/signals';
 import { DAY, HOUR } from '../../base/time';
 import { contentIn, RESPONSE, TEXT } from '../../protocol/content';
 import { isMember, mayAmend, mayRespond, NOW, personOf } from '../../protocol/conversation/chat-facts';
 import { stableIdOf } from '../../protocol/conversation/repeats';
 import { membersOf } from '../../protocol/group';
-import { timeOf } from '../../protocol/records';
+import { compareHlc, timeOf } from '../../protocol/records';
 import { ARCHIVED_EMPTY, isVisible } from '../../store/chat-state';
 import type { Message, Outgoing } from '../../store/documents';
 import { newOutgoing } from '../../store/messages/outgoing';
@@ -18,6 +19,7 @@ import type { Attendance, Attendee, EventDate, Events, EventView } from './api';
 import { calendarOf } from './calendar';
 import {
   type Choice,
+  currentEventOf,
   decodeResponse,
   editTypeOf,
   encodeChange,
@@ -35,6 +37,8 @@ import { byStart, type GivenAnswer, isOpen, type Occurrence, occurrencesOf } fro
 import { StoredEvents } from './stored-events';
 
 const REMINDER_INTERVAL_MS = HOUR;
+/** Bounds the work that one member's events can cause. It suffices for 94 series of a year each. */
+const MAX_OCCURRENCES_PER_AUTHOR = 5_000;
 const WEEK = 7 * DAY;
 
 /** The events in a user's chats. Every action goes through the outbox, so it works offline. */
@@ -48,24 +52,29 @@ export class UserEvents implements Events {
     const row = this.rowOf(id).value;
     return row && deriveIsolated(this.context.session.env, () => this.viewOf(row.chat, row.message));
   });
-  private readonly endBound = computedFor(id => {
+  /** What is known of an event's occurrences without expanding them. */
+  private readonly extentOf = computedFor(id => {
     const row = this.rowOf(id).value;
     const { content, responses } = row ? this.context.contents.view(row.chat, row.message) : {};
     const event = content?.type === TEXT && eventFormat.decode(content);
-    return event ? endBoundOf(event, responses) : 0;
+    return event ? { count: event.count, endBound: endBoundOf(event, responses) } : undefined;
   });
   /** Includes those that a copy replaces. */
   private readonly allUnfinished = computed(() => {
-    const { isAccepted, session } = this.context;
-    const sent = [...this.stored.byId.value.keys()]
-      .filter(id => this.endBound(id).value > session.env.now())
-      .map(id => this.storedView(id).value);
+    const { isAccepted } = this.context;
+    const stored = [...this.stored.byId.value.values()].map(({ message }) => message);
+    const sent = this.unfinishedAmong(stored).map(({ id }) => this.storedView(id).value);
     const unsent = this.tables.outgoing.ids.value.map(id => this.unsentView(id));
     return [...sent, ...unsent]
       .flatMap(view => view ?? [])
       .filter(({ chat }) => isAccepted(chat.id) && (chat.peer ? !chat.peer.blocked : chat.role));
   });
-  private readonly copies = computed(() => this.allUnfinished.value.filter(({ event }) => event.continues));
+  /** The copies in recreated groups, by the event that they continue. */
+  private readonly copies = computed(() => {
+    const bySource = new Map<MessageId, EventView[]>();
+    for (const view of this.allUnfinished.value) if (view.event.continues) append(bySource, view.event.continues, view);
+    return bySource;
+  });
   private readonly unfinished = computed(() => this.allUnfinished.value.filter(view => !this.copyReplacing(view)));
 
   constructor(private readonly context: UserContext) {
@@ -74,6 +83,21 @@ export class UserEvents implements Events {
 
   private get tables() {
     return this.context.session.store.tables;
+  }
+
+  /** Returns the events that may not be over, oldest first. Of an author who exceeds the limit, the newest remain. */
+  private unfinishedAmong(events: readonly Message[]): Message[] {
+    const now = this.context.session.env.now();
+    const counts = new Map<Address, number>();
+    const kept: Message[] = [];
+    for (const message of [...events].sort((a, b) => compareHlc(b.hlc, a.hlc))) {
+      const extent = this.extentOf(message.id).value;
+      if (!extent || extent.endBound <= now) continue;
+      const count = (counts.get(message.author) ?? 0) + extent.count;
+      counts.set(message.author, count);
+      if (count <= MAX_OCCURRENCES_PER_AUTHOR) kept.push(message);
+    }
+    return kept.reverse();
   }
 
   async upcoming(): Promise<ReadonlySignal<readonly EventView[]>> {
@@ -113,7 +137,7 @@ export class UserEvents implements Events {
   async continuationOf(chat: ChatId, id: MessageId): Promise<ReadonlySignal<EventView | undefined>> {
     await this.loadAmendable();
     return computed(() => {
-      const message = this.copies.value.length > 0 ? this.stored.find(chat, id) : undefined;
+      const message = this.copies.value.size > 0 ? this.stored.find(chat, id) : undefined;
       const view = message && this.storedView(message.id).value;
       return view && this.copyReplacing(view);
     });
@@ -132,7 +156,7 @@ export class UserEvents implements Events {
     const { env } = this.context.session;
     await this.load([from]);
     const { timer } = this.context.conversationOf(to);
-    const entries = this.stored.inChat(from).flatMap(message => {
+    const entries = this.unfinishedAmong(this.stored.inChat(from)).flatMap(message => {
       const { event, occurrences = [] } = this.storedView(message.id).peek() ?? {};
       if (!event || message.until || !occurrences.some(one => isOpen(one, env.now()))) return [];
       const { responses, ...text } = copyOf({ ...event, continues: stableIdOf(message) }, occurrences, env.now());
@@ -143,18 +167,20 @@ export class UserEvents implements Events {
   }
 
   private copyReplacing(view: EventView): EventView | undefined {
-    return this.copies.value.find(copy => this.replaces(copy, view));
+    const source = this.rowOf(view.id).value?.message;
+    return source && this.copies.value.get(stableIdOf(source))?.find(copy => this.replaces(copy, view.chat.id, source));
   }
 
-  /** Whether a copy in a recreated group replaces an event. Any member's does so only if the old group has no admin. */
-  private replaces(copy: EventView, { chat, id }: EventView): boolean {
+  /**
+   * Whether a copy in a recreated group replaces its source. Any member's does so only if the old group has no admin.
+   * Otherwise the author's current rights count, since a former admin could backdate a copy.
+   */
+  private replaces(copy: EventView, chat: ChatId, source: Message): boolean {
     const { messages, people, session } = this.context;
-    const source = this.rowOf(id).value?.message;
-    if (!source || copy.event.continues !== stableIdOf(source)) return false;
-    const facts = messages.facts(chat.id);
-    const { author, hlc } = this.rowOf(copy.id).value?.message ?? { author: session.self, hlc: NOW };
+    const facts = messages.facts(chat);
+    const author = this.rowOf(copy.id).value?.message.author ?? session.self;
     const isOrphaned = facts.group?.admins.every(admin => people.at(admin).value.outside) ?? false;
-    return isOrphaned ? facts.group?.byUser.has(author) === true : mayAmend(facts, { author, hlc }, source);
+    return isOrphaned ? facts.group?.byUser.has(author) === true : mayAmend(facts, { author, hlc: NOW }, source);
   }
 
   isNewcomer(): boolean {
@@ -193,7 +219,7 @@ export class UserEvents implements Events {
       responses = [],
       question,
     } = isSent ? contents.view(chatId, message) : contents.viewOfOutgoing(message);
-    const event = content?.type === TEXT && eventFormat.decode(content);
+    const event = content?.type === TEXT && currentEventOf(content, responses);
     if (!event) return undefined;
     const chat = conversationOf(chatId);
     const isActive = isAccepted(chatId) && (chat.peer ? !chat.peer.blocked && !chat.peer.outside : !!chat.role);

@@ -120,7 +120,9 @@ function shown(
   const question = questionOf(content);
   const responses =
     question && validResponses(message, question, changes, facts).map(one => countedResponseOf(one, facts));
-  if (responses) content = { ...content, text: amendedText(content, responses) };
+  // The text is quoted, exported and reported under its author's name, so it takes nobody else's amendments.
+  const byAuthor = responses?.filter(({ author }) => author === personOf(facts, message.author));
+  if (byAuthor) content = { ...content, text: amendedText(content, byAuthor) };
   return {
     state: 'shown',
     content,
