@@ -4,12 +4,36 @@ import { admin } from '../screens/admin.mjs';
 import { ask, comings, hasPoster, listed, losesAdmin } from '../screens/club.mjs';
 import { training } from '../screens/events.mjs';
 import { emptyGroup, groupLinks, privateServer } from '../screens/links.mjs';
+import { changeAccount } from '../screens/lost.mjs';
 import { chat, details, goTo, inNetwork, press, see, steps } from '../screens/steps.mjs';
 import { newGroup } from '../user.mjs';
 import { calls, visit } from './visit.mjs';
 
 const confirm = (page, name) => page.getByRole('dialog').last().getByRole('button', { name, exact: true }).click();
 const called = (page, call) => page.waitForFunction(call => window.parley.calls.includes(call), call);
+
+test('somebody who has left and come back is not said to have left', () =>
+  visit('', {}, async page => {
+    await steps(inNetwork(), chat('Rowing club'), comings, see('left the group'))(page);
+
+    await page.evaluate(() => {
+      const { messages } = window.parley.opened.value;
+      const leave = messages.value.findLast(({ content }) => content.change === 'left');
+      messages.value = [...messages.value, { ...leave, id: 'back', content: { type: 'member', change: 'joined' } }];
+    });
+
+    await expect(page.locator('.event-line').last()).not.toContainText('left the group');
+  }));
+
+test('whoever adds somebody’s new account is told that it can read earlier messages', () =>
+  visit('', {}, async page => {
+    await steps(chat('Rowing club'), changeAccount, see('Add the new account'))(page);
+    await expect(page.locator('.request-bar')).not.toContainText('earlier messages');
+
+    await page.evaluate(() => window.parley.groups.setHistory(window.parley.opened.value.id, true));
+
+    await expect(page.locator('.request-bar')).toContainText('also read earlier messages');
+  }));
 
 test('a run of joins and leaves is one line, and the details of a listed group have no link', () =>
   visit('', {}, async page => {

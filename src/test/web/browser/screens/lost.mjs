@@ -23,7 +23,7 @@ const inState = lockOut => page =>
 const memberIsLockedOut = page =>
   page.evaluate(() => void (window.parley.colleagues.lockedOut.value = [window.people.ken]));
 
-const changeAccount = page =>
+export const changeAccount = page =>
   page.evaluate(() => {
     const { ken, ada } = window.people;
     window.parley.opened.value.replacements.value = [{ before: ken, now: ken, confirmedBy: ada }];

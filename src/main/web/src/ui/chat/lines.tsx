@@ -122,13 +122,13 @@ export function FeatureLine({ chat, message }: { chat: Chat; message: Message })
   );
 }
 
-/** One line for a run of joins and leaves. */
+/** One line for a run of joins and leaves. It has no order, so it tells only the last change of each person. */
 export function ComingsLine({ id, messages }: { id: string; messages: readonly Message[] }): JSX.Element {
+  const latest = [...new Map(messages.map(message => [message.author.address, message])).values()];
   const sentence = (change: 'joined' | 'left' | 'lost_access'): ComponentChildren => {
-    const authors = messages.flatMap(({ author, content }) =>
+    const people = latest.flatMap(({ author, content }) =>
       content.type === 'member' && content.change === change ? author : [],
     );
-    const people = [...new Map(authors.map(person => [person.address, person])).values()];
     const text = t(`comings.${change}`, { names: ELEMENT, count: people.length });
     return people.length > 0 && richText(text, <bdi class="name">{someNames(people)}</bdi>);
   };

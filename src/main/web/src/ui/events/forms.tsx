@@ -90,7 +90,11 @@ export function NewEventForm({ onSend, onClose }: FormProps): JSX.Element {
           <SwitchRow label={t('event.weekly')} checked={isWeekly} onChange={setWeekly} />
         </Card>
         {isWeekly && <Field label={t('event.lastDay')} type="date" value={lastDay} onInput={setLastDay} />}
-        {notice && <small class="centered">{notice}</small>}
+        {notice && (
+          <small class="centered">
+            <b>{notice}</b>
+          </small>
+        )}
         <p class="error-message alarm" role="status">
           {hasWrongCount && t('event.wrongEnd')}
         </p>

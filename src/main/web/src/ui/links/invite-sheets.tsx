@@ -129,7 +129,7 @@ function GroupsForEveryone(): JSX.Element {
   return (
     <>
       {joined.map(chat => (
-        <Card key={chat.id} label={titleOf(chat)}>
+        <Card key={chat.id} label={t('history.inGroup', { title: titleOf(chat) })}>
           <HistoryRow conversation={chat} />
         </Card>
       ))}

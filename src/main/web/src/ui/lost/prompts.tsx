@@ -32,6 +32,7 @@ export function NewAccountPrompt({ chat, change }: { chat: Chat; change: NewAcco
       {t(isDialog ? 'newAccount.dialog' : change.becomesAdmin ? 'newAccount.group.admin' : 'newAccount.group', {
         name,
       })}
+      {!isDialog && chat.conversation.value.history && ` ${t('newAccount.history')}`}
     </Prompt>
   );
 }

@@ -29,7 +29,9 @@ import org.junit.jupiter.api.io.TempDir;
 class ListedGroupCommandsTest {
 
   private static final String PASSPHRASE = "correct horse";
-  private static final String SHARED = "New members see earlier messages.";
+  private static final String SHARED =
+      "New members see earlier messages, except disappearing ones and those sent while history"
+          + " was off.";
   private static final String CLOSED = "New members see only what is written after they join.";
 
   @TempDir private Path directory;

@@ -21,7 +21,8 @@ public final class GroupInfoText {
 
   public static String history(boolean isOn) {
     return isOn
-        ? "New members see earlier messages."
+        ? "New members see earlier messages, except disappearing ones and those sent while history"
+            + " was off."
         : "New members see only what is written after they join.";
   }
 }
