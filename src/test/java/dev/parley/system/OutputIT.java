@@ -34,14 +34,12 @@ class OutputIT {
   @TempDir private static Path directory;
 
   private static JarNode node;
-  private static JarNode other;
   private static String url;
   private static String bob;
 
   @BeforeAll
   static void two_users_of_a_node() throws Exception {
     node = JarNode.start(directory.resolve("data"), Map.of());
-    other = JarNode.start(directory.resolve("other"), Map.of());
     url = node.url().toString();
     InProcessCli.newKey(directory.resolve("alice.json"), PASSPHRASE);
     bob = InProcessCli.newKey(directory.resolve("bob.json"), PASSPHRASE);
@@ -55,12 +53,10 @@ class OutputIT {
   @AfterAll
   static void stop() throws IOException {
     node.close();
-    other.close();
   }
 
   private static String[] words(String command) throws IOException {
-    String filled =
-        command.replace("OTHER", other.url().toString()).replace("URL", url).replace("BOB", bob);
+    String filled = command.replace("URL", url).replace("BOB", bob);
     return Stream.of(filled.split(" "))
         .map(word -> word.replace("HERE", directory.toString()))
         .toArray(String[]::new);
@@ -114,8 +110,7 @@ class OutputIT {
         "chat name --node URL --key HERE/alice.json",
         "stats --data HERE/data",
         "stats --node URL",
-        "verify --data HERE/data",
-        "verify --node URL --against OTHER"
+        "verify --data HERE/data"
       })
   void a_full_disk_fails_every_short_command(String command) throws Exception {
     InProcessCli.Result result =

@@ -103,14 +103,6 @@ public record Addresses(
     return prefix + "newest-arrival";
   }
 
-  /**
-   * Returns the address that compares this replica with a connected peer's, and replies with {@code
-   * PeerDifferences}.
-   */
-  public String comparisons() {
-    return prefix + "comparisons";
-  }
-
   public String peerId() {
     return prefix.substring(ROOT.length(), prefix.length() - 1);
   }

@@ -16,7 +16,6 @@ import dev.parley.node.bus.network.NetworkQuery;
 import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.bus.network.PeerClocks;
 import dev.parley.node.bus.network.PeerCommand;
-import dev.parley.node.bus.network.PeerDifferences;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.MessageCodec;
@@ -84,7 +83,6 @@ public final class BusCodec<T> implements MessageCodec<T, T> {
           NetworkQuery.class,
           NetworkState.class,
           PeerCommand.class,
-          PeerDifferences.class,
           Warning.OfProcess.class);
 
   private final Class<T> type;

@@ -10,7 +10,6 @@ import dev.parley.libp2p.PeerListener;
 import dev.parley.libp2p.keys.PeerId;
 import dev.parley.node.bus.Warning;
 import dev.parley.node.bus.network.NetworkState;
-import dev.parley.node.bus.network.PeerDifferences;
 import dev.parley.node.replication.verification.RecordVerifier;
 import dev.parley.node.replication.verification.Replica.Stored;
 import dev.parley.protocol.Limits;
@@ -385,11 +384,6 @@ public final class Sync implements PeerListener {
   public String lastSessionWith(PeerId peer) {
     PeerSync known = peers.get(peer);
     return known == null ? "" : known.lastSession();
-  }
-
-  /** Compares this node with a connected peer, and stores nothing. */
-  public Future<PeerDifferences> differences(PeerId peer) {
-    return protocol.differences(peer);
   }
 
   public NetworkState.Sync state() {

@@ -9,7 +9,6 @@ import dev.parley.libp2p.request.FramedStream.Prefix;
 import dev.parley.libp2p.request.MessageBudget;
 import dev.parley.libp2p.request.RequestOptions;
 import dev.parley.libp2p.request.Requests;
-import dev.parley.node.bus.network.PeerDifferences;
 import dev.parley.node.replication.verification.Replica;
 import dev.parley.node.replication.verification.Replica.Stored;
 import dev.parley.node.replication.verification.WorkerPool;
@@ -157,12 +156,6 @@ final class SyncProtocol {
     return channel.protocol().equals(RANGES)
         ? new RangeSync(fetched, channel, domain, host.loop().random(), workers, listener)
         : new TreeSync(fetched, channel, domain, listener);
-  }
-
-  /** Compares this node with a connected peer, and stores nothing. */
-  Future<PeerDifferences> differences(PeerId peer) {
-    SyncServer own = new SyncServer(replica, host.peerId(), host.loop().random(), shared);
-    return PeerComparison.run(host, own, peer);
   }
 
   void close() {

@@ -1,15 +1,12 @@
 package dev.parley.node.sync;
 
 import dev.parley.base.LateInit;
-import dev.parley.base.MalformedException;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.keys.PeerId;
 import dev.parley.node.bus.Addresses;
-import dev.parley.node.bus.network.PeerCommand.Refused;
 import dev.parley.node.replication.HostVerticle;
 import dev.parley.node.replication.verification.RecordVerifier;
 import io.vertx.core.Future;
-import io.vertx.core.eventbus.Message;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -32,7 +29,6 @@ public final class SyncVerticle extends HostVerticle {
   private final Predicate<PeerId> isSibling;
   private final Function<PeerId, Future<Void>> authorize;
   @LateInit private Sync sync;
-  private boolean comparing;
 
   /**
    * @param authorize runs before each session, and fails if the peer may no longer replicate
@@ -59,31 +55,7 @@ public final class SyncVerticle extends HostVerticle {
     sync.beforeEachSession(authorize);
     sync.confirm(new SiblingPositions(host, isSibling, vertx.eventBus(), addresses));
     sync.start();
-    return consume(addresses.comparisons(), this::compare);
-  }
-
-  /** Lists the differences from a peer for an operator, without storing anything. */
-  private void compare(Message<String> request) {
-    PeerId peer;
-    try {
-      peer = PeerId.parse(request.body());
-    } catch (MalformedException e) {
-      request.fail(Refused.INVALID.ordinal(), e.getMessage());
-      return;
-    }
-    if (host.connection(peer) == null) {
-      request.fail(Refused.UNKNOWN.ordinal(), "this peer is not connected");
-    } else if (comparing) {
-      request.fail(
-          Refused.BUSY.ordinal(), "another comparison is running: try again when it is done");
-    } else {
-      comparing = true;
-      sync.differences(peer)
-          .onComplete(done -> comparing = false)
-          .onComplete(
-              request::reply,
-              failure -> request.fail(Refused.PEER_FAILED.ordinal(), failure.getMessage()));
-    }
+    return Future.succeededFuture();
   }
 
   /** Returns the running protocol, for use on the host's loop. */

@@ -1,6 +1,5 @@
 package dev.parley.cli.node;
 
-import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.cli.InProcessCli;
@@ -58,19 +57,6 @@ class PrivateNodesTest {
         .contains("is private", "--data");
     assertThat(new InProcessCli().run("bench", "http", "--node", url).err())
         .contains("is private", "--spawn");
-  }
-
-  @Test
-  void verify_has_the_node_compare_for_its_operator() {
-    String other = TestNetwork.url(network.addNode("second")).toString();
-
-    assertThat(new InProcessCli().run("verify", "--node", url, "--against", other).err())
-        .contains("only operators may ask");
-    await()
-        .untilAsserted(
-            () ->
-                assertThat(succeeds("verify", "--node", url, "--against", other, "--data", data))
-                    .contains("the same: all records"));
   }
 
   @Test

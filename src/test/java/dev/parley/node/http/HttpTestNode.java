@@ -256,7 +256,6 @@ public final class HttpTestNode implements AutoCloseable {
   /** Answers operators' commands in place of a peer-to-peer side. */
   public void peers(Handler<Message<PeerCommand>> answer) {
     await(vertx.eventBus().consumer(addresses().peers(), answer).completion());
-    await(vertx.eventBus().consumer(addresses().comparisons(), answer).completion());
   }
 
   /** An event feed beside it. */

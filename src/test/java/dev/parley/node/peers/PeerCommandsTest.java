@@ -2,29 +2,21 @@ package dev.parley.node.peers;
 
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
 
 import dev.parley.ExpectedErrors;
 import dev.parley.OptionsEditor;
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.node.Parley;
-import dev.parley.node.RecordSigner;
 import dev.parley.node.bus.Addresses;
-import dev.parley.node.bus.Submission;
 import dev.parley.node.bus.network.NetworkQuery;
 import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.bus.network.PeerCommand;
 import dev.parley.node.bus.network.PeerCommand.Refused;
-import dev.parley.node.bus.network.PeerDifferences;
-import dev.parley.node.bus.network.PeerDifferences.DayCounts;
-import dev.parley.node.bus.network.PeerDifferences.DomainDifference;
-import dev.parley.node.bus.network.PeerDifferences.RecordDifference;
 import dev.parley.node.config.NetworkOptions;
 import dev.parley.node.config.NodeOptions;
 import dev.parley.node.config.NodeRole;
 import dev.parley.node.http.HttpOptions;
 import dev.parley.protocol.Access;
-import dev.parley.protocol.records.Domain;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
@@ -104,30 +96,9 @@ class PeerCommandsTest {
   }
 
   @Test
-  void a_comparison_names_the_days_and_records_that_differ() {
-    long hourAgo = System.currentTimeMillis() - 3_600_000;
-    Parley one = nodeThatStoresNoMore("one", hourAgo, 1);
-    Parley other = nodeThatStoresNoMore("other", hourAgo, 2, 3);
-    ask(one, new PeerCommand.AddBootstrap(other.peerAddresses().get(0)));
-    untilConnected(one, 1);
-
-    PeerDifferences found = ask(one, other.peerId().toString());
-
-    assertThat(found.complete()).isTrue();
-    assertThat(found.domains()).hasSameSizeAs(Domain.values());
-    DayCounts day = new DayCounts((int) Duration.ofMillis(hourAgo).toDays(), 1, 2);
-    assertThat(found.domains().get(0))
-        .isEqualTo(new DomainDifference(Domain.MESSAGES, 1, 2, List.of(day)));
-    assertThat(found.records())
-        .extracting(RecordDifference::here, RecordDifference::there)
-        .containsExactlyInAnyOrder(tuple(true, false), tuple(false, true), tuple(false, true));
-  }
-
-  @Test
   void impossible_commands_give_an_error() {
     Parley one = node("one");
-    assertRefused(one, STRANGER, Refused.UNKNOWN);
-    assertRefused(one, "x", Refused.INVALID);
+    assertRefused(one, new PeerCommand.Block("x"), Refused.INVALID);
     assertRefused(one, new PeerCommand.AddBootstrap("/ip4/1.2.3.4/tcp/1"), Refused.INVALID);
     assertRefused(one, new PeerCommand.Block(one.peerId().toString()), Refused.INVALID);
     assertRefused(one, new PeerCommand.AddBootstrap(one.peerAddresses().get(0)), Refused.INVALID);
@@ -166,24 +137,20 @@ class PeerCommandsTest {
     assertRefused(other, new PeerCommand.Unblock(STRANGER), Refused.IN_SETTINGS);
   }
 
-  private void assertRefused(Parley node, Object command, Refused why) {
+  private void assertRefused(Parley node, PeerCommand command, Refused why) {
     Future<Message<Object>> answer = send(node, command);
     await().until(answer::isComplete);
     assertThat(answer.cause()).isInstanceOf(ReplyException.class);
     assertThat(((ReplyException) answer.cause()).failureCode()).isEqualTo(why.ordinal());
   }
 
-  /** Sends a command, or the id of a peer to compare with. */
-  private Future<Message<Object>> send(Parley node, Object command) {
+  private Future<Message<Object>> send(Parley node, PeerCommand command) {
     Addresses addresses = Addresses.of(node.peerId());
-    return vertx
-        .eventBus()
-        .request(
-            command instanceof PeerCommand ? addresses.peers() : addresses.comparisons(), command);
+    return vertx.eventBus().request(addresses.peers(), command);
   }
 
   @SuppressWarnings("unchecked")
-  private <T> T ask(Parley node, Object command) {
+  private <T> T ask(Parley node, PeerCommand command) {
     return (T) await(send(node, command)).body();
   }
 
@@ -197,27 +164,6 @@ class PeerCommandsTest {
 
   private void untilConnected(Parley node, int peers) {
     await().until(() -> state(node).peers().size() == peers);
-  }
-
-  /** A node with one message of each author. It refuses all further writes, also those of sync. */
-  private Parley nodeThatStoresNoMore(String name, long time, int... authors) {
-    Parley node = node(name);
-    for (int author : authors) {
-      write(node, author, time);
-    }
-    await(node.close());
-    NodeOptions options = options(name, network());
-    return node(
-        options.withStore(OptionsEditor.with(options.store(), "minFreeDiskBytes", 1L << 60)));
-  }
-
-  private void write(Parley node, int author, long time) {
-    RecordSigner alice = new RecordSigner(author, node.peerId());
-    dev.parley.protocol.records.Message message =
-        RecordSigner.stamped(
-            alice.message(new RecordSigner(9, node.peerId()).address(), "hi", time));
-    Submission submission = new Submission(List.of(message), Submission.Source.REPLICA, false);
-    await(vertx.eventBus().request(Addresses.of(node.peerId()).writer(), submission));
   }
 
   private static NetworkOptions network() {

@@ -8,8 +8,6 @@ import dev.parley.libp2p.request.FramedStream;
 import dev.parley.libp2p.request.FramedStream.Prefix;
 import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.bus.network.NetworkState.DomainState;
-import dev.parley.node.bus.network.PeerDifferences;
-import dev.parley.node.bus.network.PeerDifferences.DomainDifference;
 import dev.parley.node.sync.wire.SyncCodec;
 import dev.parley.node.sync.wire.SyncCodecTest;
 import dev.parley.node.sync.wire.SyncRequest;
@@ -131,13 +129,6 @@ class OtherDomainsTest {
   @Test
   void a_domain_that_the_peer_does_not_know_is_skipped() {
     assertInSync(connect(SyncProtocol.RANGES, WITHOUT_LAST), OLDER);
-  }
-
-  @Test
-  void a_comparison_covers_the_domains_that_both_have() {
-    connect(SyncProtocol.RANGES, WITHOUT_LAST);
-    PeerDifferences found = attack.network.cluster().await(sync.differences(peer.peerId()));
-    assertThat(found.domains()).extracting(DomainDifference::domain).isEqualTo(OLDER);
   }
 
   @Test

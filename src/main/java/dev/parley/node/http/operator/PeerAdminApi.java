@@ -3,7 +3,6 @@ package dev.parley.node.http.operator;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.network.PeerCommand;
 import dev.parley.node.bus.network.PeerCommand.Refused;
-import dev.parley.node.bus.network.PeerDifferences;
 import dev.parley.node.http.authentication.AuthenticatedCall;
 import dev.parley.node.http.authentication.Handlers;
 import dev.parley.node.http.request.Endpoint;
@@ -13,17 +12,16 @@ import dev.parley.node.http.server.SmallBody;
 import dev.parley.protocol.codec.JsonWriter;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
-import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Endpoints for operators: comparing with peers, adding and blocking them. */
+/** Endpoints for operators: adding and blocking peers. */
 public final class PeerAdminApi {
 
-  /** An event-bus timeout longer than that of a comparison with a peer. */
+  /** An event-bus timeout longer than that of a dial. */
   private static final DeliveryOptions LONG_TIMEOUT = new DeliveryOptions().setSendTimeout(25_000);
 
   private final Vertx vertx;
@@ -37,7 +35,6 @@ public final class PeerAdminApi {
   }
 
   public void addTo(Handlers handlers) {
-    handlers.onRequest(Endpoint.OPERATOR_COMPARISON, this::compare);
     handlers.onRequest(Endpoint.ADD_BOOTSTRAP, change("address", PeerCommand.AddBootstrap::new));
     handlers.onRequest(Endpoint.REMOVE_BOOTSTRAP, change(null, PeerCommand.RemoveBootstrap::new));
     handlers.onRequest(Endpoint.BLOCK, change("peer_id", PeerCommand.Block::new));
@@ -52,33 +49,18 @@ public final class PeerAdminApi {
     return call -> {
       if (access.admitsOnce(call)) {
         String peer = field == null ? call.parameter() : SmallBody.text(call, field);
-        this.<String>ask(
-            call,
-            addresses.peers(),
-            command.apply(peer),
-            id -> call.answer(200, new JsonWriter(96).object().field("peer_id", id).end()));
+        send(call, command.apply(peer));
       }
     };
   }
 
-  private void compare(AuthenticatedCall call) {
-    if (access.admits(call)) {
-      String peer = SmallBody.text(call, "peer_id");
-      this.<PeerDifferences>ask(
-          call,
-          addresses.comparisons(),
-          peer,
-          found -> call.answer(200, DifferencesJson.of(peer, found)));
-    }
-  }
-
-  private <T> void ask(AuthenticatedCall call, String address, Object body, Consumer<T> next) {
+  private void send(AuthenticatedCall call, PeerCommand command) {
     vertx
         .eventBus()
-        .<T>request(address, body, LONG_TIMEOUT)
-        .map(Message::body)
+        .<String>request(addresses.peers(), command, LONG_TIMEOUT)
+        .map(reply -> new JsonWriter(96).object().field("peer_id", reply.body()).end())
         .onComplete(
-            answer -> call.run(() -> next.accept(answer)),
+            body -> call.run(() -> call.answer(200, body)),
             failure ->
                 call.run(
                     () -> {

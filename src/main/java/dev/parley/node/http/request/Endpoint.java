@@ -61,7 +61,6 @@ public enum Endpoint {
   GUESTS(HttpMethod.POST, "/guests", Access.REQUEST),
   OPERATOR(HttpMethod.GET, "/operator", Access.REQUEST),
   OPERATOR_CODE(HttpMethod.POST, "/operator/code", Access.REQUEST),
-  OPERATOR_COMPARISON(HttpMethod.POST, "/operator/comparison", Access.REQUEST),
   ADD_BOOTSTRAP(HttpMethod.POST, "/operator/bootstrap", Access.REQUEST),
   REMOVE_BOOTSTRAP(HttpMethod.DELETE, "/operator/bootstrap/{peer_id}", Access.REQUEST),
   BLOCK(HttpMethod.POST, "/operator/blocked", Access.REQUEST),

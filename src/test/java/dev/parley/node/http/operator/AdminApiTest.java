@@ -10,16 +10,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.bus.network.PeerCommand;
 import dev.parley.node.bus.network.PeerCommand.Refused;
-import dev.parley.node.bus.network.PeerDifferences;
-import dev.parley.node.bus.network.PeerDifferences.DayCounts;
-import dev.parley.node.bus.network.PeerDifferences.DomainDifference;
-import dev.parley.node.bus.network.PeerDifferences.RecordDifference;
 import dev.parley.node.http.HttpTestNode;
 import dev.parley.node.http.HttpTestUser;
 import dev.parley.node.http.HttpTestUser.Reply;
-import dev.parley.protocol.Hash;
-import dev.parley.protocol.records.Domain;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
@@ -135,31 +128,8 @@ class AdminApiTest {
   }
 
   @Test
-  void names_what_differs_from_a_peer() {
-    Hash key = Hash.of(new byte[Hash.LENGTH]);
-    node.peers(
-        message ->
-            message.reply(
-                new PeerDifferences(
-                    1,
-                    2,
-                    List.of(
-                        new DomainDifference(
-                            Domain.MESSAGES, 10, 11, List.of(new DayCounts(20_000, 3, 4)))),
-                    List.of(new RecordDifference(Domain.MESSAGES, key, 5, false, true)),
-                    true)));
-    JsonObject found = post("/operator/comparison", "peer_id", id(1)).json();
-    assertThat(found.getBoolean("equal")).isFalse();
-    JsonObject domain = found.getJsonArray("domains").getJsonObject(0);
-    assertThat(domain.getJsonArray("days"))
-        .isEqualTo(new JsonArray("[{\"day\":\"2024-10-04\",\"here\":3,\"there\":4}]"));
-    assertThat(found.getJsonArray("records").getJsonObject(0).getString("missing"))
-        .isEqualTo("here");
-  }
-
-  @Test
   void without_peers_says_that_the_role_is_missing() {
-    Reply reply = post("/operator/comparison", "peer_id", id(1));
+    Reply reply = post("/operator/blocked", "peer_id", id(1));
     assertThat(reply.code()).isEqualTo("unavailable");
     assertThat(reply.json().getString("detail")).contains("role p2p");
   }
