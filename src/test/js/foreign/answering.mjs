@@ -1,8 +1,8 @@
-// The answering side of sync, of both versions.
+// The answering side of sync.
 import { randomBytes } from 'node:crypto'
 import { framed, Reader } from '../protocols.mjs'
 import * as cbor from './cbor.mjs'
-import { concat, hex, unsigned } from './crypto.mjs'
+import { hex, unsigned } from './crypto.mjs'
 import { decodeRanges, shortDigestOf } from './ranges.mjs'
 import { KINDS, MESSAGES } from './records.mjs'
 import { encodeSymbols, saltOf, sipHash, symbolsOf } from './sketch.mjs'
@@ -16,8 +16,7 @@ const MAX_SKETCHED = 131_072
 /** Fewer than an answer may hold, so that an asker has to ask for the rest. */
 const MAX_RECORDS = 500
 
-export const TREES = ['Roots', 'Level1', 'Leaves', 'Items', 'Records', 'Push']
-export const RANGES = ['Hello', 'Digests', 'Sketch', 'Fetch', 'Scan', 'Push']
+const REQUESTS = ['Hello', 'Digests', 'Sketch', 'Fetch', 'Scan', 'Push']
 
 class Refusal extends Error {
   constructor (code, message) {
@@ -26,9 +25,9 @@ class Refusal extends Error {
   }
 }
 
-/** Answers the requests of a stream that have these names; returns how often each was asked about messages. */
-export async function answerSync (replica, names, channel) {
-  const session = new Answers(replica, names)
+/** Answers the requests of a stream; returns how often each was asked about messages. */
+export async function answerSync (replica, channel) {
+  const session = new Answers(replica)
   const reader = new Reader(channel.chunks())
   for (let head; (head = await reader.take(4)) !== undefined;) {
     if (head.readUInt32BE() > MAX_FRAME) {
@@ -41,16 +40,15 @@ export async function answerSync (replica, names, channel) {
 }
 
 class Answers {
-  constructor (replica, names) {
+  constructor (replica) {
     this.replica = replica
-    this.names = names
     this.asked = {}
   }
 
   answer (frame) {
     try {
       const [[name, fields], ...others] = Object.entries(cbor.decode(frame))
-      if (others.length > 0 || !this.names.includes(name)) {
+      if (others.length > 0 || !REQUESTS.includes(name)) {
         throw new cbor.Malformed('no request is called that')
       }
       if ('domain' in fields && KINDS[fields.domain] === undefined) {
@@ -63,31 +61,6 @@ class Answers {
     } catch (error) {
       return { Error: { code: error instanceof Refusal ? error.code : 'malformed', message: error.message } }
     }
-  }
-
-  Roots () {
-    const domains = KINDS.keys()
-    return {
-      roots: [...domains].map(domain => this.replica.tree(domain).root),
-      counts: KINDS.map((_, domain) => this.replica.entries(domain).length),
-      cutoff: this.replica.cutoff()
-    }
-  }
-
-  Level1 ({ domain }) {
-    return { hashes: this.replica.tree(domain).level1 }
-  }
-
-  Leaves ({ domain, parents }) {
-    return { hashes: concat(...[...parents].map(parent => this.replica.tree(domain).leavesUnder(parent))) }
-  }
-
-  Items ({ domain, buckets }) {
-    return { items: this.replica.tree(domain).itemsIn(buckets), more: false }
-  }
-
-  Records ({ domain, keys }) {
-    return cut(keys.map(key => this.replica.get(domain, hex(key))).filter(entry => entry !== undefined))
   }
 
   Push ({ domain, records }) {

@@ -1,14 +1,12 @@
-// The asking side of sync, of both versions: finds what differs from a peer, fetches and pushes.
+// The asking side of sync: finds what differs from a peer, fetches and pushes.
 import { randomBytes } from 'node:crypto'
 import { framed, Reader } from '../protocols.mjs'
 import * as cbor from './cbor.mjs'
-import { concat, equal, hex, unhex, unsigned } from './crypto.mjs'
+import { concat, equal, unsigned } from './crypto.mjs'
 import { clip, encodeRange, EVERYTHING, MAX_RANGES, positionOf, shortDigestOf } from './ranges.mjs'
 import { decode, itemOf, keyOf } from './records.mjs'
 import { decodeSymbols, Peeler, saltOf, sipHash } from './sketch.mjs'
 
-const HASH = 32
-const CHILDREN = 256
 const FIRST_SYMBOLS = 16
 const PUSHED_AT_ONCE = 100
 const MAX_SYMBOLS = 5_000
@@ -72,17 +70,6 @@ function keep (replica, domain, records, report) {
   }
 }
 
-/** Asks for records by key until all of them came, or nothing more does: answers are cut at their size. */
-async function fetchByKey (replica, requests, domain, keys, report) {
-  for (let rest = keys; rest.length > 0;) {
-    const { records, more } = await requests.ask('Records', { domain, keys: rest.map(unhex) })
-    keep(replica, domain, records, report)
-    const come = new Set(records.map(encoded => keyIn(itemOf(domain, encoded))))
-    const left = rest.filter(key => !come.has(key))
-    rest = more && left.length < rest.length ? left : []
-  }
-}
-
 async function push (requests, domain, entries, report) {
   for (let from = 0; from < entries.length; from += PUSHED_AT_ONCE) {
     const records = entries.slice(from, from + PUSHED_AT_ONCE).map(entry => entry.encoded)
@@ -90,42 +77,7 @@ async function push (requests, domain, entries, report) {
   }
 }
 
-/** A session of 1.0.0: down the tree to the buckets that differ. */
-export async function syncByTree (replica, requests, domain) {
-  const report = { missing: 0, surplus: 0, fetched: 0, pushed: 0 }
-  const tree = replica.tree(domain)
-  const { roots } = await requests.ask('Roots', {})
-  if (equal(roots[domain], tree.root)) {
-    return report
-  }
-  const level1 = await requests.ask('Level1', { domain })
-  const parents = differing(tree.level1, level1.hashes)
-  const leaves = await requests.ask('Leaves', { domain, parents: Uint8Array.from(parents) })
-  const own = concat(...parents.map(parent => tree.leavesUnder(parent)))
-  const buckets = differing(own, leaves.hashes)
-    .map(i => parents[Math.floor(i / CHILDREN)] * CHILDREN + i % CHILDREN)
-  const { items } = await requests.ask('Items', { domain, buckets })
-  const [here, there] = [tree.itemsIn(buckets), items].map(list => new Map(list.map(item => [hex(item), item])))
-  const missing = [...there].filter(([item]) => !here.has(item)).map(([, item]) => keyIn(item))
-  const surplus = [...here].filter(([item]) => !there.has(item)).map(([, item]) => replica.get(domain, keyIn(item)))
-  report.missing = missing.length
-  report.surplus = surplus.length
-  await fetchByKey(replica, requests, domain, missing, report)
-  await push(requests, domain, surplus, report)
-  return report
-}
-
-const keyIn = item => hex(item.subarray(0, HASH))
-
-function differing (own, other) {
-  if (own.length !== other.length) {
-    throw new Error('not as many hashes as were asked for')
-  }
-  return Array.from({ length: own.length / HASH }, (_, i) => i)
-    .filter(i => !equal(own.subarray(i * HASH, (i + 1) * HASH), other.subarray(i * HASH, (i + 1) * HASH)))
-}
-
-/** A session of 2.0.0: halves the ranges that differ until they are small, and finds the differences in those. */
+/** A session: halves the ranges that differ until they are small, and finds the differences in those. */
 export async function syncByRanges (replica, requests, domain) {
   const own = { nonce: Uint8Array.from(randomBytes(16)), cutoff: replica.cutoff() }
   const [hello, { digests }] = await requests.askAll(['Hello', own],

@@ -2,8 +2,8 @@
 // written from the specification.
 import { randomBytes } from 'node:crypto'
 import { guarded } from '../protocols.mjs'
-import { answerSync, RANGES, TREES } from './answering.mjs'
-import { Requests, syncByRanges, syncByTree } from './asking.mjs'
+import { answerSync } from './answering.mjs'
+import { Requests, syncByRanges } from './asking.mjs'
 import * as cbor from './cbor.mjs'
 import { addressOf, concat, hex, unhex, withHighS } from './crypto.mjs'
 import {
@@ -13,7 +13,7 @@ import { Replica } from './replica.mjs'
 
 const COMMANDS = 'p2p-mes/commands'
 const RESPONSES = 'p2p-mes/responses'
-const SYNCS = { '1.0.0': syncByTree, '2.0.0': syncByRanges }
+const SYNC = '/p2p-mes/sync/2.0.0'
 const LIMITS = { maxInboundStreams: 100, maxOutboundStreams: 100 }
 const VARIANTS = {
   PutMessage: 0, PutMessageBatch: 0, MembershipOp: 1, MembershipOpBatch: 1, PutIdentity: 2, ReadProgress: 3
@@ -38,16 +38,15 @@ export class Member {
     this.answered = []
   }
 
-  /** Joins the topics, and serves these versions of sync. */
-  async join ({ versions }) {
+  /** Joins the topics, and perhaps serves sync. */
+  async join ({ answersSync }) {
     for (const topic of [COMMANDS, RESPONSES]) {
       this.pubsub.topicValidators.set(topic, (_, message) => this.received(message.data))
       this.pubsub.subscribe(topic)
     }
-    for (const version of versions) {
-      const names = version === '1.0.0' ? TREES : RANGES
-      const serve = guarded(async channel => this.answered.push(await answerSync(this.replica, names, channel)))
-      await this.stack.handle(this.node, protocolOf(version), LIMITS, serve)
+    if (answersSync) {
+      const serve = guarded(async channel => this.answered.push(await answerSync(this.replica, channel)))
+      await this.stack.handle(this.node, SYNC, LIMITS, serve)
     }
   }
 
@@ -128,30 +127,30 @@ export class Member {
   }
 
   /** Compares a domain with a peer and moves what differs, both ways. */
-  sync ({ peer, version, domain }) {
-    return this.session(peer, version, async requests => {
-      const report = await SYNCS[version](this.replica, requests, domain)
+  sync ({ peer, domain }) {
+    return this.session(peer, async requests => {
+      const report = await syncByRanges(this.replica, requests, domain)
       return { ...report, bytes: requests.bytes, rounds: requests.rounds }
     })
   }
 
   /** Sends frames as they are; the name of each answer, and the code of an error. */
-  exchange ({ peer, version, frames }) {
-    return this.session(peer, version, async requests => {
+  exchange ({ peer, frames }) {
+    return this.session(peer, async requests => {
       const answers = await requests.exchange(frames.map(unhex))
       return answers.map(cbor.decode).map(answer => answer.Error?.code ?? Object.keys(answer)[0])
     })
   }
 
   /** Pushes damaged copies of records that are held; what the peer makes of them. */
-  pushDamaged ({ peer, version, domain, keys, damage }) {
+  pushDamaged ({ peer, domain, keys, damage }) {
     const records = keys.map(key => encode(domain, DAMAGES[damage](this.replica.get(domain, key).one)))
-    return this.session(peer, version, requests => requests.ask('Push', { domain, records }))
+    return this.session(peer, requests => requests.ask('Push', { domain, records }))
   }
 
-  async session (peer, version, use) {
+  async session (peer, use) {
     const [connection] = this.node.getConnections(this.stack.libraries.peerIdFromString(peer))
-    const channel = this.stack.channel(await connection.newStream(protocolOf(version)))
+    const channel = this.stack.channel(await connection.newStream(SYNC))
     try {
       const result = await use(new Requests(channel))
       await channel.end()
@@ -166,8 +165,6 @@ export class Member {
 function verdict (outcomes) {
   return outcomes.includes('forged') ? 'reject' : outcomes.includes('untimely') ? 'ignore' : 'accept'
 }
-
-const protocolOf = version => `/p2p-mes/sync/${version}`
 
 /** All that is made of a record on the way to its signature and back. */
 export function describe ({ key, domain, fields }) {

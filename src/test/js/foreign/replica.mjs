@@ -1,18 +1,13 @@
-// The records that a peer holds, and the trees and ranges that are made of them.
-import { blake3, concat, hex } from './crypto.mjs'
+// The records that a peer holds, and the ranges that are made of them.
+import { hex } from './crypto.mjs'
 import { byPosition, clip, positionAt, positionOf } from './ranges.mjs'
 import {
   admission, cutoffAt, decode, encode, isGenuine, itemOf, keyOf, KINDS, MESSAGES, physical, replaces
 } from './records.mjs'
 
-const HASH = 32
-const LEAVES = 65_536
-const CHILDREN = 256
-
 export class Replica {
   constructor () {
     this.domains = KINDS.map(() => new Map())
-    this.trees = KINDS.map(() => null)
     this.sorted = KINDS.map(() => null)
   }
 
@@ -44,7 +39,6 @@ export class Replica {
     const encoded = encode(domain, one)
     const position = positionOf(one.hlc, key)
     this.domains[domain].set(hex(key), { key, one, encoded, position, item: itemOf(domain, encoded) })
-    this.trees[domain] = null
     this.sorted[domain] = null
     return 'stored'
   }
@@ -76,35 +70,5 @@ export class Replica {
     return ranges
       .map(range => clip(range, covered))
       .flatMap(([from, to]) => this.sorted[domain].filter(({ position }) => from <= position && position < to))
-  }
-
-  tree (domain) {
-    this.trees[domain] ??= new Tree(this.entries(domain))
-    return this.trees[domain]
-  }
-}
-
-/** 65 536 leaves under 256 inner nodes under one root. */
-class Tree {
-  constructor (entries) {
-    this.leaves = new Uint8Array(LEAVES * HASH)
-    this.items = new Map()
-    for (const { key, item } of entries) {
-      const bucket = key[0] << 8 | key[1]
-      blake3(item).forEach((byte, i) => { this.leaves[bucket * HASH + i] ^= byte })
-      this.items.set(bucket, [...this.items.get(bucket) ?? [], item])
-    }
-    const used = new Set(entries.map(({ key }) => key[0]))
-    const empty = blake3(new Uint8Array(CHILDREN * HASH))
-    this.level1 = concat(...Array.from({ length: CHILDREN }, (_, i) => used.has(i) ? blake3(this.leavesUnder(i)) : empty))
-    this.root = blake3(this.level1)
-  }
-
-  leavesUnder (parent) {
-    return this.leaves.subarray(parent * CHILDREN * HASH, (parent + 1) * CHILDREN * HASH)
-  }
-
-  itemsIn (buckets) {
-    return buckets.flatMap(bucket => this.items.get(bucket) ?? [])
   }
 }

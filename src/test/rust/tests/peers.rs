@@ -71,7 +71,7 @@ fn peer(key: Keypair, max_transmit_size: usize) -> Swarm<Peer> {
         .unwrap();
     let mut gossip = gossipsub::Behaviour::new(gossipsub::MessageAuthenticity::Anonymous, config).unwrap();
     gossip.subscribe(&gossipsub::IdentTopic::new(TOPIC)).unwrap();
-    let sync = [(StreamProtocol::new("/p2p-mes/sync/1.0.0"), requests::ProtocolSupport::Outbound)];
+    let sync = [(StreamProtocol::new("/p2p-mes/sync/2.0.0"), requests::ProtocolSupport::Outbound)];
     let table = kad::Config::new(StreamProtocol::new("/p2p-mes/kad/1.0.0"));
     let behaviour = Peer {
         identify: identify::Behaviour::new(identify::Config::new("/p2p-mes/1.0.0".into(), key.public())),
@@ -292,7 +292,7 @@ async fn twenty_requests_at_once_are_answered() {
     let id = *swarm.connected_peers().next().unwrap();
 
     for _ in 0..20 {
-        swarm.behaviour_mut().sync.send_request(&id, b"\xa1\x65Roots\xa0".to_vec());
+        swarm.behaviour_mut().sync.send_request(&id, b"\xa1\x66Cutoff\xa1\x66domain\x00".to_vec());
     }
 
     let mut left = 20;

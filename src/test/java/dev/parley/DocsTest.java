@@ -240,9 +240,7 @@ class DocsTest {
         .isEqualTo(HexFormat.of().formatHex(encoded));
     page = Files.readString(DOCS.resolve("protocol/replication.md"));
     long fingerprint = Fingerprint.of(message);
-    byte[] item = Fingerprint.item(message.key().toArray(), 0, fingerprint);
     assertThat(page).contains("`" + HexFormat.of().toHexDigits(fingerprint) + "`");
-    assertThat(page).contains(HexFormat.of().formatHex(Fingerprint.element(item)));
   }
 
   @Test

@@ -55,10 +55,6 @@ final class LyingStore implements RecordStore {
       return new SyncResponse.Digests(found.digests().stream().map(this::wrong).toList());
     } else if (answer instanceof SyncResponse.ShortKeys found) {
       return wrong(found);
-    } else if (answer instanceof SyncResponse.Hashes found && found.hashes().length > 0) {
-      byte[] hashes = found.hashes().clone();
-      hashes[random.nextInt(hashes.length)]++;
-      return new SyncResponse.Hashes(hashes);
     }
     return answer;
   }

@@ -1,7 +1,5 @@
 package dev.parley.cli.node;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.BlockingClient;
 import dev.parley.cli.shell.Command;
@@ -26,6 +24,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +49,7 @@ public final class StatsCommand extends Command implements Callable<Integer> {
 
   public StatsCommand() {
     super(
-        "Show statistics of a data directory: records, digests, files, bytes.",
+        "Show statistics of a data directory: records, Merkle roots, files, bytes.",
         "The node may be running.",
         "With --node, show the network state of a running node: peers, mesh, sync.");
   }
@@ -148,7 +147,7 @@ public final class StatsCommand extends Command implements Callable<Integer> {
               "%-9s records=%d root=%s%n",
               domain.kind(),
               stats.records().get(domain.ordinal()),
-              inspection.roots().get(domain));
+              Objects.toString(inspection.roots().get(domain), "unreadable"));
     }
     inspection
         .tableBytes()
@@ -172,7 +171,7 @@ public final class StatsCommand extends Command implements Callable<Integer> {
           domain.kind(),
           new JsonObject()
               .put("records", stats.records().get(domain.ordinal()))
-              .put("root", requireNonNull(inspection.roots().get(domain)).toString()));
+              .put("root", Objects.toString(inspection.roots().get(domain), null)));
     }
     JsonObject tables = new JsonObject();
     inspection.tableBytes().forEach((table, bytes) -> tables.put(String.valueOf(table), bytes));

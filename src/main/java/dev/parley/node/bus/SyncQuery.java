@@ -19,28 +19,6 @@ public sealed interface SyncQuery<A extends SyncResponse> extends Query<A> {
   /** The time before which the records of a domain are deleted; 0 if they never are. */
   record Cutoff(Domain domain) implements SyncQuery<SyncResponse.Cutoff> {}
 
-  /** Queries the root hash and record count of each domain's Merkle tree. */
-  record Roots() implements SyncQuery<SyncResponse.Roots> {}
-
-  /** Queries the 256 inner nodes of a domain's Merkle tree. */
-  record Level1(Domain domain) implements SyncQuery<SyncResponse.Hashes> {}
-
-  /**
-   * The 256 leaves below each of some inner nodes.
-   *
-   * @param parents numbers of the inner nodes, one byte each
-   */
-  record Leaves(Domain domain, Bytes parents) implements SyncQuery<SyncResponse.Hashes> {}
-
-  /** The items in some buckets, without records from before the cutoff or from the future. */
-  record Items(Domain domain, List<Integer> buckets, long cutoffMs)
-      implements SyncQuery<SyncResponse.Items> {
-
-    public Items {
-      buckets = List.copyOf(buckets);
-    }
-  }
-
   /** Records by key, as many as exist and fit into {@code maxBytes}. */
   record ByKey(Domain domain, List<Hash> keys, int maxBytes)
       implements SyncQuery<SyncResponse.Records> {
@@ -50,7 +28,7 @@ public sealed interface SyncQuery<A extends SyncResponse> extends Query<A> {
     }
   }
 
-  /** The digest of each range. */
+  /** The root of the Merkle tree over each range. */
   record Digests(Domain domain, List<Range> ranges) implements SyncQuery<SyncResponse.Digests> {
     public Digests {
       ranges = List.copyOf(ranges);

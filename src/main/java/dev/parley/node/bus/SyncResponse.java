@@ -13,30 +13,6 @@ public sealed interface SyncResponse {
   /** Records from before this time are deleted. */
   record Cutoff(long cutoffMs) implements SyncResponse {}
 
-  /** Roots and counts of the trees, one for each domain, and the node's cutoff. */
-  record Roots(List<Bytes> roots, List<Long> counts, long cutoffMs) implements SyncResponse {
-
-    public Roots {
-      roots = List.copyOf(roots);
-      counts = List.copyOf(counts);
-    }
-  }
-
-  /** Hashes of tree nodes, concatenated. */
-  record Hashes(byte[] hashes) implements SyncResponse {}
-
-  /**
-   * The items of some Merkle buckets.
-   *
-   * @param more whether the response was truncated
-   */
-  record Items(List<byte[]> items, boolean more) implements SyncResponse {
-
-    public Items {
-      items = List.copyOf(items);
-    }
-  }
-
   /**
    * Encoded records.
    *

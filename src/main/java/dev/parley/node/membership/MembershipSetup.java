@@ -143,7 +143,7 @@ public final class MembershipSetup {
       return false;
     }
     try (Store opened = Store.open(store, node.clock())) {
-      return opened.trees().count() > 0;
+      return opened.counts().total() > 0;
     }
   }
 

@@ -28,8 +28,8 @@ import dev.parley.node.store.retention.Retention;
 import dev.parley.node.store.rows.ArrivalLog;
 import dev.parley.node.store.rows.Column;
 import dev.parley.node.store.rows.Keys;
-import dev.parley.node.store.rows.MerkleTrees;
 import dev.parley.node.store.rows.RecentMessagesCache;
+import dev.parley.node.store.rows.RecordCounts;
 import dev.parley.node.store.rows.SyncIndex;
 import dev.parley.node.store.write.ClientQuotas;
 import dev.parley.node.store.write.RecordSalvage;
@@ -63,7 +63,7 @@ public final class Store implements AutoCloseable {
 
   private final StoreOptions options;
   private final Database database;
-  private final MerkleTrees trees;
+  private final RecordCounts counts;
   private final SyncIndex index;
   private final Retention retention;
   private final HybridClock clock;
@@ -89,7 +89,7 @@ public final class Store implements AutoCloseable {
     this.options = options;
     this.database = database;
     this.index = index;
-    this.trees = index.trees();
+    this.counts = index.counts();
     this.health = health;
     this.expiryClock = expiryClock;
     this.clock = new HybridClock(time);
@@ -100,7 +100,7 @@ public final class Store implements AutoCloseable {
     this.reads =
         new StoreReads(
             database,
-            trees,
+            counts,
             recent,
             queued,
             health,
@@ -108,7 +108,7 @@ public final class Store implements AutoCloseable {
             time::millis,
             expiryClock::nowMs,
             purged);
-    this.sync = new SyncReads(database, index, retention::cutoffMs, clock, purged);
+    this.sync = new SyncReads(database, index, retention::cutoffMs, purged);
   }
 
   /**
@@ -162,11 +162,11 @@ public final class Store implements AutoCloseable {
       throw new StoreException("cannot write: " + e.getMessage(), e);
     }
     if (database.lacksWrites()) {
-      long missing = Math.max(0, recovery.acknowledged().records() - trees.count());
+      long missing = Math.max(0, recovery.acknowledged().records() - counts.total());
       database.damage().setMissing(missing);
     }
     database.damage().warnings().forEach(warning -> LOG.error("{}", warning.detail()));
-    database.setRecordCount(trees.count());
+    database.setRecordCount(counts.total());
   }
 
   /** Sets the clock to the newest stored timestamp, ignoring those too far in the future. */
@@ -298,8 +298,8 @@ public final class Store implements AutoCloseable {
     return reads;
   }
 
-  public MerkleTrees trees() {
-    return trees;
+  public RecordCounts counts() {
+    return counts;
   }
 
   /**

@@ -4,6 +4,7 @@ import dev.parley.node.bus.LiveFile;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.StoreStats;
 import dev.parley.node.store.db.Database;
+import dev.parley.node.store.db.StoreException;
 import dev.parley.node.store.db.StoreHealth;
 import dev.parley.node.store.db.StoreOptions;
 import dev.parley.node.store.group.RosterTracker;
@@ -11,7 +12,6 @@ import dev.parley.node.store.purge.PurgeFilter;
 import dev.parley.node.store.read.FileReads;
 import dev.parley.node.store.read.StoreReads;
 import dev.parley.node.store.rows.Column;
-import dev.parley.node.store.rows.MerkleTrees;
 import dev.parley.node.store.rows.RecentMessagesCache;
 import dev.parley.node.store.rows.SyncIndex;
 import dev.parley.protocol.Bytes;
@@ -23,27 +23,30 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Statistics of a database, for commands.
  *
  * @param stats its statistics
- * @param roots the Merkle root of each domain
+ * @param roots the Merkle root of each domain whose records can be read
  * @param tableBytes the size on disk of each column family
  */
 public record StoreInspection(
     StoreStats stats, Map<Domain, Bytes> roots, Map<String, Long> tableBytes) {
+
+  private static final Logger LOG = LoggerFactory.getLogger(StoreInspection.class);
 
   private static final String TABLES = "rocksdb.live-sst-files-size";
 
   /** Inspects a snapshot of the database, also while the node is running. */
   public static StoreInspection of(StoreOptions options) {
     try (Database database = Database.openReadOnly(options, Column.LAYOUT)) {
-      MerkleTrees trees = SyncIndex.readTrees(database);
       StoreStats stats =
           new StoreReads(
                   database,
-                  trees,
+                  SyncIndex.readCounts(database),
                   new RecentMessagesCache(),
                   new AtomicInteger(),
                   new StoreHealth(),
@@ -52,7 +55,7 @@ public record StoreInspection(
                   System::currentTimeMillis,
                   new PurgeFilter(database))
               .stats();
-      return new StoreInspection(stats, roots(trees), tableBytes(database));
+      return new StoreInspection(stats, roots(database), tableBytes(database));
     }
   }
 
@@ -69,10 +72,15 @@ public record StoreInspection(
     }
   }
 
-  private static Map<Domain, Bytes> roots(MerkleTrees trees) {
+  private static Map<Domain, Bytes> roots(Database database) {
     Map<Domain, Bytes> roots = new EnumMap<>(Domain.class);
     for (Domain domain : Domain.values()) {
-      roots.put(domain, Bytes.of(trees.of(domain).root()));
+      try {
+        roots.put(domain, SyncIndex.readRoot(database, domain).hash());
+      } catch (StoreException e) {
+        // The database has noted the damage, and the other domains may be intact.
+        LOG.debug("cannot compute the root of {}: {}", domain.kind(), e.getMessage());
+      }
     }
     return roots;
   }

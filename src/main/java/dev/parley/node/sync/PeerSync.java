@@ -1,8 +1,6 @@
 package dev.parley.node.sync;
 
 import dev.parley.base.Backoff;
-import dev.parley.libp2p.Libp2pException;
-import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.keys.PeerId;
 import dev.parley.node.bus.network.NetworkState.DomainState;
 import dev.parley.node.bus.network.PeerClocks;
@@ -58,14 +56,6 @@ final class PeerSync {
 
   private final long connectedAt;
   private final boolean dialled;
-  private final boolean tellsTime;
-  private final boolean speaksTrees;
-
-  /**
-   * Whether to fall back to sync version 1, because the peer advertises version 2 but does not
-   * support all its requests.
-   */
-  private boolean needsTrees;
 
   /** The offset of the peer's clock from the loop's monotonic clock. */
   private @Nullable Long clockOffset;
@@ -80,15 +70,11 @@ final class PeerSync {
 
   /**
    * @param dialled whether this node chose the peer
-   * @param tellsTime whether the peer supports version 2, which reports the time
-   * @param speaksTrees whether it supports version 1
    */
-  PeerSync(PeerId peer, long connectedAt, boolean dialled, boolean tellsTime, boolean speaksTrees) {
+  PeerSync(PeerId peer, long connectedAt, boolean dialled) {
     this.connectedAt = connectedAt;
     this.peer = peer;
     this.dialled = dialled;
-    this.tellsTime = tellsTime;
-    this.speaksTrees = speaksTrees;
   }
 
   PeerId peer() {
@@ -99,10 +85,6 @@ final class PeerSync {
    * @param failure null if the comparison succeeded
    */
   void compared(SyncReport report, @Nullable Throwable failure, long wallClock) {
-    needsTrees |=
-        speaksTrees
-            && failure instanceof Libp2pException error
-            && error.reason() == Reason.UNSUPPORTED;
     shared.add(report.domain());
     Compared before = last(report.domain());
     // A slow connection may end each session early, and still bring all records.
@@ -142,13 +124,6 @@ final class PeerSync {
     return last(domain).stalledSessions() == STALLED_SESSIONS_BEFORE_PUSH;
   }
 
-  /** The versions of the protocol to offer, the preferred one first. */
-  String[] versions() {
-    return needsTrees
-        ? new String[] {SyncProtocol.TREES}
-        : new String[] {SyncProtocol.RANGES, SyncProtocol.TREES};
-  }
-
   /**
    * Whether the connection is outbound. Inbound peers are less trusted, since anybody can dial a
    * node.
@@ -177,9 +152,8 @@ final class PeerSync {
    * monotonic clock, since the wall clock may have been adjusted.
    */
   static PeerClocks clocks(Collection<PeerSync> peers, long loopNow, long wallClock) {
-    List<PeerSync> telling = peers.stream().filter(peer -> peer.tellsTime).toList();
-    List<PeerSync> chosen = telling.stream().filter(peer -> peer.dialled).toList();
-    List<PeerSync> counted = chosen.isEmpty() ? telling : chosen;
+    List<PeerSync> chosen = peers.stream().filter(peer -> peer.dialled).toList();
+    Collection<PeerSync> counted = chosen.isEmpty() ? peers : chosen;
     return new PeerClocks(
         counted.size(),
         counted.stream()

@@ -22,12 +22,12 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * The initiator's side of version 2. Compares the digest of a whole domain with a peer, and splits
- * it where it differs, until each range is small enough for a sketch or one node has nothing in it.
- * Memory does not depend on the size of the store or of the difference. A session that ends early
- * loses nothing, since the next one finds the finished ranges equal.
+ * The initiator's side of sync for one domain. Compares the root of its Merkle tree with a peer's,
+ * and descends into the ranges that differ, until each range is small enough for a sketch or one
+ * node has nothing in it. Memory does not depend on the size of the store or of the difference. A
+ * session that ends early loses nothing, since the next one finds the finished ranges equal.
  */
-final class RangeSync implements DomainSync {
+final class RangeSync {
 
   /**
    * The maximum number of retries of failed ranges in smaller parts, which recover the records
@@ -65,14 +65,13 @@ final class RangeSync implements DomainSync {
     this.nonce = SyncRequest.Hello.newNonce(random);
   }
 
-  @Override
-  public SyncReport report() {
+  /** The result so far, also after a failure. */
+  SyncReport report() {
     return stats.report();
   }
 
   /** Reconciles the domain. If a range fails, the others are finished before the future fails. */
-  @Override
-  public Future<SyncReport> run() {
+  Future<SyncReport> run() {
     long cutoffMs = replica.cutoffMs(Domain.MESSAGES);
     Range kept = domain == Domain.FILES ? Range.ALL.since(replica.cutoffMs(domain)) : Range.ALL;
     // Pipeline both requests to save a round trip; the peer clips the range to the session's span.

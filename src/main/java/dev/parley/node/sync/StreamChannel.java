@@ -81,10 +81,6 @@ final class StreamChannel implements SyncChannel {
     return frames.stream().connection().remotePeer();
   }
 
-  String protocol() {
-    return frames.stream().protocol();
-  }
-
   @Override
   public <A extends SyncResponse> Future<A> ask(SyncRequest<A> request) {
     if (ended != null) {

@@ -116,22 +116,16 @@ public final class Sync implements PeerListener {
     }
   }
 
-  /** Whether a peer speaks a version of the sync protocol. */
+  /** Whether a peer speaks the sync protocol. */
   public static boolean isSupportedBy(PeerInfo info) {
-    return info.speaks(SyncProtocol.RANGES) || info.speaks(SyncProtocol.TREES);
+    return info.speaks(SyncProtocol.ID);
   }
 
   @Override
   public void identified(Connection connection, PeerInfo info) {
     PeerId id = connection.remotePeer();
     if (isSupportedBy(info) && !peers.containsKey(id)) {
-      PeerSync peer =
-          new PeerSync(
-              id,
-              loop.now(),
-              connection.isInitiator(),
-              info.speaks(SyncProtocol.RANGES),
-              info.speaks(SyncProtocol.TREES));
+      PeerSync peer = new PeerSync(id, loop.now(), connection.isInitiator());
       peers.put(id, peer);
       scheduleUrgent(peer, loop.random().nextInt(MAX_FIRST_DELAY_MILLIS));
     }

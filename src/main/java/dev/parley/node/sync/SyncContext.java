@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The state shared by the phases of a session of version 2.
+ * The state shared by the phases of a session.
  *
  * @param salt the salt of the short keys
  */

@@ -24,11 +24,7 @@ import java.util.function.Predicate;
 /** The anti-entropy sync protocol on a libp2p host, as both responder and initiator. */
 final class SyncProtocol {
 
-  /** The protocol id of sync version 1, which compares Merkle trees. */
-  static final String TREES = "/p2p-mes/sync/1.0.0";
-
-  /** The protocol id of sync version 2, which uses range-based set reconciliation. */
-  static final String RANGES = "/p2p-mes/sync/2.0.0";
+  static final String ID = "/p2p-mes/sync/2.0.0";
 
   /**
    * The stream limits per peer. Some clients open a stream for each request, and 32 is the usual
@@ -91,8 +87,7 @@ final class SyncProtocol {
     this.replica = replica;
     this.workers = workers;
     this.shared = SyncServer.Shared.of(workers, this::maxRecordBytes, received);
-    host.handle(TREES, LIMITS, this::accept);
-    host.handle(RANGES, LIMITS, this::accept);
+    host.handle(ID, LIMITS, this::accept);
   }
 
   /** Sets to which peers the bandwidth limit does not apply. */
@@ -145,21 +140,17 @@ final class SyncProtocol {
         replica, host.loop(), peer.toString(), isPush, () -> unlimited.test(peer));
   }
 
-  /** Opens a stream in the first of these versions that the peer supports. */
-  Future<StreamChannel> open(PeerId peer, String... versions) {
-    return host.open(peer, versions).map(stream -> new StreamChannel(stream, host.loop()));
+  Future<StreamChannel> open(PeerId peer) {
+    return host.open(peer, ID).map(stream -> new StreamChannel(stream, host.loop()));
   }
 
-  /** Prepares the comparison of a domain, in the version of the stream. */
-  DomainSync sync(StreamChannel channel, Domain domain, SessionStats.Listener listener) {
+  /** Prepares the comparison of a domain. */
+  RangeSync sync(StreamChannel channel, Domain domain, SessionStats.Listener listener) {
     Replica fetched = replicaFor(channel.peer(), false);
-    return channel.protocol().equals(RANGES)
-        ? new RangeSync(fetched, channel, domain, host.loop().random(), workers, listener)
-        : new TreeSync(fetched, channel, domain, listener);
+    return new RangeSync(fetched, channel, domain, host.loop().random(), workers, listener);
   }
 
   void close() {
-    host.unhandle(TREES);
-    host.unhandle(RANGES);
+    host.unhandle(ID);
   }
 }

@@ -29,7 +29,7 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Handles the requests of one peer on one stream, in both versions of the protocol. */
+/** Handles the requests of one peer on one stream. */
 final class SyncServer {
 
   /** The error code for a request that is not understood. */
@@ -147,18 +147,7 @@ final class SyncServer {
   }
 
   private Future<? extends SyncResponse> answer(SyncRequest<?> request) {
-    if (request instanceof SyncRequest.Roots) {
-      return replica.ask(new SyncQuery.Roots());
-    } else if (request instanceof SyncRequest.Level1 asked) {
-      return replica.ask(new SyncQuery.Level1(asked.domain()));
-    } else if (request instanceof SyncRequest.Leaves asked) {
-      return replica.ask(new SyncQuery.Leaves(asked.domain(), asked.parents()));
-    } else if (request instanceof SyncRequest.Items asked) {
-      return replica.ask(
-          new SyncQuery.Items(asked.domain(), asked.buckets(), replica.cutoffMs(asked.domain())));
-    } else if (request instanceof SyncRequest.Records asked) {
-      return replica.ask(new SyncQuery.ByKey(asked.domain(), asked.keys(), nextRecordBytes()));
-    } else if (request instanceof SyncRequest.Push pushed) {
+    if (request instanceof SyncRequest.Push pushed) {
       return store(pushed);
     } else if (request instanceof SyncRequest.Hello hello) {
       return Future.succeededFuture(greet(hello));

@@ -126,7 +126,7 @@ final class SyncSession implements SessionStats.Listener {
     if (channel != null) {
       return Future.succeededFuture(channel);
     }
-    return protocol.open(peer.peer(), peer.versions());
+    return protocol.open(peer.peer());
   }
 
   private Future<Void> compare(SyncProtocol protocol, StreamChannel opened, Domain domain) {
@@ -136,7 +136,7 @@ final class SyncSession implements SessionStats.Listener {
     }
     domainStartedAt = loop.now();
     edgeMs = 0;
-    DomainSync sync = protocol.sync(channel, domain, this);
+    RangeSync sync = protocol.sync(channel, domain, this);
     return sync.run()
         .transform(
             done -> {

@@ -36,9 +36,4 @@ public final class Fingerprint {
     }
     return item;
   }
-
-  /** The value of an item in a Merkle tree: a leaf is the XOR of these. */
-  public static byte[] element(byte[] item) {
-    return Blake3.hash(item);
-  }
 }

@@ -5,9 +5,9 @@ import dev.parley.protocol.Bytes;
 import java.util.List;
 
 /**
- * The digest of the records in a {@link Range}. It depends on the records alone, not on the bounds
- * of the range. Up to 64 records are hashed directly; more are hashed as a Merkle tree, whose
- * children are the parts of the range.
+ * The root of the Merkle tree over the records in a {@link Range}. It depends on the records alone,
+ * not on the bounds of the range. A leaf hashes up to 64 records, and the children of an inner node
+ * are the parts of its range.
  *
  * @param count the number of records
  */

@@ -72,7 +72,7 @@ final class SampleNode implements AutoCloseable {
   }
 
   Bytes digest() {
-    return Bytes.of(store.trees.of(Domain.MESSAGES).root());
+    return store.index.tree(Domain.MESSAGES).root().hash();
   }
 
   /** Writes one message, which is then only in the log. */

@@ -3,7 +3,6 @@ package dev.parley.node.interop;
 import static dev.parley.node.interop.InteropNode.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.TestSize;
 import dev.parley.libp2p.interop.JsStack;
 import dev.parley.node.interop.JsNode.Session;
 import dev.parley.protocol.records.Domain;
@@ -22,17 +21,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** A node and a foreigner compare what they hold: each asks, each answers, in both versions. */
+/** A node and a foreigner compare what they hold: each asks, each answers. */
 @Order(2)
 @Tag("release")
 class ForeignSyncIT {
 
   private static final long HOUR = 3_600_000;
-  private static final String ROOTS = "a165526f6f7473a0";
+
+  /** A request for the cutoff of messages. */
+  private static final String CUTOFF = "a1664375746f6666a166646f6d61696e00";
 
   /** A request for digests of messages, up to the array of its ranges. */
   private static final String DIGESTS = "a16744696765737473a266646f6d61696e006672616e676573";
@@ -72,20 +72,20 @@ class ForeignSyncIT {
   }
 
   @ParameterizedTest
-  @MethodSource("stacksAndVersions")
-  void a_sync_started_by_a_js_peer_converges(JsStack stack, String version) {
+  @EnumSource(JsStack.class)
+  void a_sync_started_by_a_js_peer_converges(JsStack stack) {
     try (JsNode foreigner = JsNode.join(stack)) {
       fill(foreigner, 150, 60);
       foreigner.dial(node);
 
-      Session session = foreigner.sync(node, version, Domain.MESSAGES);
+      Session session = foreigner.sync(node, Domain.MESSAGES);
       assertThat(session.missing()).isEqualTo(150);
       assertThat(session.fetched()).isEqualTo(150);
       assertThat(session.surplus()).isEqualTo(60);
       assertThat(session.pushed()).isEqualTo(60);
       assertThat(foreigner.records(Domain.MESSAGES, 210)).isEqualTo(node.records(Domain.MESSAGES));
 
-      Session again = foreigner.sync(node, version, Domain.MESSAGES);
+      Session again = foreigner.sync(node, Domain.MESSAGES);
       assertThat(again.missing() + again.surplus()).isZero();
       assertThat(again.rounds()).isEqualTo(1);
       assertThat(again.bytes()).isLessThan(1_536);
@@ -98,20 +98,20 @@ class ForeignSyncIT {
       shareAllBut(foreigner, 4);
       foreigner.dial(node);
 
-      Session session = foreigner.sync(node, "2.0.0", Domain.MESSAGES);
+      Session session = foreigner.sync(node, Domain.MESSAGES);
       assertThat(session.fetched()).isEqualTo(4);
       assertThat(session.pushed()).isEqualTo(4);
       // It sketches ranges of at most 100 records, so the digests of all other ranges were equal.
       assertThat(session.sketched()).isBetween(4, 8 * 100);
       assertThat(foreigner.records(Domain.MESSAGES, SHARED + 8))
           .isEqualTo(node.records(Domain.MESSAGES));
-      assertThat(foreigner.sync(node, "2.0.0", Domain.MESSAGES).rounds()).isEqualTo(1);
+      assertThat(foreigner.sync(node, Domain.MESSAGES).rounds()).isEqualTo(1);
     }
   }
 
   @Test
   void a_node_finds_the_differences_among_thousands_of_records() {
-    try (JsNode foreigner = JsNode.join(JsStack.JS2, "2.0.0")) {
+    try (JsNode foreigner = JsNode.responder(JsStack.JS2)) {
       shareAllBut(foreigner, 4);
       foreigner.dial(node);
 
@@ -128,9 +128,9 @@ class ForeignSyncIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"JS2, 1.0.0", "JS3, 1.0.0", "JS2, 2.0.0", "JS3, 2.0.0"})
-  void a_sync_started_by_the_node_converges(JsStack stack, String version) {
-    try (JsNode foreigner = JsNode.join(stack, version)) {
+  @EnumSource(JsStack.class)
+  void a_sync_started_by_the_node_converges(JsStack stack) {
+    try (JsNode foreigner = JsNode.responder(stack)) {
       fill(foreigner, 40, 90);
       foreigner.dial(node);
 
@@ -147,7 +147,7 @@ class ForeignSyncIT {
   void an_empty_node_scans_records_that_all_have_the_same_hlc() {
     int records = 1_100;
     long ts = System.currentTimeMillis() - HOUR;
-    try (JsNode foreigner = JsNode.join(JsStack.JS3, "2.0.0")) {
+    try (JsNode foreigner = JsNode.responder(JsStack.JS3)) {
       foreigner.hold(Domain.MESSAGES, messages("number ", records, i -> ts));
       foreigner.dial(node);
 
@@ -160,21 +160,11 @@ class ForeignSyncIT {
     }
   }
 
-  /** Each stack and each version; in the large run, all four pairs. */
-  static Stream<Arguments> stacksAndVersions() {
-    return Stream.of(
-            Arguments.of(JsStack.JS3, "1.0.0"),
-            Arguments.of(JsStack.JS2, "2.0.0"),
-            Arguments.of(JsStack.JS2, "1.0.0"),
-            Arguments.of(JsStack.JS3, "2.0.0"))
-        .limit(TestSize.of(2, 4));
-  }
-
-  /** In 2.0.0, an empty foreigner asks with Scan, and one that has a record with Fetch. */
+  /** An empty foreigner asks with Scan, and one that has a record with Fetch. */
   @ParameterizedTest
-  @CsvSource({"JS3, 1.0.0, 0, 0", "JS2, 2.0.0, 0, 80", "JS3, 2.0.0, 1, 0"})
+  @CsvSource({"JS2, 0, 80", "JS3, 1, 0"})
   void a_large_result_of_the_node_is_split_into_several_answers(
-      JsStack stack, String version, int own, int scanned) {
+      JsStack stack, int own, int scanned) {
     int records = 80;
     String text = "x".repeat(60_000);
     try (JsNode foreigner = JsNode.join(stack)) {
@@ -185,7 +175,7 @@ class ForeignSyncIT {
       }
       foreigner.dial(node);
 
-      Session session = foreigner.sync(node, version, Domain.MESSAGES);
+      Session session = foreigner.sync(node, Domain.MESSAGES);
       assertThat(session.fetched()).isEqualTo(records);
       assertThat(session.scanned()).isEqualTo(scanned);
       assertThat(foreigner.records(Domain.MESSAGES, records + own))
@@ -194,11 +184,11 @@ class ForeignSyncIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"JS2, 1.0.0", "JS3, 2.0.0"})
-  void a_large_result_of_a_js_peer_is_split_into_several_answers(JsStack stack, String version) {
+  @EnumSource(JsStack.class)
+  void a_large_result_of_a_js_peer_is_split_into_several_answers(JsStack stack) {
     int records = 80;
     String text = "x".repeat(60_000);
-    try (JsNode foreigner = JsNode.join(stack, version)) {
+    try (JsNode foreigner = JsNode.responder(stack)) {
       for (int i = 0; i < records; i++) {
         foreigner.write(users.ann, Domain.MESSAGES, users.message(text + i), HOUR + i);
       }
@@ -211,62 +201,61 @@ class ForeignSyncIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"JS2, 1.0.0", "JS3, 2.0.0"})
-  void records_of_every_kind_go_both_ways(JsStack stack, String version) {
+  @EnumSource(JsStack.class)
+  void records_of_every_kind_go_both_ways(JsStack stack) {
     try (JsNode foreigner = JsNode.join(stack)) {
       foreigner.dial(node);
       for (Domain domain : Users.DOMAINS) {
         foreigner.write(users.ann, domain, users.fields(domain), HOUR);
         node.hold(users.bob, HOUR, signed -> users.content(domain, signed));
 
-        foreigner.sync(node, version, domain);
+        foreigner.sync(node, domain);
         assertThat(foreigner.records(domain, 2)).hasSize(2).isEqualTo(node.records(domain));
       }
     }
   }
 
   @ParameterizedTest
-  @CsvSource({"JS2, 1.0.0", "JS3, 1.0.0", "JS2, 2.0.0", "JS3, 2.0.0"})
-  void both_sides_keep_the_newer_of_two_identities(JsStack stack, String version) {
+  @EnumSource(JsStack.class)
+  void both_sides_keep_the_newer_of_two_identities(JsStack stack) {
     try (JsNode foreigner = JsNode.join(stack)) {
       foreigner.write(users.ann, Domain.IDENTITY, users.fields(Domain.IDENTITY), 2 * HOUR);
       node.hold(users.ann, HOUR, signed -> users.content(Domain.IDENTITY, signed));
       List<String> newer = node.records(Domain.IDENTITY);
       foreigner.dial(node);
 
-      foreigner.sync(node, version, Domain.IDENTITY);
+      foreigner.sync(node, Domain.IDENTITY);
       assertThat(foreigner.records(Domain.IDENTITY, 1)).isEqualTo(newer);
       assertThat(node.records(Domain.IDENTITY)).isEqualTo(newer);
     }
   }
 
   @ParameterizedTest
-  @CsvSource({"JS2, 1.0.0", "JS3, 1.0.0", "JS2, 2.0.0", "JS3, 2.0.0"})
-  void a_malformed_request_gets_an_error_and_the_stream_stays_usable(
-      JsStack stack, String version) {
+  @EnumSource(JsStack.class)
+  void a_malformed_request_gets_an_error_and_the_stream_stays_usable(JsStack stack) {
     List<byte[]> frames =
         Stream.of(
-                ROOTS,
+                CUTOFF,
                 "",
                 "ffffff",
                 // The length of the map in a form that is not the shortest.
-                "b80165526f6f7473a0",
-                ROOTS + "00",
+                "b801" + CUTOFF.substring(2),
+                CUTOFF + "00",
                 // Digests before a Hello.
                 DIGESTS + "81" + EVERYTHING,
-                // Level1 of a domain that there is not.
-                "a1664c6576656c31a166646f6d61696e17",
+                // The cutoff of a domain that there is not.
+                "a1664375746f6666a166646f6d61696e17",
                 // A request that there is not.
                 "a1664e6f626f6479a0",
-                ROOTS)
+                CUTOFF)
             .map(HexFormat.of()::parseHex)
             .toList();
     try (JsNode foreigner = JsNode.join(stack)) {
       foreigner.dial(node);
 
-      assertThat(foreigner.exchange(node, version, frames))
+      assertThat(foreigner.exchange(node, frames))
           .containsExactly(
-              "Roots",
+              "Cutoff",
               "malformed",
               "malformed",
               "malformed",
@@ -274,7 +263,7 @@ class ForeignSyncIT {
               "order",
               "unknown_domain",
               "malformed",
-              "Roots");
+              "Cutoff");
     }
   }
 
@@ -340,8 +329,7 @@ class ForeignSyncIT {
   }
 
   private List<String> exchange(JsNode foreigner, String... frames) {
-    return foreigner.exchange(
-        node, "2.0.0", Stream.of(frames).map(HexFormat.of()::parseHex).toList());
+    return foreigner.exchange(node, Stream.of(frames).map(HexFormat.of()::parseHex).toList());
   }
 
   /** Gives both sides the same thousands of messages, and each a few more among them. */

@@ -62,7 +62,7 @@ class ForeignWebSocketIT {
 
       List<String> announced =
           foreigner.dialAndIdentify(Multiaddr.parse(address).withPeer(node.libp2pId()));
-      Session session = foreigner.sync(node, "2.0.0", Domain.MESSAGES);
+      Session session = foreigner.sync(node, Domain.MESSAGES);
 
       assertThat(announced).containsExactly("/ip4/127.0.0.1/tcp/" + secure + "/tls/ws");
       assertThat(session.fetched()).isEqualTo(MESSAGES);

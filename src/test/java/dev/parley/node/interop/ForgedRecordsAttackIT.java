@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A foreigner that sends what nobody signed. */
@@ -74,19 +74,19 @@ class ForgedRecordsAttackIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"JS2, 1.0.0", "JS3, 2.0.0"})
-  void a_peer_that_pushes_forged_records_gets_errors_and_then_a_ban(JsStack stack, String version) {
+  @EnumSource(JsStack.class)
+  void a_peer_that_pushes_forged_records_gets_errors_and_then_a_ban(JsStack stack) {
     try (JsNode forger = JsNode.join(stack)) {
       String key = forger.write(users.ann, Domain.MESSAGES, users.message("good"), HOUR);
       forger.meet(node);
       for (int i = 0; i < 2; i++) {
-        assertThat(forger.pushDamaged(node, version, List.of(key), "signature"))
+        assertThat(forger.pushDamaged(node, List.of(key), "signature"))
             .isEqualTo(new JsonObject().put("stored", 0).put("known", 0).put("refused", 1));
       }
       eventually(() -> assertThat(node.scoreOf(forger)).isNegative());
 
       // The answer may still come before the connection ends.
-      catchThrowable(() -> forger.pushDamaged(node, version, List.of(key), "signature"));
+      catchThrowable(() -> forger.pushDamaged(node, List.of(key), "signature"));
       eventually(() -> assertThat(node.network().peers()).isEmpty());
       assertThat(node.network().sync().refused()).isEqualTo(3);
       assertThat(node.records(Domain.MESSAGES)).isEmpty();

@@ -16,7 +16,6 @@ import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Submission;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.bus.SyncQuery;
-import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.bus.network.MeshQuery;
 import dev.parley.node.bus.network.NetworkQuery;
 import dev.parley.node.bus.network.NetworkState;
@@ -27,26 +26,25 @@ import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.clock.Hlc;
 import dev.parley.protocol.records.Domain;
+import dev.parley.protocol.records.RecordCodec;
 import dev.parley.protocol.records.Signed;
 import dev.parley.protocol.records.SignedRecord;
 import dev.parley.protocol.records.SigningString;
+import dev.parley.protocol.sync.Range;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import org.awaitility.core.ThrowingRunnable;
 
 /** A complete node with a blocking API, for tests against other implementations. */
 final class InteropNode implements AutoCloseable {
-
-  private static final int BUCKETS = 65_536;
 
   private final Vertx vertx;
   private final BlockedLoops loops;
@@ -111,12 +109,10 @@ final class InteropNode implements AutoCloseable {
 
   /** The encodings of all records of a domain, by their keys. */
   List<String> records(Domain domain) {
-    List<Integer> buckets = IntStream.range(0, BUCKETS).boxed().toList();
-    SyncResponse.Items found = ask(new SyncQuery.Items(domain, buckets, 0));
-    List<Hash> keys =
-        found.items().stream().map(item -> Hash.of(Arrays.copyOf(item, Hash.LENGTH))).toList();
-    SyncResponse.Records records = ask(new SyncQuery.ByKey(domain, keys, Integer.MAX_VALUE));
-    return records.records().stream().map(record -> Bytes.of(record).toHex()).toList();
+    return ask(new SyncQuery.Scan(domain, Range.ALL, Integer.MAX_VALUE)).records().stream()
+        .sorted(Comparator.comparing(record -> RecordCodec.decode(domain, record).key()))
+        .map(record -> Bytes.of(record).toHex())
+        .toList();
   }
 
   /** Asks the mesh for a record; how many came. */

@@ -37,14 +37,23 @@ final class JsNode implements AutoCloseable {
     this.peer = peer;
   }
 
-  /** One that joins the network and answers these versions of sync. */
-  static JsNode join(JsStack stack, String... versions) {
-    return join(JsOptions.of(stack), versions);
+  /** One that joins the network, and starts sync sessions but answers none. */
+  static JsNode join(JsStack stack) {
+    return join(JsOptions.of(stack));
   }
 
-  static JsNode join(JsOptions options, String... versions) {
+  static JsNode join(JsOptions options) {
+    return join(options, false);
+  }
+
+  /** One that joins the network and answers sync. */
+  static JsNode responder(JsStack stack) {
+    return join(JsOptions.of(stack), true);
+  }
+
+  private static JsNode join(JsOptions options, boolean answersSync) {
     JsNode joined = new JsNode(JsPeer.start(options));
-    joined.tell("join", new JsonObject().put("versions", new JsonArray(List.of(versions))));
+    joined.tell("join", new JsonObject().put("answersSync", answersSync));
     return joined;
   }
 
@@ -144,8 +153,8 @@ final class JsNode implements AutoCloseable {
   }
 
   /** Compares a domain with a node and moves what differs, both ways. */
-  Session sync(InteropNode node, String version, Domain domain) {
-    JsonObject session = session(node, version).put("domain", domain.ordinal());
+  Session sync(InteropNode node, Domain domain) {
+    JsonObject session = session(node).put("domain", domain.ordinal());
     JsonObject report = (JsonObject) tell("sync", session);
     return new Session(
         report.getInteger("missing"),
@@ -159,20 +168,20 @@ final class JsNode implements AutoCloseable {
   }
 
   /** Sends frames over one stream; the names of the answers, or the codes of errors. */
-  List<String> exchange(InteropNode node, String version, List<byte[]> frames) {
+  List<String> exchange(InteropNode node, List<byte[]> frames) {
     JsonArray hex = new JsonArray(frames.stream().map(frame -> Bytes.of(frame).toHex()).toList());
-    return strings(tell("exchange", session(node, version).put("frames", hex)));
+    return strings(tell("exchange", session(node).put("frames", hex)));
   }
 
   /** Pushes damaged copies of records that it holds; what the node says to it. */
-  JsonObject pushDamaged(InteropNode node, String version, List<String> messages, String damage) {
-    JsonObject session = session(node, version).put("domain", Domain.MESSAGES.ordinal());
+  JsonObject pushDamaged(InteropNode node, List<String> messages, String damage) {
+    JsonObject session = session(node).put("domain", Domain.MESSAGES.ordinal());
     session.put("keys", new JsonArray(messages)).put("damage", damage);
     return (JsonObject) tell("pushDamaged", session);
   }
 
-  private static JsonObject session(InteropNode node, String version) {
-    return new JsonObject().put("peer", node.libp2pId().toString()).put("version", version);
+  private static JsonObject session(InteropNode node) {
+    return new JsonObject().put("peer", node.libp2pId().toString());
   }
 
   private Object tell(String name, JsonObject arguments) {

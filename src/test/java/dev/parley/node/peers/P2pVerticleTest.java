@@ -15,6 +15,7 @@ import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.config.NodeRole;
 import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.Message;
+import dev.parley.protocol.sync.Range;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
@@ -95,9 +96,10 @@ class P2pVerticleTest {
   }
 
   private boolean readerHasAny() {
-    Future<io.vertx.core.eventbus.Message<SyncResponse.Roots>> roots =
-        vertx.eventBus().request(Addresses.of(reader.peerId()).reader(), new SyncQuery.Roots());
-    return await(roots).body().counts().get(Domain.MESSAGES.ordinal()) > 0;
+    SyncQuery.Digests all = new SyncQuery.Digests(Domain.MESSAGES, List.of(Range.ALL));
+    Future<io.vertx.core.eventbus.Message<SyncResponse.Digests>> root =
+        vertx.eventBus().request(Addresses.of(reader.peerId()).reader(), all);
+    return await(root).body().digests().get(0).count() > 0;
   }
 
   @Test

@@ -9,6 +9,7 @@ import dev.parley.node.peers.PeerNetwork.Peer;
 import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.Message;
 import dev.parley.protocol.records.SignedRecord;
+import dev.parley.protocol.sync.Range;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -48,9 +49,8 @@ class PeerFloodAttackTest {
   }
 
   private long stored() {
-    return node.<SyncResponse.Roots>answer(new SyncQuery.Roots())
-        .counts()
-        .get(Domain.MESSAGES.ordinal());
+    SyncQuery.Digests all = new SyncQuery.Digests(Domain.MESSAGES, List.of(Range.ALL));
+    return node.<SyncResponse.Digests>answer(all).digests().get(0).count();
   }
 
   @Test

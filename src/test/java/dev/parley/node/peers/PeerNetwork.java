@@ -24,7 +24,6 @@ import dev.parley.node.gossip.RecordGossip;
 import dev.parley.node.replication.verification.RecordStore;
 import dev.parley.node.replication.verification.RecordVerifier;
 import dev.parley.node.replication.verification.WorkerPool;
-import dev.parley.node.store.Buckets;
 import dev.parley.node.store.InlineStore;
 import dev.parley.node.store.Store;
 import dev.parley.node.store.db.StoreOptions;
@@ -35,11 +34,11 @@ import dev.parley.protocol.NodeId;
 import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.RecordCodec;
 import dev.parley.protocol.records.SignedRecord;
+import dev.parley.protocol.sync.Range;
 import io.vertx.core.Future;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -239,11 +238,7 @@ public final class PeerNetwork implements AutoCloseable {
 
     /** All records of a domain as they are encoded; equal replicas are equal here. */
     public List<Bytes> export(Domain domain) {
-      List<Integer> buckets = Buckets.inUse(store, domain);
-      SyncResponse.Items items = answer(new SyncQuery.Items(domain, buckets, 0));
-      List<Hash> keys =
-          items.items().stream().map(item -> Hash.of(Arrays.copyOf(item, Hash.LENGTH))).toList();
-      SyncResponse.Records found = answer(new SyncQuery.ByKey(domain, keys, Integer.MAX_VALUE));
+      SyncResponse.Records found = answer(new SyncQuery.Scan(domain, Range.ALL, Integer.MAX_VALUE));
       return found.records().stream().map(Bytes::of).toList();
     }
 

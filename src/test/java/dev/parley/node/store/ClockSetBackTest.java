@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Outcome.Status;
-import dev.parley.node.bus.SyncQuery;
 import dev.parley.node.store.db.StoreOptions;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
@@ -22,7 +21,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -136,7 +134,7 @@ class ClockSetBackTest {
     store.jump(-3 * HOUR);
     store.writes.expire(0);
     restart(store.nowMs);
-    assertThat(store.trees.of(Domain.READS).count()).isZero();
+    assertThat(store.counts.of(Domain.READS)).isZero();
   }
 
   @Test
@@ -145,7 +143,7 @@ class ClockSetBackTest {
     store.jump(HOUR / 2);
     mark(Hlc.of(store.nowMs, 0));
     restart(store.nowMs - HOUR);
-    assertThat(store.trees.of(Domain.READS).count()).isOne();
+    assertThat(store.counts.of(Domain.READS)).isOne();
   }
 
   /** {@link TestStore} leaves out what {@link Store#open} does to records from the future. */
@@ -153,17 +151,6 @@ class ClockSetBackTest {
     store.close();
     Store.open(StoreOptions.at(directory), () -> Instant.ofEpochMilli(now)).close();
     store = new TestStore(directory, now);
-  }
-
-  @Test
-  void tree_sync_does_not_offer_future_records() {
-    store.jump(HOUR);
-    send("from the future");
-    store.jump(-HOUR);
-    send("now");
-    List<Integer> buckets = IntStream.range(0, 1 << 16).boxed().toList();
-    SyncQuery.Items query = new SyncQuery.Items(Domain.MESSAGES, buckets, 0);
-    assertThat(store.sync.answer(query).items()).hasSize(1);
   }
 
   private Outcome send(String text) {

@@ -80,7 +80,7 @@ class DamagedDatabaseTest {
   }
 
   private static long messages(Store store) {
-    return store.trees().of(Domain.MESSAGES).count();
+    return store.counts().of(Domain.MESSAGES);
   }
 
   private static List<String> verify(Path directory) {
@@ -286,7 +286,7 @@ class DamagedDatabaseTest {
     try (TestStore store = new TestStore(directory)) {
       store.nowMs += 40 * Hlc.DAY_MS;
       assertThat(store.writes.expire(MESSAGES + 1)).isEqualTo(MESSAGES);
-      assertThat(store.trees.count()).isLessThan(MESSAGES / 4);
+      assertThat(store.counts.total()).isLessThan(MESSAGES / 4);
     }
   }
 

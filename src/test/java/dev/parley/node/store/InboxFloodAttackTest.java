@@ -206,7 +206,7 @@ class InboxFloodAttackTest {
   }
 
   private void strangers(int count) {
-    int first = 1_000 + (int) store.trees.of(Domain.MESSAGES).count();
+    int first = 1_000 + (int) store.counts.of(Domain.MESSAGES);
     apply(count, i -> RecordFactory.dialog(user(first + i), alice, "buy", store.nowMs));
   }
 

@@ -116,7 +116,7 @@ class MessageDaysTest {
     store.replica(RecordFactory.file(root, user(2), 1, 1_040, NOW).withHlc(Hlc.of(NOW, 0)));
     pass(35 * DAY_MS);
     assertThat(store.writes.expire(9)).isZero();
-    assertThat(store.trees.of(Domain.FILES).count()).isOne();
+    assertThat(store.counts.of(Domain.FILES)).isOne();
 
     configure(Term.FILE_DAYS, 400);
     configure(0);
@@ -138,7 +138,7 @@ class MessageDaysTest {
     assertThat(store.writes.expire(9)).isZero();
     pass(DAY_MS + 2 * HOUR_MS);
     assertThat(store.writes.expire(9)).isOne();
-    assertThat(store.trees.of(Domain.FILES).count()).isZero();
+    assertThat(store.counts.of(Domain.FILES)).isZero();
     assertThat(store.retention.days(Domain.MESSAGES)).isEqualTo(365);
   }
 

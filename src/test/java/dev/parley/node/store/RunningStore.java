@@ -54,7 +54,7 @@ public final class RunningStore {
     StoreReads reads =
         new StoreReads(
             store.database,
-            store.trees,
+            store.counts,
             store.recentMessages,
             queued,
             health,

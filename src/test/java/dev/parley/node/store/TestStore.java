@@ -23,8 +23,8 @@ import dev.parley.node.store.rows.Column;
 import dev.parley.node.store.rows.GroupRow;
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.node.store.rows.Keys;
-import dev.parley.node.store.rows.MerkleTrees;
 import dev.parley.node.store.rows.RecentMessagesCache;
+import dev.parley.node.store.rows.RecordCounts;
 import dev.parley.node.store.rows.SyncIndex;
 import dev.parley.node.store.write.RecordWrites;
 import dev.parley.protocol.Address;
@@ -50,6 +50,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
@@ -60,7 +61,7 @@ public final class TestStore implements AutoCloseable {
 
   public final StoreOptions options;
   public final Database database;
-  public final MerkleTrees trees;
+  public final RecordCounts counts;
   public final SyncIndex index;
   public final HybridClock clock;
   public final RecentMessagesCache recentMessages = new RecentMessagesCache();
@@ -104,7 +105,7 @@ public final class TestStore implements AutoCloseable {
     InstantSource time = () -> Instant.ofEpochMilli(nowMs);
     ArrivalLog.begin(database);
     index = SyncIndex.open(database);
-    trees = index.trees();
+    counts = index.counts();
     clock = new HybridClock(time);
     expiryClock =
         new ExpiryClock(
@@ -117,14 +118,14 @@ public final class TestStore implements AutoCloseable {
     retention = Retention.of(database, roster, expiryClock);
     purged = new PurgeFilter(database);
     writes = new RecordWrites(database, index, recentMessages, clock, retention, roster, purged);
-    sync = new SyncReads(database, index, retention::cutoffMs, clock, purged);
+    sync = new SyncReads(database, index, retention::cutoffMs, purged);
     reads = readsWith(recentMessages);
   }
 
   StoreReads readsWith(RecentMessagesCache cache) {
     return new StoreReads(
         database,
-        trees,
+        counts,
         cache,
         new AtomicInteger(),
         health,
@@ -261,13 +262,9 @@ public final class TestStore implements AutoCloseable {
     return rows;
   }
 
-  /** The roots of the trees as they were kept, and as the rows say. */
-  public List<Bytes> roots(MerkleTrees of) {
-    List<Bytes> roots = new ArrayList<>();
-    for (Domain domain : Domain.values()) {
-      roots.add(Bytes.of(of.of(domain).root()));
-    }
-    return roots;
+  /** The roots of the Merkle trees. */
+  public List<Bytes> roots() {
+    return Stream.of(Domain.values()).map(domain -> index.tree(domain).root().hash()).toList();
   }
 
   public List<String> verify() {

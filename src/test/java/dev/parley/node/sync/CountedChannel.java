@@ -54,7 +54,6 @@ final class CountedChannel implements SyncChannel {
   private static boolean movesRecords(SyncRequest<?> request) {
     return request instanceof SyncRequest.Push
         || request instanceof SyncRequest.Fetch
-        || request instanceof SyncRequest.Records
         || request instanceof SyncRequest.Scan;
   }
 

@@ -47,7 +47,7 @@ class DripFeedAttackTest {
     attack = new SyncAttack(directory, MESSAGES);
     for (int i = 0; i < STRANGERS; i++) {
       Host stranger = attack.network.stranger();
-      new Impostor(stranger, SyncProtocol.RANGES, new MemoryReplica(0), this::drip);
+      new Impostor(stranger, new MemoryReplica(0), this::drip);
       attack.network.connect(stranger, attack.victim.host());
     }
     attack.network.run(10 * SyncAttack.SECOND);

@@ -4,17 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.sync.sketch.Symbols;
-import dev.parley.node.sync.wire.SyncCodec;
 import dev.parley.node.sync.wire.SyncRequest;
 import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.RecordCodec;
-import dev.parley.protocol.sync.Fingerprint;
-import io.vertx.core.Future;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -47,69 +41,15 @@ class EndlessPagingAttackTest {
   }
 
   @Test
-  void endless_items_end_the_session() {
-    meet(
-        SyncProtocol.TREES,
-        (request, truth) ->
-            truth instanceof SyncResponse.Items found
-                ? new SyncResponse.Items(found.items(), true)
-                : truth);
-    theSessionsEnd();
-  }
-
-  @Test
-  void items_of_buckets_that_nobody_asked_for_end_the_session() {
-    List<byte[]> strange = new ArrayList<>();
-    for (int i = 0; i < SyncCodec.MAX_ITEMS; i++) {
-      byte[] item = new byte[Fingerprint.ITEM_LENGTH];
-      ByteBuffer.wrap(item).putInt(i << 16 | i);
-      strange.add(item);
-    }
-    meet(
-        SyncProtocol.TREES,
-        (request, truth) ->
-            truth instanceof SyncResponse.Items ? new SyncResponse.Items(strange, false) : truth);
-    attack.network.run(10 * SyncAttack.SECOND);
-    assertThat(lastSession()).contains("of other buckets");
-    theHonestPeerIsAsked();
-  }
-
-  @Test
-  void endless_records_in_version_1_end_the_session() {
-    meet(
-        SyncProtocol.TREES,
-        (request, truth) ->
-            truth instanceof SyncResponse.Records
-                ? new SyncResponse.Records(List.of(), true)
-                : truth);
-    theSessionsEnd();
-  }
-
-  @Test
-  void thousands_of_answers_of_version_1_do_not_overflow_the_stack() {
-    int records = 6_000;
-    MemoryReplica full = new MemoryReplica(attack.network.nowMs());
-    MemoryReplica empty = new MemoryReplica(attack.network.nowMs());
-    for (int i = 0; i < records; i++) {
-      full.add(RangeSyncTest.message(i, attack.network.nowMs() - SyncAttack.MINUTE));
-    }
-    // Each answer has one record, and all of them are asked for in a few requests for items.
-    SyncChannel oneByOne = new CountedChannel(TestSessions.server(full, new Random(1), 1));
-    Future<SyncReport> done =
-        new TreeSync(empty, oneByOne, Domain.MESSAGES, SessionStats.Listener.NONE).run();
-    assertThat(done.result().fetched().stored()).isEqualTo(records);
-  }
-
-  @Test
   void the_same_records_over_and_over_end_the_session() {
     List<byte[]> same = List.of(RecordCodec.encode(attack.messages.get(0)));
-    meet(SyncProtocol.RANGES, (request, truth) -> more(truth, same));
+    meet((request, truth) -> more(truth, same));
     theSessionsEnd();
   }
 
   @Test
   void answers_without_records_end_the_session() {
-    meet(SyncProtocol.RANGES, (request, truth) -> more(truth, List.of()));
+    meet((request, truth) -> more(truth, List.of()));
     theSessionsEnd();
   }
 
@@ -118,7 +58,6 @@ class EndlessPagingAttackTest {
     int[] written = {0};
     long ts = attack.messages.get(0).signed().originTs();
     meet(
-        SyncProtocol.RANGES,
         (request, truth) -> {
           byte[] next = RecordCodec.encode(attack.message("more " + written[0]++, ts + written[0]));
           return more(truth, List.of(next));
@@ -130,7 +69,6 @@ class EndlessPagingAttackTest {
   void a_sketch_that_never_decodes_ends_the_session() {
     attack.victim.hold(attack.messages.subList(0, MESSAGES / 2));
     meet(
-        SyncProtocol.RANGES,
         (request, truth) ->
             request instanceof SyncRequest.Sketch asked ? unsolvable(asked) : truth);
     theSessionsEnd();
@@ -150,8 +88,8 @@ class EndlessPagingAttackTest {
     return new SyncResponse.Sketch(symbols.encode());
   }
 
-  private void meet(String version, BiFunction<SyncRequest<?>, SyncResponse, SyncResponse> lie) {
-    liar = attack.impostor(version, Impostor.Lie.of(lie));
+  private void meet(BiFunction<SyncRequest<?>, SyncResponse, SyncResponse> lie) {
+    liar = attack.impostor(Impostor.Lie.of(lie));
   }
 
   private void theSessionsEnd() {

@@ -11,8 +11,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Peers that give back what retention has taken away, or what is to be born. */
 @Tag("slow")
@@ -35,10 +33,9 @@ class ExpiredReplayAttackTest {
     attack.close();
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {SyncProtocol.RANGES, SyncProtocol.TREES})
-  void expired_messages_are_not_stored_and_cause_no_loop(String version) {
-    Impostor liar = attack.impostor(version, dated(-35 * DAY), Impostor.Lie.NONE);
+  @Test
+  void expired_messages_are_not_stored_and_cause_no_loop() {
+    Impostor liar = attack.impostor(dated(-35 * DAY), Impostor.Lie.NONE);
     attack.network.run(SyncAttack.MINUTE);
     assertThat(attack.held()).isZero();
     assertThat(liar.sessions()).hasSizeLessThan(SyncAttack.SESSIONS_IN_TEN_MINUTES / 8);
@@ -48,7 +45,6 @@ class ExpiredReplayAttackTest {
   void expired_messages_are_not_stored_whatever_cutoff_the_peer_claims() {
     Impostor liar =
         attack.impostor(
-            SyncProtocol.RANGES,
             dated(-35 * DAY),
             Impostor.Lie.of(
                 (request, truth) ->
@@ -64,7 +60,6 @@ class ExpiredReplayAttackTest {
   void messages_from_the_future_are_not_stored_and_cause_no_loop() {
     Impostor liar =
         attack.impostor(
-            SyncProtocol.RANGES,
             dated(DAY),
             Impostor.Lie.of(
                 (request, truth) ->

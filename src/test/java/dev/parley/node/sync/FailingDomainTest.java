@@ -2,7 +2,6 @@ package dev.parley.node.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.libp2p.Host;
 import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.bus.Warning;
 import dev.parley.node.sync.wire.SyncRequest;
@@ -61,23 +60,6 @@ class FailingDomainTest {
   }
 
   @Test
-  void a_peer_that_only_greets_in_version_2_is_compared_by_trees() {
-    MemoryReplica replica = new MemoryReplica(attack.network.nowMs());
-    attack.messages.forEach(replica::add);
-    Host host = attack.network.stranger();
-    SyncResponse unknown = new SyncResponse.Error("malformed", "unknown request");
-    new Impostor(host, SyncProtocol.TREES, replica, Impostor.Lie.NONE);
-    new Impostor(
-        host,
-        SyncProtocol.RANGES,
-        replica,
-        Impostor.Lie.of(
-            (request, truth) -> request instanceof SyncRequest.Hello ? truth : unknown));
-    attack.network.connect(attack.victim.host(), host);
-    attack.until("the messages arrive", 5 * SyncAttack.SECOND, MESSAGES);
-  }
-
-  @Test
   void a_lasting_failure_is_a_warning_until_it_ends() {
     breakOps(() -> Future.succeededFuture(new SyncResponse.Error("malformed", "no ops here")));
     attack.network.run(SyncAttack.MINUTE);
@@ -98,7 +80,6 @@ class FailingDomainTest {
 
   private void breakOps(Supplier<Future<SyncResponse>> answer) {
     attack.impostor(
-        SyncProtocol.RANGES,
         (request, truth) ->
             broken
                     && request instanceof SyncRequest.Digests asked

@@ -23,7 +23,6 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /**
  * Strangers who ask a running node for all that costs it most, on several streams each. Some read
@@ -65,7 +64,7 @@ public final class HostileAsker {
     for (int i = 0; i < SyncProtocol.SERVED; i++) {
       streams.add(
           connection
-              .open(List.of(SyncProtocol.RANGES))
+              .open(List.of(SyncProtocol.ID))
               .compose(stream -> reads ? ask(host, stream) : askWithoutReading(stream)));
     }
     return Future.all(streams);
@@ -75,7 +74,7 @@ public final class HostileAsker {
   public static Future<Integer> push(
       Host host, Connection connection, Domain domain, List<byte[]> records) {
     return connection
-        .open(List.of(SyncProtocol.RANGES))
+        .open(List.of(SyncProtocol.ID))
         .compose(
             stream ->
                 new StreamChannel(stream, host.loop())
@@ -96,9 +95,7 @@ public final class HostileAsker {
         new SyncRequest.Sketch(messages, ALL, 0, 65_536),
         new SyncRequest.Scan(messages, Range.ALL),
         new SyncRequest.Fetch(messages, ALL, ShortKeys.encode(new long[SyncCodec.MAX_KEYS])),
-        new SyncRequest.Digests(messages, cut),
-        new SyncRequest.Items(messages, IntStream.range(0, SyncCodec.MAX_BUCKETS).boxed().toList()),
-        new SyncRequest.Leaves(messages, Bytes.of(new byte[SyncCodec.MAX_PARENTS])));
+        new SyncRequest.Digests(messages, cut));
   }
 
   private Future<Void> ask(Host host, Stream stream) {

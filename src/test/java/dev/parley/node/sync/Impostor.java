@@ -40,11 +40,11 @@ final class Impostor {
   /** When each session began. */
   private final List<Long> sessions = new ArrayList<>();
 
-  Impostor(Host host, String protocol, MemoryReplica replica, Lie lie) {
+  Impostor(Host host, MemoryReplica replica, Lie lie) {
     this.host = host;
     this.replica = replica;
     this.lie = lie;
-    host.handle(protocol, StreamLimits.DEFAULT, this::serve);
+    host.handle(SyncProtocol.ID, StreamLimits.DEFAULT, this::serve);
   }
 
   private void serve(Stream stream) {

@@ -40,7 +40,7 @@ class ManyDaysAttackTest {
           attack
               .network
               .cluster()
-              .await(stranger.open(attack.honest.host().peerId(), SyncProtocol.RANGES));
+              .await(stranger.open(attack.honest.host().peerId(), SyncProtocol.ID));
       List<byte[]> ops =
           IntStream.rangeClosed(1, DAYS).mapToObj(day -> create(attack.alice, day)).toList();
       StreamChannel channel = new StreamChannel(stream, stranger.loop());

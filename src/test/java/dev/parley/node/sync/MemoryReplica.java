@@ -5,11 +5,9 @@ import dev.parley.base.SipHash;
 import dev.parley.node.bus.SyncQuery;
 import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.replication.verification.Replica;
-import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.ReferenceDigest;
-import dev.parley.protocol.clock.Hlc;
 import dev.parley.protocol.records.Admission;
 import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.RecordCodec;
@@ -17,7 +15,6 @@ import dev.parley.protocol.records.SignedRecord;
 import dev.parley.protocol.sync.Fingerprint;
 import dev.parley.protocol.sync.Range;
 import io.vertx.core.Future;
-import java.io.ByteArrayOutputStream;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -25,7 +22,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 
@@ -36,8 +32,6 @@ final class MemoryReplica implements Replica {
 
   static final long DAY_MS = 86_400_000;
 
-  private static final int FAMILY = 256 * 32;
-
   /** A record with all that sync computes of it. */
   private record Entry(long hlc, Hash key, byte[] encoded, byte[] item) {
 
@@ -45,10 +39,6 @@ final class MemoryReplica implements Replica {
       byte[] encoded = RecordCodec.encode(record);
       byte[] item = Fingerprint.item(record.key().view(), 0, Fingerprint.ofEncoded(encoded));
       return new Entry(record.hlc(), record.key(), encoded, item);
-    }
-
-    int bucket() {
-      return (key.view()[0] & 0xff) << 8 | key.view()[1] & 0xff;
     }
 
     BigInteger position() {
@@ -181,67 +171,7 @@ final class MemoryReplica implements Replica {
     } else if (query instanceof SyncQuery.Scan asked) {
       return cut(within(asked.domain(), List.of(asked.range())), asked.maxBytes());
     }
-    return query instanceof SyncQuery.Roots ? roots() : answerFromTree(query);
-  }
-
-  private Object answerFromTree(SyncQuery<?> query) {
-    if (query instanceof SyncQuery.Level1 asked) {
-      return new SyncResponse.Hashes(level1(leaves(asked.domain())));
-    } else if (query instanceof SyncQuery.Leaves asked) {
-      byte[] all = leaves(asked.domain());
-      ByteArrayOutputStream some = new ByteArrayOutputStream();
-      for (byte parent : asked.parents().view()) {
-        some.write(all, (parent & 0xff) * FAMILY, FAMILY);
-      }
-      return new SyncResponse.Hashes(some.toByteArray());
-    } else if (query instanceof SyncQuery.Items asked) {
-      return new SyncResponse.Items(
-          entries.get(asked.domain()).values().stream()
-              .filter(entry -> asked.buckets().contains(entry.bucket()))
-              .filter(entry -> Hlc.physicalMs(entry.hlc()) >= asked.cutoffMs())
-              .map(Entry::item)
-              .toList(),
-          false);
-    } else if (query instanceof SyncQuery.ByKey asked) {
-      return cut(
-          asked.keys().stream().map(byKey::get).filter(Objects::nonNull).toList(),
-          asked.maxBytes());
-    }
     throw new UnsupportedOperationException(query.toString());
-  }
-
-  private SyncResponse.Roots roots() {
-    List<Bytes> roots = new ArrayList<>();
-    List<Long> counts = new ArrayList<>();
-    for (Domain domain : Domain.values()) {
-      roots.add(Bytes.of(Blake3.hash(level1(leaves(domain)))));
-      counts.add((long) entries.get(domain).size());
-    }
-    return new SyncResponse.Roots(roots, counts, cutoffMs);
-  }
-
-  private byte[] leaves(Domain domain) {
-    byte[] leaves = new byte[256 * FAMILY];
-    for (Entry entry : entries.get(domain).values()) {
-      byte[] element = Fingerprint.element(entry.item());
-      for (int i = 0; i < element.length; i++) {
-        leaves[32 * entry.bucket() + i] ^= element[i];
-      }
-    }
-    return leaves;
-  }
-
-  private static byte[] level1(byte[] leaves) {
-    byte[] level1 = new byte[FAMILY];
-    byte[] empty = new byte[FAMILY];
-    byte[] ofEmpty = Blake3.hash(empty);
-    for (int parent = 0; parent < 256; parent++) {
-      int from = parent * FAMILY;
-      boolean isEmpty = Arrays.equals(leaves, from, from + FAMILY, empty, 0, FAMILY);
-      System.arraycopy(
-          isEmpty ? ofEmpty : Blake3.hash(leaves, from, FAMILY), 0, level1, 32 * parent, 32);
-    }
-    return level1;
   }
 
   private List<Entry> within(Domain domain, List<Range> ranges) {

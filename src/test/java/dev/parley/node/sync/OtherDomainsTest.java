@@ -37,17 +37,10 @@ class OtherDomainsTest {
   /** Answers as a node without the last domain does. */
   private static final Impostor.Lie WITHOUT_LAST =
       Impostor.Lie.of(
-          (request, truth) -> {
-            if (truth instanceof SyncResponse.Roots all) {
-              return new SyncResponse.Roots(
-                  all.roots().subList(0, NEXT - 1),
-                  all.counts().subList(0, NEXT - 1),
-                  all.cutoffMs());
-            }
-            return request instanceof SyncRequest.Digests asked && asked.domain() == LAST
-                ? new SyncResponse.Error("unknown_domain", "")
-                : truth;
-          });
+          (request, truth) ->
+              request instanceof SyncRequest.Digests asked && asked.domain() == LAST
+                  ? new SyncResponse.Error("unknown_domain", "")
+                  : truth);
 
   @TempDir Path directory;
 
@@ -71,10 +64,7 @@ class OtherDomainsTest {
   void requests_about_an_unknown_domain_get_an_error_and_the_stream_goes_on() {
     attack.network.connect(peer, attack.victim.host());
     Stream stream =
-        attack
-            .network
-            .cluster()
-            .await(peer.open(attack.victim.host().peerId(), SyncProtocol.RANGES));
+        attack.network.cluster().await(peer.open(attack.victim.host().peerId(), SyncProtocol.ID));
     FramedStream frames = new FramedStream(stream, Prefix.INT32, SyncCodec.MAX_FRAME);
     List<SyncResponse> answers = new ArrayList<>();
     frames.handler(frame -> answers.add(SyncCodecTest.decodeAnswer(frame.getBytes())));
@@ -91,10 +81,6 @@ class OtherDomainsTest {
                 .uint(1),
             aboutNext("Fetch", 3).text("ranges").array(0).text("short").bytes(new byte[8]),
             aboutNext("Scan", 2).text("range").raw(all),
-            aboutNext("Level1", 1),
-            aboutNext("Leaves", 2).text("parents").bytes(new byte[1]),
-            aboutNext("Items", 2).text("buckets").array(0),
-            aboutNext("Records", 2).text("keys").array(0),
             aboutNext("Push", 2).text("records").array(1).bytes(new byte[300]));
     List<byte[]> messages = attack.messages.stream().map(RecordCodec::encode).toList();
 
@@ -111,39 +97,23 @@ class OtherDomainsTest {
   }
 
   @Test
-  void a_further_root_is_skipped() {
-    Impostor newer =
-        connect(
-            SyncProtocol.TREES,
-            Impostor.Lie.of(
-                (request, truth) ->
-                    truth instanceof SyncResponse.Roots roots ? oneMore(roots) : truth));
-    assertInSync(newer, List.of(Domain.values()));
-  }
-
-  @Test
-  void a_domain_without_a_root_is_skipped() {
-    assertInSync(connect(SyncProtocol.TREES, WITHOUT_LAST), OLDER);
-  }
-
-  @Test
   void a_domain_that_the_peer_does_not_know_is_skipped() {
-    assertInSync(connect(SyncProtocol.RANGES, WITHOUT_LAST), OLDER);
+    assertInSync(connect(WITHOUT_LAST), OLDER);
   }
 
   @Test
   void a_peer_without_any_domain_does_not_count_as_equal() {
     SyncResponse unknown = new SyncResponse.Error("unknown_domain", "");
-    connect(SyncProtocol.RANGES, Impostor.Lie.of((request, truth) -> unknown));
+    connect(Impostor.Lie.of((request, truth) -> unknown));
     attack.network.run(SyncAttack.MINUTE);
     assertThat(sync.isCatchingUp()).isTrue();
     assertThat(sync.domainsOf(peer.peerId())).isEmpty();
   }
 
-  private Impostor connect(String protocol, Impostor.Lie answers) {
+  private Impostor connect(Impostor.Lie answers) {
     MemoryReplica replica = new MemoryReplica(attack.network.nowMs());
     attack.messages.forEach(replica::add);
-    Impostor impostor = new Impostor(peer, protocol, replica, answers);
+    Impostor impostor = new Impostor(peer, replica, answers);
     attack.network.connect(attack.victim.host(), peer);
     return impostor;
   }
@@ -164,13 +134,5 @@ class OtherDomainsTest {
 
   private static RawCbor aboutNext(String request, int fields) {
     return new RawCbor(64).map(1).text(request).map(fields).text("domain").uint(NEXT);
-  }
-
-  private static SyncResponse.Roots oneMore(SyncResponse.Roots known) {
-    List<Bytes> roots = new ArrayList<>(known.roots());
-    List<Long> counts = new ArrayList<>(known.counts());
-    roots.add(Bytes.of(new byte[32]));
-    counts.add(7L);
-    return new SyncResponse.Roots(roots, counts, known.cutoffMs());
   }
 }

@@ -9,7 +9,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PeerSyncTest {
 
-  private final PeerSync peer = new PeerSync(null, 0, true, true, true);
+  private static final boolean DIALLED = true;
+
+  private final PeerSync peer = new PeerSync(null, 0, DIALLED);
 
   private void lacks(Domain domain, long records) {
     peer.compared(

@@ -48,35 +48,32 @@ class PoisonedAnswerAttackTest {
     attack.close();
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {SyncProtocol.RANGES, SyncProtocol.TREES})
-  void forged_records_are_not_stored(String version) {
+  @Test
+  void forged_records_are_not_stored() {
     byte[] forged = RecordCodec.encode(RecordSigner.forged(attack.messages.get(0)));
-    attack.impostor(version, records(truth -> Collections.nCopies(truth.size(), forged)));
+    attack.impostor(records(truth -> Collections.nCopies(truth.size(), forged)));
     attack.network.run(10 * SyncAttack.SECOND);
     assertThat(attack.held()).isZero();
     assertThat(attack.victim.peers().sync().state().refused()).isPositive();
     theHonestPeerIsStillAsked();
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {SyncProtocol.RANGES, SyncProtocol.TREES})
-  void valid_records_among_forged_ones_are_kept(String version) {
+  @Test
+  void valid_records_among_forged_ones_are_kept() {
     byte[] forged = RecordCodec.encode(RecordSigner.forged(attack.messages.get(0)));
-    attack.impostor(version, records(truth -> with(truth.subList(1, truth.size()), forged)));
+    attack.impostor(records(truth -> with(truth.subList(1, truth.size()), forged)));
     attack.network.run(2 * SyncAttack.SECOND);
     assertThat(attack.held()).isEqualTo(MESSAGES - 1);
     assertThat(attack.victim.peers().sync().state().refused()).isPositive();
     theHonestPeerIsStillAsked();
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {SyncProtocol.RANGES, SyncProtocol.TREES})
-  void records_of_another_domain_are_not_stored(String version) {
+  @Test
+  void records_of_another_domain_are_not_stored() {
     SignedRecord identity =
         RecordSigner.stamped(attack.alice.identity("key", attack.network.nowMs()));
     byte[] other = RecordCodec.encode(identity);
-    attack.impostor(version, records(truth -> Collections.nCopies(truth.size(), other)));
+    attack.impostor(records(truth -> Collections.nCopies(truth.size(), other)));
     attack.network.run(10 * SyncAttack.SECOND);
     for (Domain domain : Domain.values()) {
       assertThat(attack.victim.export(domain)).isEmpty();
@@ -85,27 +82,25 @@ class PoisonedAnswerAttackTest {
     theHonestPeerIsStillAsked();
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {SyncProtocol.RANGES, SyncProtocol.TREES})
-  void malformed_records_are_not_stored(String version) {
+  @Test
+  void malformed_records_are_not_stored() {
     byte[] noise = new byte[300];
     random.nextBytes(noise);
-    attack.impostor(version, records(truth -> Collections.nCopies(truth.size(), noise)));
+    attack.impostor(records(truth -> Collections.nCopies(truth.size(), noise)));
     attack.network.run(10 * SyncAttack.SECOND);
     assertThat(attack.held()).isZero();
     assertThat(attack.victim.peers().sync().state().refused()).isPositive();
     theHonestPeerIsStillAsked();
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {SyncProtocol.RANGES, SyncProtocol.TREES})
-  void records_that_nobody_asked_for_lead_to_no_loop(String version) {
+  @Test
+  void records_that_nobody_asked_for_lead_to_no_loop() {
     List<byte[]> others = new ArrayList<>();
     for (int i = 0; i < MESSAGES; i++) {
       Message other = attack.message("other " + i, attack.messages.get(i).signed().originTs());
       others.add(RecordCodec.encode(other));
     }
-    Impostor liar = attack.impostor(version, records(truth -> others.subList(0, truth.size())));
+    Impostor liar = attack.impostor(records(truth -> others.subList(0, truth.size())));
     attack.network.run(20 * SyncAttack.SECOND);
     assertThat(liar.sessions()).hasSizeLessThan(SyncAttack.SESSIONS_IN_TEN_MINUTES / 10);
     theHonestPeerIsStillAsked();
@@ -115,7 +110,6 @@ class PoisonedAnswerAttackTest {
   void inconsistent_symbols_only_end_the_session() {
     Impostor liar =
         attack.impostor(
-            SyncProtocol.RANGES,
             Impostor.Lie.of(
                 (request, truth) ->
                     request instanceof SyncRequest.Sketch asked ? noise(asked.count()) : truth));
@@ -132,7 +126,6 @@ class PoisonedAnswerAttackTest {
     attack.victim.hold(attack.messages);
     Impostor liar =
         attack.impostor(
-            SyncProtocol.RANGES,
             Impostor.Lie.of(
                 (request, truth) ->
                     truth instanceof SyncResponse.Digests found ? lie(found) : truth));
@@ -146,7 +139,6 @@ class PoisonedAnswerAttackTest {
   void impossible_counts_do_no_harm(long count) {
     attack.victim.hold(attack.messages.subList(0, 1));
     attack.impostor(
-        SyncProtocol.RANGES,
         Impostor.Lie.of(
             (request, truth) ->
                 truth instanceof SyncResponse.Digests found
@@ -162,7 +154,6 @@ class PoisonedAnswerAttackTest {
   @ValueSource(longs = {0, Long.MAX_VALUE})
   void an_impossible_hello_does_no_harm(long moment) {
     attack.impostor(
-        SyncProtocol.RANGES,
         Impostor.Lie.of(
             (request, truth) ->
                 truth instanceof SyncResponse.Hello hello

@@ -120,7 +120,7 @@ class PushFloodAttackTest {
   }
 
   private Future<Stream> open() {
-    return flooder.open(victim.host().peerId(), SyncProtocol.RANGES);
+    return flooder.open(victim.host().peerId(), SyncProtocol.ID);
   }
 
   private void flood(Stream stream) {

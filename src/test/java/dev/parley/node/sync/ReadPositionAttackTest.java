@@ -19,8 +19,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A read position in the future, which would silence a chat for ever: positions only grow. */
 class ReadPositionAttackTest {
@@ -41,13 +39,12 @@ class ReadPositionAttackTest {
     attack.close();
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {SyncProtocol.RANGES, SyncProtocol.TREES})
-  void a_future_read_position_is_refused_in_sync(String version) {
+  @Test
+  void a_future_read_position_is_refused_in_sync() {
     MemoryReplica replica = new MemoryReplica(attack.network.nowMs());
     replica.add(
         RecordSigner.stamped(mark(Long.MAX_VALUE, attack.network.nowMs() - SyncAttack.MINUTE)));
-    attack.impostor(version, replica, Impostor.Lie.NONE);
+    attack.impostor(replica, Impostor.Lie.NONE);
     attack.network.run(SyncAttack.MINUTE);
     assertThat(attack.victim.export(Domain.READS)).isEmpty();
     assertThat(attack.victim.peers().sync().state().refused()).isPositive();

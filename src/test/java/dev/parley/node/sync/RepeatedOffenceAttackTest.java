@@ -81,7 +81,7 @@ class RepeatedOffenceAttackTest {
     byte[] forged = RecordCodec.encode(RecordSigner.forged(attack.messages.get(0)));
     SyncRequest<?> push = new SyncRequest.Push(Domain.MESSAGES, List.of(forged));
     for (int i = 0; i < times; i++) {
-      Future<Stream> opening = offender.open(victim.peerId(), SyncProtocol.RANGES);
+      Future<Stream> opening = offender.open(victim.peerId(), SyncProtocol.ID);
       attack.network.run(SyncAttack.SECOND);
       if (opening.succeeded()) {
         new FramedStream(opening.result(), Prefix.INT32, SyncCodec.MAX_FRAME)

@@ -35,7 +35,7 @@ class SlowAnswerAttackTest {
 
   @Test
   void a_peer_that_never_answers_does_not_block_sync_with_another() {
-    attack.impostor(SyncProtocol.RANGES, never());
+    attack.impostor(never());
     attack.network.run(SyncAttack.SECOND);
     attack.meetHonest();
     attack.until("the other peer is asked", 20 * SyncAttack.SECOND, MESSAGES);
@@ -44,7 +44,7 @@ class SlowAnswerAttackTest {
   @Test
   void peers_that_never_answer_do_not_hold_all_slots_forever() {
     for (int i = 0; i < 6; i++) {
-      attack.impostor(SyncProtocol.RANGES, never());
+      attack.impostor(never());
     }
     attack.network.run(30 * SyncAttack.SECOND);
     attack.meetHonest();
@@ -53,7 +53,7 @@ class SlowAnswerAttackTest {
 
   @Test
   void a_very_slow_peer_does_not_block_sync_with_another() {
-    attack.impostor(SyncProtocol.RANGES, trickle(4 * SyncAttack.SECOND));
+    attack.impostor(trickle(4 * SyncAttack.SECOND));
     attack.network.run(10 * SyncAttack.SECOND);
     int trickled = attack.held();
     attack.meetHonest();
@@ -63,7 +63,7 @@ class SlowAnswerAttackTest {
 
   @Test
   void a_slow_session_has_a_deadline() {
-    Impostor slow = attack.impostor(SyncProtocol.RANGES, trickle(4 * SyncAttack.SECOND));
+    Impostor slow = attack.impostor(trickle(4 * SyncAttack.SECOND));
     attack.network.run(3 * SyncAttack.MINUTE);
     assertThat(slow.sessions()).hasSizeGreaterThan(1);
     assertThat(attack.held()).isGreaterThan(20);
@@ -71,7 +71,7 @@ class SlowAnswerAttackTest {
 
   @Test
   void peers_that_never_answer_are_asked_less_and_less_often() {
-    Impostor silent = attack.impostor(SyncProtocol.RANGES, never());
+    Impostor silent = attack.impostor(never());
     attack.network.run(30 * SyncAttack.MINUTE);
     assertThat(silent.sessions()).hasSizeLessThan(30);
   }

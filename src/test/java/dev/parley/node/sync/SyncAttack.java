@@ -48,15 +48,15 @@ final class SyncAttack implements AutoCloseable {
   }
 
   /** A peer with all the records that lies of them. */
-  Impostor impostor(String protocol, Impostor.Lie lie) {
+  Impostor impostor(Impostor.Lie lie) {
     MemoryReplica replica = new MemoryReplica(network.nowMs());
     messages.forEach(replica::add);
-    return impostor(protocol, replica, lie);
+    return impostor(replica, lie);
   }
 
-  Impostor impostor(String protocol, MemoryReplica replica, Impostor.Lie lie) {
+  Impostor impostor(MemoryReplica replica, Impostor.Lie lie) {
     Host host = network.stranger();
-    Impostor impostor = new Impostor(host, protocol, replica, lie);
+    Impostor impostor = new Impostor(host, replica, lie);
     network.connect(victim.host(), host);
     return impostor;
   }
@@ -90,7 +90,7 @@ final class SyncAttack implements AutoCloseable {
       network.connect(stranger, victim.host());
       for (int i = 0; i < SyncProtocol.SERVED; i++) {
         Stream stream =
-            network.cluster().await(stranger.open(victim.host().peerId(), SyncProtocol.RANGES));
+            network.cluster().await(stranger.open(victim.host().peerId(), SyncProtocol.ID));
         stream.closeHandler(cause -> open.remove(stream));
         open.add(stream);
         abuse.accept(stream);

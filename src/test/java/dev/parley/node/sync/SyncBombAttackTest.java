@@ -13,6 +13,7 @@ import dev.parley.node.sync.wire.SyncCodec;
 import dev.parley.node.sync.wire.SyncCodecTest;
 import dev.parley.node.sync.wire.SyncRequest;
 import dev.parley.protocol.RawCbor;
+import dev.parley.protocol.records.Domain;
 import io.vertx.core.buffer.Buffer;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -39,8 +40,6 @@ class SyncBombAttackTest {
   @ParameterizedTest
   @CsvSource({
     "Push, 2, records",
-    "Records, 2, keys",
-    "Items, 2, buckets",
     "Sketch, 4, ranges",
     "Fetch, 3, ranges",
     "Digests, 2, ranges",
@@ -55,8 +54,6 @@ class SyncBombAttackTest {
 
   @ParameterizedTest
   @CsvSource({
-    "Records, 2, records",
-    "Items, 2, items",
     "Fetch, 2, records",
     "Scan, 2, records",
     "Digests, 1, digests",
@@ -70,7 +67,7 @@ class SyncBombAttackTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"Roots", "Level1", "Leaves", "Sketch", "Error", "Push", "Nothing"})
+  @ValueSource(strings = {"Digests", "Scan", "Sketch", "Error", "Push", "Nothing"})
   void deep_nesting_is_refused_before_the_stack_overflows(String name) {
     byte[] nested = new byte[SyncCodec.MAX_FRAME - 64];
     Arrays.fill(nested, ARRAY_OF_ONE);
@@ -80,7 +77,7 @@ class SyncBombAttackTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"Push", "Records", "Items", "Fetch", "Hello", "Roots"})
+  @ValueSource(strings = {"Push", "Scan", "Fetch", "Hello", "Cutoff"})
   void a_declared_length_beyond_the_input_is_refused_at_once(String name) {
     for (int major : new int[] {0x40, 0x60, 0x80, 0xa0}) {
       byte[] length = {(byte) (major | 27), 0x7f, -1, -1, -1, -1, -1, -1, -1};
@@ -115,7 +112,7 @@ class SyncBombAttackTest {
       // As much as this side sends at once.
       int length = SyncCodec.MAX_FRAME / 2;
       frames.write(Buffer.buffer(array(request("Push", 2), "records", EMPTY_BYTES, length)));
-      frames.write(Buffer.buffer(SyncCodec.encode(new SyncRequest.Roots())));
+      frames.write(Buffer.buffer(SyncCodec.encode(new SyncRequest.Cutoff(Domain.FILES))));
       attack.network.run(SyncAttack.MINUTE);
       assertThat(answers[0]).isEqualTo(2);
     }
@@ -140,7 +137,7 @@ class SyncBombAttackTest {
     return attack
         .network
         .cluster()
-        .await(stranger.open(attack.victim.host().peerId(), SyncProtocol.RANGES));
+        .await(stranger.open(attack.victim.host().peerId(), SyncProtocol.ID));
   }
 
   private static RawCbor request(String name, int entries) {

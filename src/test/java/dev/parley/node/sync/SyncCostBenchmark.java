@@ -7,11 +7,9 @@ import dev.parley.node.store.db.StoreOptions;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.clock.Hlc;
-import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.Message;
 import dev.parley.protocol.records.RandomRecords;
 import dev.parley.protocol.records.Signed;
-import io.vertx.core.Future;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -25,8 +23,8 @@ import java.util.Random;
 import java.util.stream.Stream;
 
 /**
- * What it costs to find and to move what differs between two stores with so many messages each,
- * with either version. Arguments: how many messages (a million).
+ * What it costs to find and to move what differs between two stores with so many messages each.
+ * Arguments: how many messages (a million).
  */
 public final class SyncCostBenchmark {
 
@@ -68,14 +66,12 @@ public final class SyncCostBenchmark {
         Locale.ROOT, "open=%d ms records=%d%n", (System.nanoTime() - start) / 1_000_000, count);
     bob = open("bob");
     System.out.println(
-        "version  differences  where      rounds  bytes  bytes/difference  requests  cpu ms  ms");
-    measure(2, 0, false, "first");
-    for (int version : new int[] {2, 1}) {
-      for (int difference : DIFFERENCES) {
-        measure(version, difference, true, "scattered");
-        if (difference > 0) {
-          measure(version, difference, false, "outage");
-        }
+        "differences  where      rounds  bytes  bytes/difference  requests  cpu ms  ms");
+    measure(0, false, "first");
+    for (int difference : DIFFERENCES) {
+      measure(difference, true, "scattered");
+      if (difference > 0) {
+        measure(difference, false, "outage");
       }
     }
     ann.close();
@@ -110,7 +106,7 @@ public final class SyncCostBenchmark {
     bob.apply(onlyBob, Source.REPLICA);
   }
 
-  private void measure(int version, int difference, boolean scattered, String where) {
+  private void measure(int difference, boolean scattered, String where) {
     differ(difference, scattered);
     Duration retention = StoreOptions.at(directory).retention();
     StoreReplica here = new StoreReplica(ann, retention, now);
@@ -118,18 +114,13 @@ public final class SyncCostBenchmark {
     CountedChannel channel = new CountedChannel(server);
     long cpu = cpuNanos();
     long start = System.nanoTime();
-    Future<SyncReport> done =
-        version == 2
-            ? TestSessions.asker(here, channel, random).run()
-            : new TreeSync(here, channel, Domain.MESSAGES, SessionStats.Listener.NONE).run();
-    SyncReport report = done.result();
+    SyncReport report = TestSessions.asker(here, channel, random).run().result();
     if (report.missing() + report.surplus() != difference) {
       throw new AssertionError(report + " instead of " + difference);
     }
     System.out.printf(
         Locale.ROOT,
-        "%7d  %11d  %-9s  %6d  %7d  %10s  %8d  %6d  %5d%n",
-        version,
+        "%11d  %-9s  %6d  %7d  %10s  %8d  %6d  %5d%n",
         difference,
         where,
         channel.rounds,

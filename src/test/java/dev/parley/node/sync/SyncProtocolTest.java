@@ -73,27 +73,16 @@ class SyncProtocolTest {
   }
 
   @Test
-  void a_peer_that_supports_only_trees_is_compared_by_trees() {
-    new SyncProtocol(bobHost, bob);
-    bobHost.unhandle(SyncProtocol.RANGES);
-    for (int i = 0; i < 30; i++) {
-      (i % 3 == 0 ? ann : bob).add(RangeSyncTest.message(i, NOW - MINUTE - i * 1_000L));
-    }
-    assertThat(cluster.await(compare()).missing()).isEqualTo(20);
-    assertThat(ann.export(Domain.MESSAGES)).isEqualTo(bob.export(Domain.MESSAGES)).hasSize(30);
-  }
-
-  @Test
   void thirty_streams_at_once_are_all_answered() {
     new SyncProtocol(bobHost, bob);
     // Without its own limit for outbound streams.
     annSync.close();
-    Buffer roots = Buffer.buffer(SyncCodec.encode(new SyncRequest.Roots()));
+    Buffer request = Buffer.buffer(SyncCodec.encode(new SyncRequest.Cutoff(Domain.FILES)));
     List<Future<Buffer>> answers = new ArrayList<>();
     for (int i = 0; i < 30; i++) {
       answers.add(
           Requests.request(
-              annHost, bobHost.peerId(), SyncProtocol.TREES, roots, RequestOptions.DEFAULT));
+              annHost, bobHost.peerId(), SyncProtocol.ID, request, RequestOptions.DEFAULT));
     }
 
     cluster.run(MINUTE);
@@ -115,10 +104,10 @@ class SyncProtocolTest {
   @Test
   void requests_on_one_stream_are_answered_in_their_order() {
     new SyncProtocol(bobHost, bob);
-    Stream stream = cluster.await(annHost.open(bobHost.peerId(), SyncProtocol.RANGES));
+    Stream stream = cluster.await(annHost.open(bobHost.peerId(), SyncProtocol.ID));
     List<SyncRequest<?>> requests =
         List.of(
-            new SyncRequest.Roots(),
+            new SyncRequest.Cutoff(Domain.FILES),
             new SyncRequest.Hello(RangeSyncTest.NONCE, 0),
             new SyncRequest.Digests(Domain.READS, List.of(Range.ALL)));
     List<SyncResponse> answers = new ArrayList<>();
@@ -141,7 +130,7 @@ class SyncProtocolTest {
   @Test
   void digests_before_a_hello_are_an_error_and_the_stream_stays_usable() {
     new SyncProtocol(bobHost, bob);
-    Stream stream = cluster.await(annHost.open(bobHost.peerId(), SyncProtocol.RANGES));
+    Stream stream = cluster.await(annHost.open(bobHost.peerId(), SyncProtocol.ID));
     StreamChannel channel = new StreamChannel(stream, annHost.loop());
     Future<SyncResponse.Digests> early =
         channel.ask(new SyncRequest.Digests(Domain.READS, List.of(Range.ALL)));
@@ -153,8 +142,7 @@ class SyncProtocolTest {
 
   @Test
   void a_peer_that_never_answers_fails_the_session_in_time() {
-    bobHost.handle(
-        SyncProtocol.RANGES, StreamLimits.DEFAULT, stream -> stream.handler(bytes -> {}));
+    bobHost.handle(SyncProtocol.ID, StreamLimits.DEFAULT, stream -> stream.handler(bytes -> {}));
     Future<SyncReport> session = compare();
     cluster.run(2 * MINUTE);
     assertThat(reason(session)).isEqualTo(Reason.TIMEOUT);
@@ -162,7 +150,7 @@ class SyncProtocolTest {
 
   @Test
   void a_peer_that_goes_away_fails_the_session() {
-    bobHost.handle(SyncProtocol.RANGES, StreamLimits.DEFAULT, Stream::reset);
+    bobHost.handle(SyncProtocol.ID, StreamLimits.DEFAULT, Stream::reset);
     Future<SyncReport> session = compare();
     cluster.run(5_000);
     assertThat(session.failed()).isTrue();
@@ -173,7 +161,7 @@ class SyncProtocolTest {
     SyncRequest.Push push = new SyncRequest.Push(Domain.READS, List.of());
     byte[] answer = SyncCodec.encode(push, new SyncResponse.Push(0, 0, 0));
     bobHost.handle(
-        SyncProtocol.RANGES,
+        SyncProtocol.ID,
         StreamLimits.DEFAULT,
         stream -> {
           FramedStream frames = new FramedStream(stream, Prefix.INT32, 1_024);
@@ -184,7 +172,7 @@ class SyncProtocolTest {
 
   private Future<SyncReport> compare() {
     return annSync
-        .open(bobHost.peerId(), SyncProtocol.RANGES, SyncProtocol.TREES)
+        .open(bobHost.peerId())
         .compose(
             channel ->
                 annSync

@@ -256,7 +256,7 @@ class SyncTest {
 
   private Impostor peer(MemoryReplica replica) {
     Host host = network.stranger();
-    Impostor impostor = new Impostor(host, SyncProtocol.RANGES, replica, Impostor.Lie.NONE);
+    Impostor impostor = new Impostor(host, replica, Impostor.Lie.NONE);
     network.connect(first.host(), host);
     return impostor;
   }

@@ -24,8 +24,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** One record with several stamps, each of which its origin might have given. */
 @Tag("slow")
@@ -67,12 +65,8 @@ class TwoStampsAttackTest {
     assertSame();
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {0, 1})
-  void replicas_that_got_one_copy_each_agree_on_one(int version) {
-    if (version == 1) {
-      network.cluster().nodes().forEach(node -> node.host().unhandle(SyncProtocol.RANGES));
-    }
+  @Test
+  void replicas_that_got_one_copy_each_agree_on_one() {
     for (List<SignedRecord> ofOne : copies()) {
       for (int node = 0; node < NODES; node++) {
         network.peer(node).hold(List.of(ofOne.get(node)));
@@ -100,7 +94,6 @@ class TwoStampsAttackTest {
     Impostor stubborn =
         new Impostor(
             host,
-            SyncProtocol.RANGES,
             worse,
             Impostor.Lie.of(
                 (request, truth) ->

@@ -41,7 +41,7 @@ class WithholdingAttackTest {
 
   @Test
   void what_one_peer_claims_and_withholds_comes_from_another() {
-    attack.impostor(SyncProtocol.RANGES, Impostor.Lie.of((request, truth) -> withheld(truth)));
+    attack.impostor(Impostor.Lie.of((request, truth) -> withheld(truth)));
     attack.network.run(10 * SyncAttack.SECOND);
     assertThat(attack.held()).isZero();
     attack.meetHonest();
@@ -50,8 +50,7 @@ class WithholdingAttackTest {
 
   @Test
   void what_one_peer_hides_comes_from_another() {
-    attack.impostor(
-        SyncProtocol.RANGES, new MemoryReplica(attack.network.nowMs()), Impostor.Lie.NONE);
+    attack.impostor(new MemoryReplica(attack.network.nowMs()), Impostor.Lie.NONE);
     attack.network.run(10 * SyncAttack.SECOND);
     attack.meetHonest();
     attack.until("the other peer is asked", 20 * SyncAttack.SECOND, MESSAGES);
@@ -59,19 +58,9 @@ class WithholdingAttackTest {
 
   @Test
   void false_claims_do_not_make_the_node_sync_more_often() {
-    Impostor liar =
-        attack.impostor(SyncProtocol.RANGES, Impostor.Lie.of((request, truth) -> withheld(truth)));
+    Impostor liar = attack.impostor(Impostor.Lie.of((request, truth) -> withheld(truth)));
     attack.network.run(10 * SyncAttack.MINUTE);
     assertThat(liar.sessions()).hasSizeBetween(20, SyncAttack.SESSIONS_IN_TEN_MINUTES);
-  }
-
-  @Test
-  void false_claims_in_version_1_do_not_make_the_node_sync_more_often() {
-    Impostor liar =
-        attack.impostor(SyncProtocol.TREES, Impostor.Lie.of((request, truth) -> withheld(truth)));
-    attack.network.run(30 * SyncAttack.SECOND);
-    assertThat(attack.held()).isZero();
-    assertThat(liar.sessions()).hasSizeBetween(3, SyncAttack.SESSIONS_IN_TEN_MINUTES / 15);
   }
 
   @Test
@@ -79,7 +68,6 @@ class WithholdingAttackTest {
     int[] claimed = {100_000};
     Impostor liar =
         attack.impostor(
-            SyncProtocol.RANGES,
             Impostor.Lie.of(
                 (request, truth) -> {
                   if (truth instanceof SyncResponse.Digests found) {
@@ -97,7 +85,6 @@ class WithholdingAttackTest {
     MemoryReplica replica = new MemoryReplica(attack.network.nowMs());
     Impostor spammer =
         attack.impostor(
-            SyncProtocol.RANGES,
             replica,
             Impostor.Lie.of(
                 (request, truth) -> {
@@ -118,7 +105,6 @@ class WithholdingAttackTest {
     MemoryReplica replica = new MemoryReplica(attack.network.nowMs());
     int[] written = {0};
     attack.impostor(
-        SyncProtocol.RANGES,
         replica,
         Impostor.Lie.of(
             (request, truth) -> {

@@ -31,11 +31,11 @@ import dev.parley.node.store.rows.GroupRows;
 import dev.parley.node.store.rows.IndexEntry;
 import dev.parley.node.store.rows.Keys;
 import dev.parley.node.store.rows.MemberRow;
-import dev.parley.node.store.rows.MerkleTrees;
 import dev.parley.node.store.rows.MessageKeys;
 import dev.parley.node.store.rows.NodeIdCache;
 import dev.parley.node.store.rows.ReadPositions;
 import dev.parley.node.store.rows.RecentMessagesCache;
+import dev.parley.node.store.rows.RecordCounts;
 import dev.parley.node.store.rows.RosterRows;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -83,7 +83,7 @@ public final class StoreReads {
   final QueryHandlers handlers = new QueryHandlers();
 
   private final Database database;
-  private final MerkleTrees trees;
+  private final RecordCounts counts;
   private final AtomicInteger queued;
   private final StoreHealth health;
   private final PurgeFilter purged;
@@ -105,7 +105,7 @@ public final class StoreReads {
 
   public StoreReads(
       Database database,
-      MerkleTrees trees,
+      RecordCounts counts,
       RecentMessagesCache recentMessages,
       AtomicInteger queued,
       StoreHealth health,
@@ -116,7 +116,7 @@ public final class StoreReads {
     this.confirmedMs = confirmedMs;
     this.purged = purged;
     this.database = database;
-    this.trees = trees;
+    this.counts = counts;
     this.queued = queued;
     this.health = health;
     groups = new GroupRows(database, purged::coversChat);
@@ -289,8 +289,7 @@ public final class StoreReads {
   }
 
   public StoreStats stats() {
-    List<Long> records =
-        Stream.of(Domain.values()).map(domain -> trees.of(domain).count()).toList();
+    List<Long> records = Stream.of(Domain.values()).map(domain -> counts.of(domain)).toList();
     long memory = database.cacheUsage() + database.property("rocksdb.estimate-table-readers-mem");
     return new StoreStats(
         records,

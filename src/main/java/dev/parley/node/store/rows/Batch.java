@@ -18,7 +18,7 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
 /**
- * Collects an atomic write: rows, changes of Merkle trees and digests, and records to announce.
+ * Collects an atomic write: rows, changes of the Merkle trees, and records to announce.
  *
  * <p>Reads don't see the rows of the batch. So before a record is applied that depends on an
  * earlier one of the same batch, {@link #flushIfTouched} writes the batch.
@@ -93,7 +93,7 @@ public final class Batch implements AutoCloseable {
         Column.TIMELINE,
         Keys.timeline(record.domain(), record.hlc(), record.key()),
         Keys.fingerprint(fingerprint));
-    changes.add(new RecordChange(record.domain(), key, record.hlc(), fingerprint, true));
+    changes.add(new RecordChange(record.domain(), key, record.hlc(), true));
     committing.add(record);
   }
 
@@ -126,7 +126,7 @@ public final class Batch implements AutoCloseable {
   public void unindex(Domain domain, Hash key, IndexEntry seen) throws RocksDBException {
     delete(Column.seen(domain), key.view());
     delete(Column.TIMELINE, Keys.timeline(domain, seen.hlc(), key));
-    changes.add(new RecordChange(domain, key.view(), seen.hlc(), seen.fingerprint(), false));
+    changes.add(new RecordChange(domain, key.view(), seen.hlc(), false));
     authors.add(seen.author(), -seen.bytes());
   }
 

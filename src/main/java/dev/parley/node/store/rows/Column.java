@@ -42,7 +42,7 @@ public enum Column implements Family {
   SEEN_FILE(2),
   /** The index of {@code to}, {@code erases} and {@code until}: see {@link DirectiveRows}. */
   DIRECTIVES(DirectiveRows.PREFIX),
-  /** The saved copy of the Merkle trees and range digests: see {@link DigestKeys}. */
+  /** The inner nodes of the Merkle trees, and their journal: see {@link DigestKeys}. */
   DIGESTS(0);
 
   /** The database of the network's records. A new format needs a migration. */

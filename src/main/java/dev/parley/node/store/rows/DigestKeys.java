@@ -11,12 +11,12 @@ import java.nio.ByteBuffer;
  */
 final class DigestKeys {
 
-  private static final byte LEAVES = (byte) 0xfd;
   private static final byte JOURNAL = (byte) 0xff;
 
   /**
-   * The key of the checkpoint header: {@code number[8]} of the first journal entry that is not in
-   * the saved trees, and {@code count[8]} of each tree. Without it, the other rows are incomplete.
+   * The key of the checkpoint header: {@code format[1]}, {@code number[8]} of the first journal
+   * entry after the checkpoint, and {@code count[8]} of each domain. Without it, the other rows are
+   * incomplete.
    */
   static final byte[] HEADER = {(byte) 0xfe};
 
@@ -29,11 +29,6 @@ final class DigestKeys {
         .put(Range.bytes(block.to().subtract(BigInteger.ONE)))
         .putShort((short) block.partBits())
         .array();
-  }
-
-  /** Returns the key of the 256 leaves under an inner node of a Merkle tree. */
-  static byte[] leaves(Domain domain, int parent) {
-    return new byte[] {LEAVES, (byte) domain.ordinal(), (byte) parent};
   }
 
   /** Returns the key of a journal entry, which holds the {@link RecordChange}s of one write. */

@@ -1,112 +1,183 @@
 package dev.parley.node.store.rows;
 
-import dev.parley.base.MalformedException;
-import dev.parley.protocol.Blake3;
-import java.util.Arrays;
-import java.util.BitSet;
-import java.util.Locale;
-import java.util.function.IntFunction;
+import dev.parley.node.store.db.Database;
+import dev.parley.node.store.db.StoreException;
+import dev.parley.protocol.records.Domain;
+import dev.parley.protocol.sync.Range;
+import dev.parley.protocol.sync.RangeDigest;
+import java.math.BigInteger;
+import java.util.Collections;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.WriteBatch;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * The Merkle tree of a domain: 65 536 leaves, each the XOR of the elements in its bucket, 256 inner
- * nodes and a root. Inner hashes are computed lazily, so an insert is one XOR. It always needs
- * about 2.1 MB.
+ * The Merkle tree of one domain, over its records in the order of their positions. The inner nodes
+ * are rows on the disk; memory has only the positions that have changed since those were saved. Any
+ * thread may read; only the writer's thread changes the tree.
  */
 public final class MerkleTree {
 
-  public static final int BUCKETS = 65_536;
-  public static final int PARENTS = 256;
-  public static final int HASH = 32;
+  private static final Logger LOG = LoggerFactory.getLogger(MerkleTree.class);
 
-  /** The size of all children of a node. */
-  public static final int FAMILY_BYTES = PARENTS * HASH;
+  private static final Range ROOT = Range.ALL.block();
 
-  private static final byte[] EMPTY_PARENT = Blake3.hash(new byte[FAMILY_BYTES]);
+  /** Rows are written in batches of about this size. */
+  private static final int BATCH_BYTES = 1 << 20;
 
-  private final byte[] leaves = new byte[BUCKETS * HASH];
-  private final byte[] parents = new byte[PARENTS * HASH];
-  private final BitSet dirty = new BitSet(PARENTS);
-  private final BitSet unsaved = new BitSet(PARENTS);
-  private long count;
+  private final Database database;
+  private final Domain domain;
 
-  public MerkleTree() {
-    for (int i = 0; i < PARENTS; i++) {
-      System.arraycopy(EMPTY_PARENT, 0, parents, i * HASH, HASH);
+  /**
+   * The dirty positions. The set is replaced instead of cleared, so that a reader of an old row
+   * still sees its changes.
+   */
+  private volatile NavigableSet<BigInteger> changed = new ConcurrentSkipListSet<>();
+
+  MerkleTree(Database database, Domain domain) {
+    this.database = database;
+    this.domain = domain;
+  }
+
+  /** Computes the root of a domain's tree from its records, without the saved inner nodes. */
+  static RangeDigest computeRoot(Database database, Domain domain) {
+    return computeRoot(database, domain, (block, row) -> {});
+  }
+
+  private static RangeDigest computeRoot(
+      Database database, Domain domain, BiConsumer<Range, byte @Nullable []> onRow) {
+    try (DigestWalk walk =
+        new DigestWalk(
+            database, domain, DigestWalk.Rows.NONE, Collections.emptyNavigableSet(), onRow)) {
+      return walk.digest(ROOT);
     }
   }
 
-  /** Inserts or removes an element, which is the same XOR. */
-  synchronized void toggle(byte[] key, int keyOffset, byte[] element, int countChange) {
-    int bucket = (key[keyOffset] & 0xff) << 8 | key[keyOffset + 1] & 0xff;
-    int at = bucket * HASH;
-    for (int i = 0; i < HASH; i++) {
-      leaves[at + i] ^= element[i];
+  /** The digest of all records. */
+  public RangeDigest root() {
+    return digests(List.of(ROOT)).get(0);
+  }
+
+  public List<RangeDigest> digests(List<Range> ranges) {
+    try (DigestWalk walk =
+        new DigestWalk(database, domain, this::row, changed, (block, row) -> {})) {
+      return ranges.stream().map(walk::digest).toList();
     }
-    dirty.set(bucket >>> 8);
-    unsaved.set(bucket >>> 8);
-    count += countChange;
   }
 
-  public synchronized long count() {
-    return count;
+  private byte @Nullable [] row(Range block) {
+    try {
+      byte[] row = database.get(Column.DIGESTS, DigestKeys.block(domain, block));
+      return DigestWalk.isRow(row) ? row : null;
+    } catch (StoreException damaged) {
+      // The database has noted the damage, and the next start rebuilds the rows.
+      return null;
+    }
   }
 
-  public synchronized byte[] root() {
-    refresh();
-    return Blake3.hash(parents);
+  /** Notes that a record was added or removed. */
+  void changed(BigInteger position) {
+    changed.add(position);
   }
 
-  /** The 256 inner nodes, one after the other. */
-  public synchronized byte[] level1() {
-    refresh();
-    return parents.clone();
-  }
-
-  /** The 256 leaves under an inner node, one after the other. */
-  public synchronized byte[] leaves(int parent) {
-    return Arrays.copyOfRange(leaves, parent * FAMILY_BYTES, (parent + 1) * FAMILY_BYTES);
+  /** Notes that the saved rows reflect all changes. */
+  private void markSaved() {
+    changed = new ConcurrentSkipListSet<>();
   }
 
   /**
-   * Fills an empty tree from a saved copy.
+   * Saves the inner nodes that have changed.
    *
-   * @param saved the leaves under an inner node; null if it never had a record
+   * @param records the number of records in the store
    */
-  synchronized void load(long records, IntFunction<byte @Nullable []> saved) {
-    count = records;
-    for (int parent = 0; parent < PARENTS; parent++) {
-      byte[] family = saved.apply(parent);
-      if (family == null) {
-        continue;
-      }
-      if (family.length != FAMILY_BYTES) {
-        throw new MalformedException(
-            "leaves", String.format(Locale.ROOT, "must be %d bytes", FAMILY_BYTES));
-      }
-      System.arraycopy(family, 0, leaves, parent * FAMILY_BYTES, FAMILY_BYTES);
-      dirty.set(parent);
+  void save(long records) throws RocksDBException {
+    if (!changed.isEmpty()) {
+      write(records, row -> {});
+      markSaved();
     }
   }
 
-  /** The inner nodes whose leaves have changed since the tree was loaded or saved. */
-  synchronized int[] unsavedParents() {
-    return unsaved.stream().toArray();
+  /**
+   * Rebuilds all digest rows from the timeline, after the old ones were deleted.
+   *
+   * @param progress receives counts of processed records
+   */
+  void rebuild(long records, LongConsumer progress) throws RocksDBException {
+    write(records, row -> progress.accept(DigestWalk.inLeaves(row)));
   }
 
-  synchronized void markSaved() {
-    unsaved.clear();
-  }
-
-  boolean hasSameRecords(MerkleTree other) {
-    return count() == other.count() && Arrays.equals(root(), other.root());
-  }
-
-  private void refresh() {
-    for (int i = dirty.nextSetBit(0); i >= 0; i = dirty.nextSetBit(i + 1)) {
-      byte[] hash = Blake3.hash(leaves, i * FAMILY_BYTES, FAMILY_BYTES);
-      System.arraycopy(hash, 0, parents, i * HASH, HASH);
+  private void write(long records, Consumer<byte[]> onRow) throws RocksDBException {
+    try (WriteBatch rows = new WriteBatch();
+        DigestWalk walk =
+            new DigestWalk(
+                database,
+                domain,
+                this::row,
+                changed,
+                (block, row) -> {
+                  add(rows, block, row, records);
+                  onRow.accept(row);
+                })) {
+      try {
+        walk.digest(ROOT);
+      } catch (StoreException e) {
+        // Unreadable subranges are marked as unknown, so only queries for them fail.
+        LOG.debug("some digests of {} cannot be computed: {}", domain.kind(), e.getMessage());
+      } catch (WriteFailure e) {
+        throw e.failure;
+      }
+      database.write(rows, records);
     }
-    dirty.clear();
+  }
+
+  private void add(WriteBatch rows, Range block, byte @Nullable [] row, long records) {
+    byte[] key = DigestKeys.block(domain, block);
+    try {
+      if (row == null) {
+        rows.delete(database.handle(Column.DIGESTS), key);
+      } else {
+        rows.put(database.handle(Column.DIGESTS), key, row);
+      }
+      if (rows.getDataSize() > BATCH_BYTES) {
+        database.write(rows, records);
+        rows.clear();
+      }
+    } catch (RocksDBException e) {
+      throw new WriteFailure(e);
+    }
+  }
+
+  /** Recomputes all digests from the timeline, and reports the saved rows that disagree. */
+  void verify(BiConsumer<byte[], String> disagreement) {
+    BiConsumer<Range, byte @Nullable []> check =
+        (block, row) -> {
+          if (row != null && !digests(block.split()).equals(DigestWalk.parts(row))) {
+            disagreement.accept(DigestKeys.block(domain, block), "differs from the records");
+          }
+        };
+    if (!computeRoot(database, domain, check).equals(root())) {
+      disagreement.accept(
+          DigestKeys.block(domain, ROOT), "leads to another digest than the records");
+    }
+  }
+
+  /** Wraps a checked write failure, so that it can propagate out of a digest walk. */
+  private static final class WriteFailure extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    private final RocksDBException failure;
+
+    WriteFailure(RocksDBException failure) {
+      super(failure);
+      this.failure = failure;
+    }
   }
 }

@@ -8,17 +8,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** The addition or removal of a record, as input for the Merkle trees and range digests. */
-public record RecordChange(Domain domain, byte[] key, long hlc, long fingerprint, boolean added) {
+/** The addition or removal of a record, as input for the {@link SyncIndex}. */
+public record RecordChange(Domain domain, byte[] key, long hlc, boolean added) {
 
-  private static final int LENGTH = 2 + Hash.LENGTH + 2 * Long.BYTES;
+  private static final int LENGTH = 2 + Hash.LENGTH + Long.BYTES;
 
-  /** {@code domain[1] key[32] hlc[8] fingerprint[8] added[1]} of each change. */
+  /** {@code domain[1] key[32] hlc[8] added[1]} of each change. */
   static byte[] encode(List<RecordChange> changes) {
     ByteBuffer out = ByteBuffer.allocate(LENGTH * changes.size());
     for (RecordChange change : changes) {
       out.put((byte) change.domain.ordinal()).put(change.key);
-      out.putLong(change.hlc).putLong(change.fingerprint).put((byte) (change.added ? 1 : 0));
+      out.putLong(change.hlc).put((byte) (change.added ? 1 : 0));
     }
     return out.array();
   }
@@ -34,7 +34,7 @@ public record RecordChange(Domain domain, byte[] key, long hlc, long fingerprint
       Domain domain = Domain.of(in.get());
       byte[] key = new byte[Hash.LENGTH];
       in.get(key);
-      changes.add(new RecordChange(domain, key, in.getLong(), in.getLong(), in.get() != 0));
+      changes.add(new RecordChange(domain, key, in.getLong(), in.get() != 0));
     }
     return changes;
   }

@@ -8,11 +8,12 @@ import dev.parley.node.store.db.StoreException;
 import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.sync.Fingerprint;
 import dev.parley.protocol.sync.Range;
+import dev.parley.protocol.sync.RangeDigest;
 import java.nio.ByteBuffer;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The index for anti-entropy sync: the Merkle trees and range digests of all domains. Both are
+ * The index for anti-entropy sync: the Merkle tree and the record count of each domain. Both are
  * checkpointed periodically. Each write appends to a journal in the same batch, and startup replays
  * the entries after the checkpoint, so its time does not depend on the store's size, even after a
  * crash. Any thread may read; only the writer's thread writes.
@@ -32,36 +33,32 @@ public final class SyncIndex {
 
   private static final Logger LOG = LoggerFactory.getLogger(SyncIndex.class);
 
-  /** The digests are saved after this many changes, which takes about a millisecond. */
-  static final int SAVE_DIGESTS_AFTER = 256;
+  /** A checkpoint follows this many changes, and takes about a millisecond. */
+  static final int CHECKPOINT_AFTER = 256;
 
-  /** The trees are saved after this many changes, which writes up to 2 MiB for each domain. */
-  static final int SAVE_TREES_AFTER = 65_536;
+  /** The journal is truncated less often, since each range deletion slows down later reads. */
+  static final int TRUNCATE_AFTER = 65_536;
 
-  /** A journal entry without changes says that the digests were saved. */
-  private static final byte[] DIGESTS_SAVED = {};
-
-  private static final int HEADER_BYTES = Long.BYTES * (1 + Domain.values().length);
+  private static final byte FORMAT = 2;
+  private static final int HEADER_BYTES = 1 + Long.BYTES * (1 + Domain.values().length);
 
   private final Database database;
-  private final MerkleTrees trees;
-  private final Map<Domain, RangeDigests> digests = new EnumMap<>(Domain.class);
+  private final RecordCounts counts;
+  private final Map<Domain, MerkleTree> trees = new EnumMap<>(Domain.class);
 
-  /** The numbers of the first journal entry, and of the next one. */
-  private long firstEntry;
-
+  /** The number of the next journal entry. */
   private long nextEntry;
 
-  /** The number of changes since the last checkpoint of the digests, and of the trees. */
-  private long unsavedDigests;
+  private long changesSinceCheckpoint;
 
-  private long unsavedTrees;
+  /** The first checkpoint truncates what earlier runs have left. */
+  private long changesSinceTruncation = TRUNCATE_AFTER;
 
-  private SyncIndex(Database database, MerkleTrees trees) {
+  private SyncIndex(Database database, RecordCounts counts) {
     this.database = database;
-    this.trees = trees;
+    this.counts = counts;
     for (Domain domain : Domain.values()) {
-      digests.put(domain, new RangeDigests(database, domain));
+      trees.put(domain, new MerkleTree(database, domain));
     }
   }
 
@@ -75,7 +72,7 @@ public final class SyncIndex {
       try {
         SyncIndex index = load(database);
         // A crash may have interrupted a save, which must end before anything else changes.
-        index.saveIfDue();
+        index.checkpointIfDue();
         return index;
       } catch (MalformedException | StoreException e) {
         problem = e.getMessage();
@@ -88,48 +85,57 @@ public final class SyncIndex {
     }
   }
 
-  /** The trees of a read-only database; computed from the records if the copy cannot be used. */
-  public static MerkleTrees readTrees(Database database) {
+  /** The counts of a read-only database; from its records if the checkpoint cannot be used. */
+  public static RecordCounts readCounts(Database database) {
+    return tryLoad(database)
+        .map(SyncIndex::counts)
+        .orElseGet(() -> RecordCounts.scan(database, records -> {}));
+  }
+
+  /**
+   * A Merkle root of a read-only database; from its records if the checkpoint cannot be used.
+   *
+   * @throws StoreException if records that are needed for it cannot be read
+   */
+  public static RangeDigest readRoot(Database database, Domain domain) {
+    return tryLoad(database)
+        .map(index -> index.tree(domain).root())
+        .orElseGet(() -> MerkleTree.computeRoot(database, domain));
+  }
+
+  private static Optional<SyncIndex> tryLoad(Database database) {
     try {
-      return load(database).trees;
+      return Optional.of(load(database));
     } catch (MalformedException | StoreException e) {
-      return MerkleTrees.compute(database, records -> {});
+      return Optional.empty();
     }
   }
 
   private static SyncIndex load(Database database) {
     byte[] saved = database.get(Column.DIGESTS, DigestKeys.HEADER);
-    if (saved == null || saved.length != HEADER_BYTES) {
+    if (saved == null) {
       throw new MalformedException("the header is missing");
     }
     ByteBuffer header = ByteBuffer.wrap(saved);
-    SyncIndex index = new SyncIndex(database, new MerkleTrees());
-    index.firstEntry = header.getLong();
+    if (saved.length != HEADER_BYTES || header.get() != FORMAT) {
+      throw new MalformedException("another version has written them");
+    }
+    SyncIndex index = new SyncIndex(database, new RecordCounts());
+    index.nextEntry = header.getLong();
     for (Domain domain : Domain.values()) {
-      index.trees.of(domain).load(header.getLong(), parent -> index.leaves(domain, parent));
+      index.counts.add(domain, header.getLong());
     }
     index.replay();
     return index;
   }
 
-  private byte @Nullable [] leaves(Domain domain, int parent) {
-    return database.get(Column.DIGESTS, DigestKeys.leaves(domain, parent));
-  }
-
   private void replay() {
-    nextEntry = firstEntry;
-    long digestsSavedAt = firstEntry;
     try (RocksIterator rows = database.scanOnce(Column.DIGESTS)) {
-      for (rows.seek(DigestKeys.journal(firstEntry)); rows.isValid(); rows.next()) {
+      for (rows.seek(DigestKeys.journal(nextEntry)); rows.isValid(); rows.next()) {
         if (DigestKeys.journalNumber(rows.key()) != nextEntry++) {
           throw new MalformedException("an entry of the journal is missing");
         }
-        List<RecordChange> changes = RecordChange.decode(rows.value());
-        applyToTrees(changes);
-        digestsSavedAt = changes.isEmpty() ? nextEntry : digestsSavedAt;
-      }
-      for (rows.seek(DigestKeys.journal(digestsSavedAt)); rows.isValid(); rows.next()) {
-        applyToDigests(RecordChange.decode(rows.value()));
+        apply(RecordChange.decode(rows.value()));
       }
     }
   }
@@ -147,17 +153,17 @@ public final class SyncIndex {
           expected);
       database.recreate(Column.DIGESTS);
     }
-    MerkleTrees trees =
-        MerkleTrees.compute(database, new RebuildProgress("the trees (step 1 of 2)", expected));
-    SyncIndex index = new SyncIndex(database, trees);
-    RebuildProgress progress = new RebuildProgress("the digests (step 2 of 2)", trees.count());
-    for (RangeDigests ofDomain : index.digests.values()) {
-      ofDomain.rebuild(trees.count(), progress);
+    RecordCounts counts =
+        RecordCounts.scan(database, new RebuildProgress("the counts (step 1 of 2)", expected));
+    SyncIndex index = new SyncIndex(database, counts);
+    RebuildProgress progress = new RebuildProgress("the trees (step 2 of 2)", counts.total());
+    for (MerkleTree tree : index.trees.values()) {
+      tree.rebuild(counts.total(), progress);
     }
-    index.saveTrees();
+    index.checkpoint();
     if (!isNew) {
       long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start);
-      LOG.info("rebuilt the digests of {} records in {} s", trees.count(), seconds);
+      LOG.info("rebuilt the digests of {} records in {} s", counts.total(), seconds);
     }
     return index;
   }
@@ -178,17 +184,17 @@ public final class SyncIndex {
     }
   }
 
-  public MerkleTrees trees() {
-    return trees;
+  public RecordCounts counts() {
+    return counts;
   }
 
-  public RangeDigests digests(Domain domain) {
-    return requireNonNull(digests.get(domain));
+  public MerkleTree tree(Domain domain) {
+    return requireNonNull(trees.get(domain));
   }
 
   /** Writes the rows of records atomically with their changes. */
   public void write(WriteBatch rows, List<RecordChange> changes) throws RocksDBException {
-    long records = trees.count();
+    long records = counts.total();
     for (RecordChange change : changes) {
       records += change.added() ? 1 : -1;
     }
@@ -196,84 +202,54 @@ public final class SyncIndex {
       database.write(rows, records);
       return;
     }
-    writeEntry(rows, RecordChange.encode(changes), records);
-    applyToTrees(changes);
-    applyToDigests(changes);
-    saveIfDue();
-  }
-
-  private void writeEntry(WriteBatch rows, byte[] entry, long records) throws RocksDBException {
+    byte[] entry = RecordChange.encode(changes);
     rows.put(database.handle(Column.DIGESTS), DigestKeys.journal(nextEntry), entry);
     database.write(rows, records);
     nextEntry++;
+    apply(changes);
+    checkpointIfDue();
   }
 
-  private void applyToTrees(List<RecordChange> changes) {
-    changes.forEach(trees::apply);
-    unsavedTrees += changes.size();
-  }
-
-  private void applyToDigests(List<RecordChange> changes) {
+  private void apply(List<RecordChange> changes) {
     for (RecordChange change : changes) {
-      requireNonNull(digests.get(change.domain()))
-          .changed(Range.position(change.hlc(), change.key()));
+      counts.add(change.domain(), change.added() ? 1 : -1);
+      tree(change.domain()).changed(Range.position(change.hlc(), change.key()));
     }
-    unsavedDigests += changes.size();
+    changesSinceCheckpoint += changes.size();
+    changesSinceTruncation += changes.size();
   }
 
-  /**
-   * Checkpoints the index if that is due. A failure is not propagated, since the records are
-   * already written.
-   */
-  private void saveIfDue() {
+  /** A failure is not propagated, since the records are already written. */
+  private void checkpointIfDue() {
     try {
-      if (unsavedTrees >= SAVE_TREES_AFTER) {
-        saveDigests();
-        saveTrees();
-      } else if (unsavedDigests >= SAVE_DIGESTS_AFTER) {
-        saveDigests();
+      if (changesSinceCheckpoint >= CHECKPOINT_AFTER) {
+        checkpoint();
       }
     } catch (RocksDBException e) {
       LOG.warn("cannot save the digests for sync, the next write tries again: {}", e.getMessage());
     }
   }
 
-  private void saveDigests() throws RocksDBException {
-    for (RangeDigests ofDomain : digests.values()) {
-      ofDomain.save(trees.count());
-    }
-    try (WriteBatch rows = new WriteBatch()) {
-      writeEntry(rows, DIGESTS_SAVED, trees.count());
-    }
-    unsavedDigests = 0;
-  }
-
-  /** Saves the trees and deletes the journal, so the digests must be saved before. */
-  private void saveTrees() throws RocksDBException {
-    ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES).putLong(nextEntry);
-    try (WriteBatch rows = new WriteBatch()) {
-      for (Domain domain : Domain.values()) {
-        MerkleTree tree = trees.of(domain);
-        header.putLong(tree.count());
-        for (int parent : tree.unsavedParents()) {
-          byte[] key = DigestKeys.leaves(domain, parent);
-          rows.put(database.handle(Column.DIGESTS), key, tree.leaves(parent));
-        }
-      }
-      rows.put(database.handle(Column.DIGESTS), DigestKeys.HEADER, header.array());
-      if (firstEntry < nextEntry) {
-        rows.deleteRange(
-            database.handle(Column.DIGESTS),
-            DigestKeys.journal(firstEntry),
-            DigestKeys.journal(nextEntry));
-      }
-      database.write(rows, trees.count());
-    }
+  /** The header is written last, so that a crash before it only repeats the checkpoint. */
+  private void checkpoint() throws RocksDBException {
+    ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES).put(FORMAT).putLong(nextEntry);
     for (Domain domain : Domain.values()) {
-      trees.of(domain).markSaved();
+      tree(domain).save(counts.total());
+      header.putLong(counts.of(domain));
     }
-    firstEntry = nextEntry;
-    unsavedTrees = 0;
+    boolean truncates = changesSinceTruncation >= TRUNCATE_AFTER && nextEntry > 0;
+    try (WriteBatch rows = new WriteBatch()) {
+      rows.put(database.handle(Column.DIGESTS), DigestKeys.HEADER, header.array());
+      if (truncates) {
+        rows.deleteRange(
+            database.handle(Column.DIGESTS), DigestKeys.journal(0), DigestKeys.journal(nextEntry));
+      }
+      database.write(rows, counts.total());
+    }
+    changesSinceCheckpoint = 0;
+    if (truncates) {
+      changesSinceTruncation = 0;
+    }
   }
 
   /**
@@ -283,21 +259,17 @@ public final class SyncIndex {
    * @param disagreement receives a row's key, and a description of the mismatch
    */
   public static void verify(Database database, BiConsumer<byte[], String> disagreement) {
-    SyncIndex saved;
-    try {
-      saved = load(database);
-    } catch (MalformedException | StoreException e) {
-      return;
-    }
-    MerkleTrees computed = MerkleTrees.compute(database, records -> {});
+    tryLoad(database).ifPresent(saved -> saved.verify(disagreement));
+  }
+
+  private void verify(BiConsumer<byte[], String> disagreement) {
+    RecordCounts scanned = RecordCounts.scan(database, records -> {});
     for (Domain domain : Domain.values()) {
-      if (!saved.trees.of(domain).hasSameRecords(computed.of(domain))) {
+      if (counts.of(domain) != scanned.of(domain)) {
         disagreement.accept(
-            DigestKeys.HEADER,
-            String.format(
-                Locale.ROOT, "leads to another tree of %s than the records", domain.kind()));
+            DigestKeys.HEADER, "leads to another count of " + domain.kind() + " than the records");
       }
-      saved.digests(domain).verify(disagreement);
+      tree(domain).verify(disagreement);
     }
   }
 }

@@ -12,8 +12,8 @@ import dev.parley.node.store.purge.PurgeFilter;
 import dev.parley.node.store.purge.Purger;
 import dev.parley.node.store.retention.Retention;
 import dev.parley.node.store.rows.Column;
-import dev.parley.node.store.rows.MerkleTrees;
 import dev.parley.node.store.rows.RecentMessagesCache;
+import dev.parley.node.store.rows.RecordCounts;
 import dev.parley.node.store.rows.SyncIndex;
 import dev.parley.protocol.clock.HybridClock;
 import dev.parley.protocol.records.Domain;
@@ -46,7 +46,7 @@ public final class RecordSalvage implements Salvage {
   /** A clock later than any timestamp, so that no stored record is rejected as too new. */
   private static final Instant LATEST = Instant.ofEpochMilli(1L << 47);
 
-  private final MerkleTrees trees;
+  private final RecordCounts counts;
   private final RecordWrites writes;
   private int waiting;
   private boolean isRepair;
@@ -58,7 +58,7 @@ public final class RecordSalvage implements Salvage {
   }
 
   public RecordSalvage(Database database, SyncIndex index, RecentMessagesCache recentMessages) {
-    this.trees = index.trees();
+    this.counts = index.counts();
     // Nothing expires here. The node deletes old messages itself, when its time is confirmed.
     Retention keepAll = Retention.unlimited(database);
     writes =
@@ -140,13 +140,13 @@ public final class RecordSalvage implements Salvage {
 
   @Override
   public long count() {
-    return trees.count();
+    return counts.total();
   }
 
   @Override
   public String summary() {
     return Stream.of(Domain.values())
-        .map(domain -> domain.kind() + "=" + trees.of(domain).count())
+        .map(domain -> domain.kind() + "=" + counts.of(domain))
         .collect(Collectors.joining(" "));
   }
 

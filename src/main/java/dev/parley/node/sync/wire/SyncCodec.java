@@ -16,14 +16,7 @@ public final class SyncCodec {
 
   public static final int MAX_FRAME = 16 << 20;
 
-  /** The number of inner nodes in a Merkle tree. */
-  public static final int MAX_PARENTS = 256;
-
-  public static final int MAX_BUCKETS = 65_536;
-
-  public static final int MAX_ITEMS = 65_536;
-
-  /** The maximum number of keys or short keys per request. */
+  /** The maximum number of short keys per request. */
   public static final int MAX_KEYS = 65_536;
 
   /** The maximum number of records per response or push: 4 MiB of the smallest records. */
@@ -46,17 +39,7 @@ public final class SyncCodec {
 
   public static byte[] encode(SyncRequest<?> request) {
     CborOutput out = new CborOutput(256).map(1).key(name(request));
-    if (request instanceof SyncRequest.Level1 level1) {
-      domain(out.map(1), level1.domain());
-    } else if (request instanceof SyncRequest.Leaves leaves) {
-      domain(out.map(2), leaves.domain()).key("parents").bytes(leaves.parents());
-    } else if (request instanceof SyncRequest.Items items) {
-      domain(out.map(2), items.domain())
-          .key("buckets")
-          .array(items.buckets(), bucket -> out.uint(bucket));
-    } else if (request instanceof SyncRequest.Records records) {
-      domain(out.map(2), records.domain()).key("keys").array(records.keys(), out::bytes);
-    } else if (request instanceof SyncRequest.Push push) {
+    if (request instanceof SyncRequest.Push push) {
       domain(out.map(2), push.domain()).key("records").array(push.records(), out::bytes);
     } else if (request instanceof SyncRequest.Hello hello) {
       out.map(2).key("nonce").bytes(hello.nonce()).key("cutoff").uint(hello.cutoffMs());
@@ -72,8 +55,6 @@ public final class SyncCodec {
       out.key("short").bytes(fetch.shortKeys());
     } else if (request instanceof SyncRequest.Scan scan) {
       range(domain(out.map(2), scan.domain()).key("range"), scan.range());
-    } else {
-      out.map(0);
     }
     return out.toArray();
   }
@@ -84,15 +65,7 @@ public final class SyncCodec {
       return encode(error);
     }
     CborOutput out = new CborOutput(expectedSize(answer)).map(1).key(name(request));
-    if (answer instanceof SyncResponse.Roots roots) {
-      out.map(3).key("roots").array(roots.roots(), out::bytes);
-      out.key("counts").array(roots.counts(), out::uint);
-      out.key("cutoff").uint(roots.cutoffMs());
-    } else if (answer instanceof SyncResponse.Hashes hashes) {
-      out.map(1).key("hashes").bytes(hashes.hashes());
-    } else if (answer instanceof SyncResponse.Items items) {
-      out.map(2).key("items").array(items.items(), out::bytes).key("more").bool(items.more());
-    } else if (answer instanceof SyncResponse.Records records) {
+    if (answer instanceof SyncResponse.Records records) {
       out.map(2).key("records").array(records.records(), out::bytes);
       out.key("more").bool(records.more());
     } else if (answer instanceof SyncResponse.Push push) {
@@ -143,18 +116,6 @@ public final class SyncCodec {
     String name = in.name();
     SyncRequest<?> request =
         switch (name) {
-          case "Roots" -> in.fields(0, SyncRequest.Roots::new);
-          case "Level1" -> in.fields(1, () -> new SyncRequest.Level1(in.domain()));
-          case "Leaves" ->
-              in.fields(
-                  2, () -> new SyncRequest.Leaves(in.domain(), in.bytes("parents", MAX_PARENTS)));
-          case "Items" ->
-              in.fields(
-                  2,
-                  () ->
-                      new SyncRequest.Items(
-                          in.domain(), in.numbers("buckets", MAX_BUCKETS, MAX_BUCKETS - 1)));
-          case "Records" -> in.fields(2, () -> new SyncRequest.Records(in.domain(), in.keys()));
           case "Push" -> in.fields(2, () -> new SyncRequest.Push(in.domain(), in.records()));
           case "Hello" ->
               in.fields(2, () -> new SyncRequest.Hello(in.nonce(), in.number("cutoff")));

@@ -4,11 +4,9 @@ import dev.parley.base.MalformedException;
 import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.sync.sketch.Symbols;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.codec.CborInput;
 import dev.parley.protocol.records.Domain;
-import dev.parley.protocol.sync.Fingerprint;
 import dev.parley.protocol.sync.Range;
 import dev.parley.protocol.sync.RangeDigest;
 import java.math.BigInteger;
@@ -20,8 +18,6 @@ import java.util.function.Supplier;
 /** Reads the fields of one message in their order, each within its limits. */
 final class SyncFields implements AutoCloseable {
 
-  private static final int DIGEST = 32;
-  private static final int HASHES = 256 * DIGEST;
   private static final int MAX_TEXT = 256;
   private static final int MAX_SYMBOL_BYTES = Symbols.MAX * Symbols.MAX_BYTES;
 
@@ -52,12 +48,7 @@ final class SyncFields implements AutoCloseable {
 
   SyncResponse answer(String name) {
     return switch (name) {
-      case "Roots" -> fields(3, this::roots);
-      case "Level1" -> hashes(HASHES);
-      case "Leaves" -> hashes(SyncCodec.MAX_PARENTS * HASHES);
-      case "Items" -> fields(2, () -> new SyncResponse.Items(items(), more()));
-      case "Records", "Fetch", "Scan" ->
-          fields(2, () -> new SyncResponse.Records(records(), more()));
+      case "Fetch", "Scan" -> fields(2, () -> new SyncResponse.Records(records(), more()));
       case "Push" ->
           fields(
               3,
@@ -74,10 +65,6 @@ final class SyncFields implements AutoCloseable {
           fields(1, () -> new SyncResponse.Sketch(bytes("symbols", MAX_SYMBOL_BYTES).toArray()));
       default -> throw new MalformedException("sync", "unknown response type");
     };
-  }
-
-  private SyncResponse hashes(int maxBytes) {
-    return fields(1, () -> new SyncResponse.Hashes(bytes("hashes", maxBytes).toArray()));
   }
 
   Domain domain() {
@@ -111,11 +98,6 @@ final class SyncFields implements AutoCloseable {
     return new Range(from, to);
   }
 
-  List<Integer> numbers(String name, int maxCount, int max) {
-    field(name);
-    return list(maxCount, i -> in.uint(max));
-  }
-
   long number(String name) {
     field(name);
     return in.uint();
@@ -142,42 +124,14 @@ final class SyncFields implements AutoCloseable {
     return nonce;
   }
 
-  List<Hash> keys() {
-    field("keys");
-    return list(SyncCodec.MAX_KEYS, i -> Hash.of(in.bytes(Hash.LENGTH)));
-  }
-
   List<byte[]> records() {
     field("records");
     return list(SyncCodec.MAX_RECORDS, i -> in.bytes(Limits.RECORD_BYTES));
   }
 
-  List<byte[]> items() {
-    field("items");
-    return list(
-        SyncCodec.MAX_ITEMS,
-        i -> {
-          byte[] item = in.bytes(Fingerprint.ITEM_LENGTH);
-          require(item.length == Fingerprint.ITEM_LENGTH);
-          return item;
-        });
-  }
-
   boolean more() {
     field("more");
     return in.bool();
-  }
-
-  /**
-   * A root and a count for each domain of the peer, which may have more or fewer than this node.
-   */
-  private SyncResponse.Roots roots() {
-    field("roots");
-    List<Bytes> roots = list(Domain.LAST_POSSIBLE_NUMBER + 1, i -> digest(DIGEST));
-    field("counts");
-    List<Long> counts = list(roots.size(), i -> in.uint());
-    require(!roots.isEmpty() && counts.size() == roots.size());
-    return new SyncResponse.Roots(roots, counts, number("cutoff"));
   }
 
   private List<RangeDigest> digests() {

@@ -2,7 +2,6 @@ package dev.parley.node.sync.wire;
 
 import dev.parley.node.bus.SyncResponse;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.sync.Range;
 import java.util.List;
@@ -15,35 +14,6 @@ import java.util.Random;
  */
 public sealed interface SyncRequest<A extends SyncResponse> {
 
-  /** Requests the root of each domain's Merkle tree. */
-  record Roots() implements SyncRequest<SyncResponse.Roots> {}
-
-  /** Requests the 256 inner nodes of a domain's Merkle tree. */
-  record Level1(Domain domain) implements SyncRequest<SyncResponse.Hashes> {}
-
-  /**
-   * The 256 leaves below each of some inner nodes.
-   *
-   * @param parents numbers of the inner nodes, one byte each
-   */
-  record Leaves(Domain domain, Bytes parents) implements SyncRequest<SyncResponse.Hashes> {}
-
-  /** Requests the keys and fingerprints in some Merkle buckets. */
-  record Items(Domain domain, List<Integer> buckets) implements SyncRequest<SyncResponse.Items> {
-
-    public Items {
-      buckets = List.copyOf(buckets);
-    }
-  }
-
-  /** Requests records by key. */
-  record Records(Domain domain, List<Hash> keys) implements SyncRequest<SyncResponse.Records> {
-
-    public Records {
-      keys = List.copyOf(keys);
-    }
-  }
-
   /** Sends records that the peer does not have. */
   record Push(Domain domain, List<byte[]> records) implements SyncRequest<SyncResponse.Push> {
 
@@ -52,7 +22,7 @@ public sealed interface SyncRequest<A extends SyncResponse> {
     }
   }
 
-  /** Begins a session of version 2. Both nonces make the salt of its short keys. */
+  /** Begins a session. Both nonces make the salt of its short keys. */
   record Hello(Bytes nonce, long cutoffMs) implements SyncRequest<SyncResponse.Hello> {
 
     public static final int NONCE_LENGTH = 16;

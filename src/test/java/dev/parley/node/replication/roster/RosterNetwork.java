@@ -47,6 +47,7 @@ import dev.parley.protocol.records.SignedRecord;
 import dev.parley.protocol.records.SigningString;
 import dev.parley.protocol.records.Term;
 import dev.parley.protocol.records.Terms;
+import dev.parley.protocol.sync.Range;
 import io.vertx.core.Future;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -247,7 +248,10 @@ final class RosterNetwork implements AutoCloseable {
     }
 
     List<Bytes> roots() {
-      return store.answer(new SyncQuery.Roots()).roots();
+      return Stream.of(Domain.values())
+          .map(domain -> new SyncQuery.Digests(domain, List.of(Range.ALL)))
+          .map(all -> store.answer(all).digests().get(0).hash())
+          .toList();
     }
 
     boolean has(SignedRecord record) {

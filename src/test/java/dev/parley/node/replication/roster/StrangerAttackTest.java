@@ -53,7 +53,6 @@ class StrangerAttackTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "/p2p-mes/sync/1.0.0",
         "/p2p-mes/sync/2.0.0",
         "/meshsub/1.1.0",
         "/meshsub/1.2.0",

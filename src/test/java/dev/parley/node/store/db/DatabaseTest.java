@@ -46,11 +46,11 @@ class DatabaseTest {
     try (TestStore store = new TestStore(directory)) {
       store.apply(RecordFactory.random(1, 200), Source.REPLICA);
       rows = store.dump();
-      roots = store.roots(store.trees);
+      roots = store.roots();
     }
     try (TestStore store = new TestStore(directory)) {
       assertThat(store.dump()).isEqualTo(rows);
-      assertThat(store.roots(store.trees)).isEqualTo(roots);
+      assertThat(store.roots()).isEqualTo(roots);
       assertThat(store.verify()).isEmpty();
     }
   }

@@ -91,7 +91,7 @@ class MemberWritesTest {
   void a_group_cannot_be_made_twice() {
     store.local(create("title"));
     assertThat(store.local(create("other")).refusal()).isEqualTo(Refusal.EXISTS);
-    assertThat(store.trees.of(Domain.MEMBERS).count()).isEqualTo(1);
+    assertThat(store.counts.of(Domain.MEMBERS)).isEqualTo(1);
   }
 
   @Test
@@ -155,7 +155,7 @@ class MemberWritesTest {
     MemberOp create = stored(create("title"));
     assertThat(store.replica(add(bob, bob, create).withHlc(Hlc.of(NOW + 1, 0))).status())
         .isEqualTo(Status.STORED);
-    assertThat(store.trees.of(Domain.MEMBERS).count()).isEqualTo(2);
+    assertThat(store.counts.of(Domain.MEMBERS)).isEqualTo(2);
     assertThat(store.members(alice, group)).containsOnlyKeys(alice);
     assertThat(store.inbox(bob)).isEmpty();
   }
@@ -293,7 +293,7 @@ class MemberWritesTest {
         fresh.replica(op);
       }
       assertThat(store.dump()).isEqualTo(fresh.dump());
-      assertThat(store.roots(store.trees)).isEqualTo(fresh.roots(fresh.trees));
+      assertThat(store.roots()).isEqualTo(fresh.roots());
     }
   }
 

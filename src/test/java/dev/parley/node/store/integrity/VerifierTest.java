@@ -69,7 +69,7 @@ class VerifierTest {
         Verifier.verify(store.options, record -> true, (place, problem) -> problems.add(problem));
     assertThat(problems).isEmpty();
     long records =
-        Arrays.stream(Domain.values()).mapToLong(domain -> store.trees.of(domain).count()).sum();
+        Arrays.stream(Domain.values()).mapToLong(domain -> store.counts.of(domain)).sum();
     assertThat(summary.records()).isEqualTo(records);
     assertThat(summary.derivedRows()).isGreaterThan(2 * records);
   }

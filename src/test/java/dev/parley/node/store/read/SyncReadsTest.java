@@ -22,7 +22,6 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -63,30 +62,8 @@ class SyncReadsTest {
 
   @ParameterizedTest
   @EnumSource(Domain.class)
-  void a_scan_finds_all_that_the_trees_count(Domain domain) {
-    assertThat(of(domain)).hasSize((int) store.trees.of(domain).count()).isNotEmpty();
-  }
-
-  @ParameterizedTest
-  @EnumSource(Domain.class)
-  void buckets_hold_the_items_of_all_records(Domain domain) {
-    List<Integer> all = IntStream.range(0, 65_536).boxed().toList();
-    SyncResponse.Items found = ask(new SyncQuery.Items(domain, all, 0));
-    assertThat(found.more()).isFalse();
-    assertThat(found.items())
-        .map(Bytes::of)
-        .containsExactlyInAnyOrderElementsOf(
-            of(domain).stream().map(record -> Bytes.of(item(record))).toList());
-  }
-
-  @Test
-  void messages_from_before_the_cutoff_are_in_no_bucket() {
-    List<Integer> all = IntStream.range(0, 65_536).boxed().toList();
-    long later = RecordFactory.NOW + 60_000;
-    SyncResponse.Items messages = ask(new SyncQuery.Items(Domain.MESSAGES, all, later));
-    SyncResponse.Items reads = ask(new SyncQuery.Items(Domain.READS, all, later));
-    assertThat(messages.items()).isEmpty();
-    assertThat(reads.items()).isNotEmpty();
+  void a_scan_finds_all_that_the_index_counts(Domain domain) {
+    assertThat(of(domain)).hasSize((int) store.counts.of(domain)).isNotEmpty();
   }
 
   @ParameterizedTest
@@ -147,19 +124,6 @@ class SyncReadsTest {
   void digests_count_the_records() {
     SyncResponse.Digests found = ask(new SyncQuery.Digests(Domain.MEMBERS, ALL));
     assertThat(RangeDigest.count(found.digests())).isEqualTo(of(Domain.MEMBERS).size());
-  }
-
-  @Test
-  void leaves_and_inner_nodes_are_those_of_the_trees() {
-    SyncResponse.Hashes level1 = ask(new SyncQuery.Level1(Domain.READS));
-    assertThat(level1.hashes()).isEqualTo(store.trees.of(Domain.READS).level1());
-    SyncResponse.Hashes leaves =
-        ask(new SyncQuery.Leaves(Domain.READS, Bytes.of(new byte[] {3, (byte) 200})));
-    assertThat(leaves.hashes())
-        .hasSize(2 * 8_192)
-        .endsWith(store.trees.of(Domain.READS).leaves(200));
-    SyncResponse.Roots roots = ask(new SyncQuery.Roots());
-    assertThat(roots.roots().get(3)).isEqualTo(Bytes.of(store.trees.of(Domain.READS).root()));
   }
 
   private SyncResponse.Records scan(Domain domain, Range rest, int maxBytes) {

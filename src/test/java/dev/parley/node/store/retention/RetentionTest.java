@@ -10,8 +10,6 @@ import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.TestStore;
 import dev.parley.node.store.inbox.InboxKeys;
 import dev.parley.node.store.rows.Column;
-import dev.parley.node.store.rows.MerkleTree;
-import dev.parley.node.store.rows.MerkleTrees;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
@@ -22,6 +20,7 @@ import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.Identity;
 import dev.parley.protocol.records.Message;
 import dev.parley.protocol.records.ReadMark;
+import dev.parley.protocol.sync.RangeDigest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -60,8 +59,6 @@ class RetentionTest {
   @AfterEach
   void close() {
     assertThat(store.verify()).isEmpty();
-    assertThat(store.roots(store.trees))
-        .isEqualTo(store.roots(MerkleTrees.compute(store.database, records -> {})));
     store.close();
   }
 
@@ -95,8 +92,8 @@ class RetentionTest {
     pass(40);
     assertThat(store.writes.expire(EVERYTHING)).isEqualTo(2);
     assertThat(rowsButAccepted()).isEmpty();
-    assertThat(store.trees.of(Domain.MESSAGES).count()).isZero();
-    assertThat(store.trees.of(Domain.MESSAGES).root()).isEqualTo(new MerkleTree().root());
+    assertThat(store.counts.of(Domain.MESSAGES)).isZero();
+    assertThat(store.index.tree(Domain.MESSAGES).root()).isEqualTo(RangeDigest.EMPTY);
     assertThat(store.inbox(alice)).isEmpty();
   }
 
@@ -131,8 +128,8 @@ class RetentionTest {
     assertThat(store.writes.expire(EVERYTHING)).isEqualTo(1);
     assertThat(store.inbox(alice)).singleElement().returns(null, row -> row.last());
     assertThat(store.members(alice, group)).hasSize(1);
-    assertThat(store.trees.of(Domain.IDENTITY).count()).isEqualTo(1);
-    assertThat(store.trees.of(Domain.READS).count()).isEqualTo(1);
+    assertThat(store.counts.of(Domain.IDENTITY)).isEqualTo(1);
+    assertThat(store.counts.of(Domain.READS)).isEqualTo(1);
   }
 
   @Test
@@ -190,7 +187,7 @@ class RetentionTest {
     try (TestStore fresh = new TestStore(directory.resolve("fresh"))) {
       fresh.apply(left, Source.REPLICA);
       assertThat(store.dump()).isEqualTo(fresh.dump());
-      assertThat(store.roots(store.trees)).isEqualTo(fresh.roots(fresh.trees));
+      assertThat(store.roots()).isEqualTo(fresh.roots());
     }
   }
 

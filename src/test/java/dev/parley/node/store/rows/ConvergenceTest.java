@@ -43,14 +43,12 @@ class ConvergenceTest {
       try (TestStore store = new TestStore(directory.resolve("replica" + replica))) {
         deliver(records, random, store);
         assertThat(store.verify()).isEmpty();
-        assertThat(store.roots(store.trees))
-            .isEqualTo(store.roots(MerkleTrees.compute(store.database, done -> {})));
         if (rows == null) {
           rows = sameEverywhere(store.dump());
-          roots = store.roots(store.trees);
+          roots = store.roots();
         }
         assertThat(sameEverywhere(store.dump())).isEqualTo(rows);
-        assertThat(store.roots(store.trees)).isEqualTo(roots);
+        assertThat(store.roots()).isEqualTo(roots);
       }
     }
   }

@@ -31,7 +31,7 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.slf4j.LoggerFactory;
 
-/** Trees and digests are saved, replayed at the start, and rebuilt if their copy is unusable. */
+/** Trees and counts are saved, replayed at the start, and rebuilt if their copy is unusable. */
 @Tag("slow")
 @OwnJvm("it reads the log, and opens copies of a crashed database")
 @ExpectedErrors("is damaged")
@@ -63,7 +63,7 @@ class SyncIndexTest {
 
   @Test
   void a_start_after_a_crash_replays_only_the_journal_and_reads_no_record() {
-    write(SyncIndex.SAVE_TREES_AFTER + SyncIndex.SAVE_DIGESTS_AFTER);
+    write(SyncIndex.TRUNCATE_AFTER + 1_024 + SyncIndex.CHECKPOINT_AFTER);
     write(10);
     Told before = told();
     assertThat(journalBytes()).isBetween(1L, 100L * 1_500);
@@ -79,7 +79,7 @@ class SyncIndexTest {
       write(200);
       restart(directory.resolve("db"));
     }
-    assertThat(store.trees.count()).isEqualTo(800);
+    assertThat(store.counts.total()).isEqualTo(800);
     assertThat(store.verify()).isEmpty();
   }
 
@@ -91,9 +91,25 @@ class SyncIndexTest {
   }
 
   @Test
-  void a_copy_with_a_gap_in_its_journal_is_rebuilt() {
+  void a_copy_in_the_previous_format_is_rebuilt_and_is_not_trusted_before() {
     write(2_000);
-    store.damage(Column.DIGESTS, DigestKeys.journal(0), null);
+    Told before = told();
+    store.damage(Column.DIGESTS, DigestKeys.HEADER, new byte[6 * Long.BYTES]);
+    byte[] key = DigestKeys.block(Domain.MESSAGES, Range.ALL.block());
+    store.damage(Column.DIGESTS, key, new byte[store.database.get(Column.DIGESTS, key).length]);
+
+    assertThat(SyncIndex.readRoot(store.database, Domain.MESSAGES).hash())
+        .isEqualTo(before.roots().get(Domain.MESSAGES.ordinal()));
+    assertThat(SyncIndex.readCounts(store.database).total()).isEqualTo(2_000);
+    assertRebuilt(before, "another version");
+  }
+
+  @Test
+  void a_copy_with_a_gap_in_its_journal_is_rebuilt() {
+    write(1_980);
+    write(10);
+    write(10);
+    store.damage(Column.DIGESTS, DigestKeys.journal(2), null);
     assertRebuilt(told(), "an entry of the journal is missing");
   }
 
@@ -123,11 +139,11 @@ class SyncIndexTest {
     row[row.length - 1]++;
     row[Long.BYTES - 1]++;
     store.damage(Column.DIGESTS, key, row);
-    byte[] leaves = new byte[MerkleTree.FAMILY_BYTES];
-    leaves[0] = 1;
-    store.damage(Column.DIGESTS, DigestKeys.leaves(Domain.READS, 0), leaves);
+    byte[] header = store.database.get(Column.DIGESTS, DigestKeys.HEADER);
+    header[header.length - 1]++;
+    store.damage(Column.DIGESTS, DigestKeys.HEADER, header);
     assertThat(store.verify())
-        .anyMatch(problem -> problem.contains("another tree of read"))
+        .anyMatch(problem -> problem.contains("another count of file"))
         .anyMatch(problem -> problem.contains("differs from the records"));
   }
 
@@ -140,7 +156,7 @@ class SyncIndexTest {
     log.list.clear();
     write(10);
     restart(directory.resolve("db"));
-    assertThat(store.trees.count()).isEqualTo(before.records() + 10);
+    assertThat(store.counts.total()).isEqualTo(before.records() + 10);
     assertThat(log.list).isEmpty();
   }
 
@@ -152,9 +168,9 @@ class SyncIndexTest {
   private Told told() {
     Range day = Range.ofMs(RecordFactory.NOW - Hlc.DAY_MS, RecordFactory.NOW);
     return new Told(
-        store.roots(store.trees),
-        store.trees.count(),
-        store.index.digests(Domain.MESSAGES).of(day.split()));
+        store.roots(),
+        store.counts.total(),
+        store.index.tree(Domain.MESSAGES).digests(day.split()));
   }
 
   private void write(int records) {

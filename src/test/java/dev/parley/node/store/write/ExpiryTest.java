@@ -380,7 +380,7 @@ class ExpiryTest {
   }
 
   private long count() {
-    return store.trees.of(Domain.MESSAGES).count();
+    return store.counts.of(Domain.MESSAGES);
   }
 
   /** The size of tables and logs. */

@@ -40,7 +40,7 @@ class IdentityWritesTest {
   @AfterEach
   void close() {
     assertThat(store.verify()).isEmpty();
-    assertThat(store.trees.of(Domain.IDENTITY).count()).isLessThanOrEqualTo(1);
+    assertThat(store.counts.of(Domain.IDENTITY)).isLessThanOrEqualTo(1);
     store.close();
   }
 

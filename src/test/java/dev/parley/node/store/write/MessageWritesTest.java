@@ -98,7 +98,7 @@ class MessageWritesTest {
     List<Outcome> outcomes = store.apply(List.of(hello(), hello()), Source.LOCAL);
     assertThat(outcomes).extracting(Outcome::status).containsExactly(Status.STORED, Status.KNOWN);
     assertThat(outcomes.get(1).hlc()).isEqualTo(outcomes.get(0).hlc());
-    assertThat(store.trees.of(Domain.MESSAGES).count()).isEqualTo(1);
+    assertThat(store.counts.of(Domain.MESSAGES)).isEqualTo(1);
   }
 
   @Test
@@ -218,7 +218,7 @@ class MessageWritesTest {
     create(ChatKind.GROUP);
     Message strange = toGroup(carol, "let me in").withHlc(Hlc.of(NOW + 1, 0));
     assertThat(store.replica(strange).status()).isEqualTo(Status.STORED);
-    assertThat(store.trees.of(Domain.MESSAGES).count()).isEqualTo(1);
+    assertThat(store.counts.of(Domain.MESSAGES)).isEqualTo(1);
     assertThat(store.group(alice, group)).isEmpty();
     assertThat(store.inbox(alice)).singleElement().returns(null, c -> c.last());
   }
@@ -305,7 +305,7 @@ class MessageWritesTest {
     Message known = RecordFactory.dialog(alice, carol, "damaged", later);
     store.damage(Column.SEEN_MSG, known.key().view(), new byte[] {1});
     Map<String, String> before = store.dump();
-    List<Bytes> roots = store.roots(store.trees);
+    List<Bytes> roots = store.roots();
     store.nowMs = later;
     assertThatThrownBy(
             () ->
@@ -318,7 +318,7 @@ class MessageWritesTest {
         .isInstanceOf(RuntimeException.class);
     store.writes.reset();
     assertThat(store.dump()).isEqualTo(before);
-    assertThat(store.roots(store.trees)).isEqualTo(roots);
+    assertThat(store.roots()).isEqualTo(roots);
   }
 
   @Test
@@ -343,8 +343,8 @@ class MessageWritesTest {
         fresh.replica(message);
       }
       assertThat(store.dump()).isEqualTo(fresh.dump());
-      assertThat(store.roots(store.trees)).isEqualTo(fresh.roots(fresh.trees));
-      assertThat(store.trees.of(Domain.MESSAGES).count()).isEqualTo(messages.length);
+      assertThat(store.roots()).isEqualTo(fresh.roots());
+      assertThat(store.counts.of(Domain.MESSAGES)).isEqualTo(messages.length);
     }
   }
 

@@ -68,7 +68,7 @@ class ReadMarkWritesTest {
     store.local(mark(dialog, 5));
     store.local(mark(dialog, 6));
     assertThat(position()).isEqualTo(6);
-    assertThat(store.trees.of(Domain.READS).count()).isEqualTo(1);
+    assertThat(store.counts.of(Domain.READS)).isEqualTo(1);
   }
 
   @Test
@@ -148,7 +148,7 @@ class ReadMarkWritesTest {
     forgetTime();
     Store.open(StoreOptions.at(directory), () -> Instant.ofEpochMilli(NOW)).close();
     store = new TestStore(directory);
-    assertThat(store.trees.of(Domain.READS).count()).isEqualTo(1);
+    assertThat(store.counts.of(Domain.READS)).isEqualTo(1);
     assertThat(store.database.get(Column.READS, Keys.readMark(alice, dialog))).isNull();
     assertThat(store.verify()).isEmpty();
   }

@@ -110,7 +110,7 @@ class WriterVerticleTest {
     release.countDown();
     await(Future.all(answers));
     assertThat(batchesSince(before)).isEqualTo(1);
-    assertThat(store.trees.of(Domain.MESSAGES).count()).isEqualTo(MANY);
+    assertThat(store.counts.of(Domain.MESSAGES)).isEqualTo(MANY);
   }
 
   @Test
@@ -168,8 +168,8 @@ class WriterVerticleTest {
     assertThat(Refusal.of(failure(running.local(create, needsTheGroup, message(1)))))
         .isEqualTo(Refusal.UNAVAILABLE);
     assertThat(announced(running, create)).hasSize(1);
-    assertThat(store.trees.of(Domain.MEMBERS).count()).isEqualTo(1);
-    assertThat(store.trees.of(Domain.MESSAGES).count()).isZero();
+    assertThat(store.counts.of(Domain.MEMBERS)).isEqualTo(1);
+    assertThat(store.counts.of(Domain.MESSAGES)).isZero();
   }
 
   @Test
@@ -282,7 +282,7 @@ class WriterVerticleTest {
     release.countDown();
     await(undeployed);
     await(Future.all(answers));
-    assertThat(store.trees.of(Domain.MESSAGES).count()).isEqualTo(MANY);
+    assertThat(store.counts.of(Domain.MESSAGES)).isEqualTo(MANY);
   }
 
   @Test
@@ -325,7 +325,7 @@ class WriterVerticleTest {
       answers.add(running.submit(Source.LOCAL, i % 2 == 0, message(i), message(i + 1)));
     }
     await(Future.all(answers));
-    assertThat(store.trees.of(Domain.MESSAGES).count()).isEqualTo(MANY + 1);
+    assertThat(store.counts.of(Domain.MESSAGES)).isEqualTo(MANY + 1);
     assertThat(store.verify()).isEmpty();
   }
 

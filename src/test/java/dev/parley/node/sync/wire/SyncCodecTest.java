@@ -9,7 +9,6 @@ import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.sync.sketch.Symbols;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.DecoderFuzzTest;
-import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.RawCbor;
 import dev.parley.protocol.records.Domain;
@@ -32,17 +31,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 public class SyncCodecTest {
 
   private static final Bytes NONCE = Bytes.of(new byte[SyncRequest.Hello.NONCE_LENGTH]);
-  private static final Bytes DIGEST = Bytes.of(new byte[32]);
   private static final byte[] RECORD = {1, 2, 3};
 
   static List<SyncRequest<?>> requests() {
-    Hash key = Hash.of(new byte[32]);
     return List.of(
-        new SyncRequest.Roots(),
-        new SyncRequest.Level1(Domain.MEMBERS),
-        new SyncRequest.Leaves(Domain.MESSAGES, Bytes.of(new byte[] {0, 7, (byte) 255})),
-        new SyncRequest.Items(Domain.READS, List.of(0, 1, 65_535)),
-        new SyncRequest.Records(Domain.IDENTITY, List.of(key, key)),
         new SyncRequest.Push(Domain.MESSAGES, List.of(RECORD, new byte[0])),
         new SyncRequest.Hello(NONCE, 1_700_000_000_000L),
         new SyncRequest.Digests(Domain.MESSAGES, List.of(Range.ALL)),
@@ -56,12 +48,6 @@ public class SyncCodecTest {
   static List<Arguments> answers() {
     List<SyncResponse> answers =
         List.of(
-            new SyncResponse.Roots(
-                Collections.nCopies(4, DIGEST), List.of(1L, 2L, 3L, 1L << 40), 99),
-            new SyncResponse.Hashes(new byte[8_192]),
-            new SyncResponse.Hashes(new byte[3 * 8_192]),
-            new SyncResponse.Items(List.of(new byte[40], new byte[40]), true),
-            new SyncResponse.Records(List.of(RECORD), false),
             new SyncResponse.Push(3, 2, 1),
             new SyncResponse.Hello(NONCE, 5, 6),
             new SyncResponse.Digests(List.of(new RangeDigest(1L << 40, Bytes.of(new byte[8])))),
@@ -83,7 +69,7 @@ public class SyncCodecTest {
         requests().stream()
             .filter(request -> request.getClass().getSimpleName().equals(name))
             .findFirst()
-            .orElseGet(SyncRequest.Roots::new);
+            .orElse(requests().get(0));
     return SyncCodec.decodeAnswer(named, encoded);
   }
 
@@ -105,10 +91,8 @@ public class SyncCodecTest {
 
   @Test
   void a_request_is_written_as_the_specification_says() {
-    byte[] expected = new RawCbor(64).map(1).text("Level1").map(1).text("domain").uint(2).toArray();
-    assertThat(SyncCodec.encode(new SyncRequest.Level1(Domain.IDENTITY))).isEqualTo(expected);
-    assertThat(SyncCodec.encode(new SyncRequest.Roots()))
-        .isEqualTo(new RawCbor(64).map(1).text("Roots").map(0).toArray());
+    byte[] expected = new RawCbor(64).map(1).text("Cutoff").map(1).text("domain").uint(2).toArray();
+    assertThat(SyncCodec.encode(new SyncRequest.Cutoff(Domain.IDENTITY))).isEqualTo(expected);
   }
 
   @Test
@@ -127,10 +111,10 @@ public class SyncCodecTest {
     List<byte[]> wrong =
         List.of(
             new RawCbor(64).map(1).text("Nothing").map(0).toArray(),
-            new RawCbor(64).map(1).text("Level1").map(0).toArray(),
-            new RawCbor(64).map(1).text("Level1").map(1).text("domain").uint(256).toArray(),
-            new RawCbor(64).map(1).text("Level1").map(1).text("day").uint(1).toArray(),
-            new RawCbor(64).map(2).text("Roots").map(0).text("Roots").map(0).toArray());
+            new RawCbor(64).map(1).text("Cutoff").map(0).toArray(),
+            new RawCbor(64).map(1).text("Cutoff").map(1).text("domain").uint(256).toArray(),
+            new RawCbor(64).map(1).text("Cutoff").map(1).text("day").uint(1).toArray(),
+            new RawCbor(64).map(2).text("Cutoff").map(0).text("Cutoff").map(0).toArray());
     for (byte[] encoded : wrong) {
       assertThatThrownBy(() -> SyncCodec.decodeRequest(encoded))
           .isInstanceOf(MalformedException.class);
