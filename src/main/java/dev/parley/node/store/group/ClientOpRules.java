@@ -1,12 +1,13 @@
 package dev.parley.node.store.group;
 
-import static dev.parley.node.store.group.Verdict.accepted;
-import static dev.parley.node.store.group.Verdict.rejectIf;
+import static dev.parley.node.store.rows.Verdict.accepted;
+import static dev.parley.node.store.rows.Verdict.rejectIf;
 import static java.util.Objects.requireNonNull;
 
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.node.store.rows.RosterRows;
+import dev.parley.node.store.rows.Verdict;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.membership.GroupOp;

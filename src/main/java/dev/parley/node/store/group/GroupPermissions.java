@@ -1,11 +1,15 @@
 package dev.parley.node.store.group;
 
+import static dev.parley.node.store.rows.Verdict.accepted;
+import static dev.parley.node.store.rows.Verdict.rejectIf;
+import static dev.parley.node.store.rows.Verdict.rejected;
 import static java.util.Objects.requireNonNull;
 
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.store.rows.GroupRow;
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.node.store.rows.MemberRow;
+import dev.parley.node.store.rows.Verdict;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -62,25 +66,17 @@ final class GroupPermissions {
   }
 
   Verdict check() {
-    Refusal refusal = refusal();
-    if (refusal == Refusal.STALE_PREV) {
-      return new Verdict.MissingAncestors(List.copyOf(unreferenced));
-    }
-    return refusal == null ? Verdict.accepted() : new Verdict.Rejected(refusal);
-  }
-
-  private @Nullable Refusal refusal() {
     GroupRow group = rows.row(chat);
     if (op.isCreate()) {
-      return group == null ? null : Refusal.EXISTS;
+      return rejectIf(group != null, Refusal.EXISTS);
     }
     MemberRow author = rows.member(chat, op.author());
     if (group == null || !author.isMember()) {
-      return rows.notMember(chat, op.author());
+      return rejected(rows.notMember(chat, op.author()));
     }
     boolean leaves = op.type() == OpType.REMOVE && op.isSteppingDown();
     if (!leaves && !author.isAdmin()) {
-      return Refusal.NOT_ADMIN;
+      return rejected(Refusal.NOT_ADMIN);
     }
     boolean isForRoster =
         op.role() == Role.NODE
@@ -88,20 +84,20 @@ final class GroupPermissions {
             || op.type() == OpType.CONFIGURE
                 && !op.terms().without(Term.DESCRIPTION).without(Term.PINS).isEmpty();
     if (isForRoster && group.group().kind() != ChatKind.NETWORK) {
-      return Refusal.INVALID;
+      return rejected(Refusal.INVALID);
     }
 
     // A title change must descend from the current title's op, which could otherwise win the
     // conflict.
     if (!findAncestors(group, undo && author.isAdmin())
         || op.type() == OpType.SET_TITLE && !isSeen(group.titled().op())) {
-      return Refusal.STALE_PREV;
+      return missingAncestors();
     }
     // A thief who keeps signing ops with an admin's key must not be able to delay its lock-out.
     if (undo && author.isAdmin() && op.isLockOut()) {
-      return null;
+      return accepted();
     }
-    return refusal(author, rows.member(chat, op.target()));
+    return checkEffectOnTarget(author, rows.member(chat, op.target()));
   }
 
   /**
@@ -127,10 +123,10 @@ final class GroupPermissions {
     return ancestors == null || ancestors.contains(id);
   }
 
-  private @Nullable Refusal refusal(MemberRow author, MemberRow target) {
+  private Verdict checkEffectOnTarget(MemberRow author, MemberRow target) {
     if (op.type() == OpType.REMOVE
         && (op.role().isLimited() ? !hasLimitedRoleToRemove() : !target.isMember() && !undo)) {
-      return Refusal.NOT_FOUND;
+      return rejected(Refusal.NOT_FOUND);
     }
     // An op that needs all heads could otherwise outrank or invalidate ops that the client has not
     // seen.
@@ -142,19 +138,19 @@ final class GroupPermissions {
         && !undo
         && ancestors != null
         && !requireNonNull(ancestors.unseen()).isEmpty()) {
-      return Refusal.STALE_PREV;
+      return missingAncestors();
     }
     Seniority authority = null;
     if (!op.isSteppingDown()) {
       authority = author.membership() == null ? author.rank() : seenAuthority(author.membership());
       if (authority == null) {
-        return Refusal.STALE_PREV;
+        return missingAncestors();
       }
     }
     boolean removesPerson = op.type() == OpType.REMOVE && !op.role().isLimited();
     boolean undoesAdmin = undo && authority != null && outranks(authority, target);
     if (removesPerson && !target.isMember() && !undoesAdmin) {
-      return Refusal.NOT_FOUND;
+      return rejected(Refusal.NOT_FOUND);
     }
     if (removesPerson && target.isMember() && target.membership() == null) {
       requireJoins(requireNonNull(target.by()));
@@ -163,7 +159,7 @@ final class GroupPermissions {
       // An undo invalidates the op by which the admin has stepped down.
       if (op.canRevoke(grant) && !(undoesAdmin && grant.by().equals(op.target()))) {
         if (grant.isAdmin() && authority != null && !authority.isSeniorTo(grant.seniority())) {
-          return Refusal.NOT_ADMIN;
+          return rejected(Refusal.NOT_ADMIN);
         }
         if (!(undoesAdmin && hasUnseenGrantor(grant))) {
           require(grant.seniority().op());
@@ -173,7 +169,11 @@ final class GroupPermissions {
     if (author.isAdmin() && ancestors != null) {
       requireTerminatedAdds();
     }
-    return lacksCovered || !unreferenced.isEmpty() ? Refusal.STALE_PREV : null;
+    return lacksCovered || !unreferenced.isEmpty() ? missingAncestors() : accepted();
+  }
+
+  private Verdict missingAncestors() {
+    return new Verdict.MissingAncestors(List.copyOf(unreferenced));
   }
 
   /**

@@ -1,7 +1,8 @@
 package dev.parley.node.store.group;
 
-import static dev.parley.node.store.group.Verdict.accepted;
-import static dev.parley.node.store.group.Verdict.rejectIf;
+import static dev.parley.node.store.rows.Verdict.accepted;
+import static dev.parley.node.store.rows.Verdict.rejectIf;
+import static dev.parley.node.store.rows.Verdict.rejected;
 import static java.util.Objects.requireNonNull;
 
 import dev.parley.crypto.Consent;
@@ -9,6 +10,7 @@ import dev.parley.node.bus.Refusal;
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.node.store.rows.MemberRow;
 import dev.parley.node.store.rows.RosterRows;
+import dev.parley.node.store.rows.Verdict;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.membership.GroupOp;
@@ -55,7 +57,7 @@ final class KeyReplacementRules {
   Verdict checkJoin(GroupOp join) {
     Address old = GroupOp.of(requireNonNull(rows.op(chat, join.prev().get(0)))).replaces();
     if (old != null && !Consent.isInJoin(chat, old, join)) {
-      return new Verdict.Rejected(Refusal.NO_CONSENT);
+      return rejected(Refusal.NO_CONSENT);
     }
     Set<Address> namers =
         wasMember(join.target()) ? Set.of() : roster.retired().namersOf(join.target());

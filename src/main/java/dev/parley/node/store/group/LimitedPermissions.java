@@ -1,7 +1,8 @@
 package dev.parley.node.store.group;
 
-import static dev.parley.node.store.group.Verdict.accepted;
-import static dev.parley.node.store.group.Verdict.rejectIf;
+import static dev.parley.node.store.rows.Verdict.accepted;
+import static dev.parley.node.store.rows.Verdict.rejectIf;
+import static dev.parley.node.store.rows.Verdict.rejected;
 import static java.util.Objects.requireNonNull;
 
 import dev.parley.node.bus.Invitation.State;
@@ -10,6 +11,7 @@ import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.store.rows.GroupRow;
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.node.store.rows.RosterRows;
+import dev.parley.node.store.rows.Verdict;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
@@ -62,7 +64,7 @@ final class LimitedPermissions {
       return add.isOpen() ? accepted() : new Verdict.Redundant(add.until());
     }
     if (!add.permits(op)) {
-      return new Verdict.Rejected(Refusal.NOT_INVITED);
+      return rejected(Refusal.NOT_INVITED);
     }
     boolean isIn =
         op.role() == Role.NODE
@@ -73,7 +75,7 @@ final class LimitedPermissions {
     }
     if (requireNonNull(rows.group(chat)).isListed()) {
       ListedRules rules = ListedRules.of(rows, roster, chat);
-      return rules == null ? new Verdict.Rejected(Refusal.NOT_INVITED) : rules.checkJoin(add, op);
+      return rules == null ? rejected(Refusal.NOT_INVITED) : rules.checkJoin(add, op);
     }
     return checkJoin(chat, add)
         .and(() -> chat.equals(roster.id()) ? checkRosterJoin(add) : accepted());
@@ -89,10 +91,10 @@ final class LimitedPermissions {
   private Verdict checkJoin(Hash where, LimitedAdd link) {
     State state = invitations.state(where, link);
     if (state != State.LIVE) {
-      return new Verdict.Rejected(requireNonNull(state.refusal()));
+      return rejected(requireNonNull(state.refusal()));
     }
     if (isRemoved(where, link)) {
-      return new Verdict.Rejected(
+      return rejected(
           isNewerPersonalInvitation(where, link)
               ? Refusal.NEW_KEY_NEEDED
               : Refusal.NEWCOMER_REMOVED);

@@ -1,5 +1,6 @@
 package dev.parley.node.store.group;
 
+import static dev.parley.node.store.rows.Verdict.rejected;
 import static java.util.Objects.requireNonNull;
 
 import dev.parley.node.bus.ListedGroup;
@@ -14,6 +15,7 @@ import dev.parley.node.store.rows.GroupRows;
 import dev.parley.node.store.rows.MemberRow;
 import dev.parley.node.store.rows.OpPosition;
 import dev.parley.node.store.rows.RosterRows;
+import dev.parley.node.store.rows.Verdict;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
@@ -209,10 +211,10 @@ final class ListedRules {
   Verdict checkJoin(LimitedAdd link, GroupOp join) {
     Address newcomer = join.target();
     if (!link.author().equals(node) || !roster.statusOf(newcomer).isPerson()) {
-      return new Verdict.Rejected(Refusal.NOT_INVITED);
+      return rejected(Refusal.NOT_INVITED);
     }
     if (link.ended()) {
-      return new Verdict.Rejected(Refusal.INVITATION_REVOKED);
+      return rejected(Refusal.INVITATION_REVOKED);
     }
     if (roster.statusOf(newcomer) == RosterStatus.ADMIN) {
       // Exempt the network's admins from the join limits, which the group's own admins could
@@ -220,7 +222,7 @@ final class ListedRules {
       return Verdict.rejectIf(awaitsUnban(newcomer), Refusal.GROUP_BUSY);
     }
     if (isBanned(keysOf(roster, newcomer))) {
-      return new Verdict.Rejected(Refusal.NEWCOMER_REMOVED);
+      return rejected(Refusal.NEWCOMER_REMOVED);
     }
     long dayAgo = Hlc.physicalMs(join.hlc()) - Hlc.DAY_MS;
     long joins =
@@ -229,7 +231,7 @@ final class ListedRules {
             .filter(grant -> grant.by().equals(link.key()) && Hlc.physicalMs(grant.from()) > dayAgo)
             .count();
     if (joins >= MAX_JOINS_PER_DAY) {
-      return new Verdict.Rejected(Refusal.TOO_MANY_JOINS);
+      return rejected(Refusal.TOO_MANY_JOINS);
     }
     return Verdict.rejectIf(!LimitedPermissions.hasRoom(group, 1), Refusal.GROUP_FULL);
   }

@@ -1,5 +1,8 @@
 package dev.parley.node.store.group;
 
+import static dev.parley.node.store.rows.Verdict.accepted;
+import static dev.parley.node.store.rows.Verdict.rejectIf;
+import static dev.parley.node.store.rows.Verdict.rejected;
 import static java.util.Objects.requireNonNull;
 
 import dev.parley.node.bus.Outcome;
@@ -19,6 +22,7 @@ import dev.parley.node.store.rows.MemberRow;
 import dev.parley.node.store.rows.OpPosition;
 import dev.parley.node.store.rows.RosterRows;
 import dev.parley.node.store.rows.Tag;
+import dev.parley.node.store.rows.Verdict;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -43,7 +47,6 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
@@ -155,26 +158,25 @@ public final class MemberWrites {
           : ifApplied(op, Outcome.known(op.key(), IndexEntry.of(seen).hlc()));
     }
     batch.flushIfTouched(op.chat());
-    MemberOp stamped = op;
-    if (source != Source.REPLICA) {
-      stamped = op.withHlc(clock.tick());
-      Verdict verdict = authorize(op.chat(), GroupOp.of(stamped), source == Source.UNDO);
-      if (verdict instanceof Verdict.Rejected rejected) {
-        return Outcome.refused(op.key(), rejected.reason());
-      } else if (verdict instanceof Verdict.MissingAncestors missing) {
-        return Outcome.lacks(op.key(), missing.limitedOps());
-      } else if (verdict instanceof Verdict.Redundant redundant) {
-        return Outcome.known(op.key(), redundant.hlc());
-      }
+    if (source == Source.REPLICA) {
+      return add(op);
     }
-    inbox.accept(stamped);
-    store(stamped);
-    invalidatePeople(stamped);
-    update(stamped);
-    Outcome stored = Outcome.stored(stamped.key(), stamped.hlc());
-    return source != Source.REPLICA && postponed.containsKey(op.chat())
-        ? ifApplied(op, stored)
-        : stored;
+    MemberOp stamped = op.withHlc(clock.tick());
+    return authorize(op.chat(), GroupOp.of(stamped), source == Source.UNDO)
+        .outcome(op.key(), () -> addForClient(stamped));
+  }
+
+  private Outcome addForClient(MemberOp op) throws RocksDBException {
+    Outcome stored = add(op);
+    return postponed.containsKey(op.chat()) ? ifApplied(op, stored) : stored;
+  }
+
+  private Outcome add(MemberOp op) throws RocksDBException {
+    inbox.accept(op);
+    store(op);
+    invalidatePeople(op);
+    update(op);
+    return Outcome.stored(op.key(), op.hlc());
   }
 
   /** Authorizes a client's op. Only its members learn that a group is frozen. */
@@ -185,9 +187,8 @@ public final class MemberWrites {
     if (!frozen.containsKey(chat) || mayUnfreeze(chat, op)) {
       return verdict;
     }
-    boolean isByOutsider =
-        verdict.equals(new Verdict.Rejected(groups.notMember(chat, op.author())));
-    return isByOutsider ? verdict : new Verdict.Rejected(Refusal.GROUP_FROZEN);
+    boolean isByOutsider = verdict.isRejectedAs(groups.notMember(chat, op.author()));
+    return isByOutsider ? verdict : rejected(Refusal.GROUP_FROZEN);
   }
 
   /** Whether an op may invalidate the ops that have made a group too large to replay. */
@@ -205,8 +206,9 @@ public final class MemberWrites {
     if (opPosition != null && !halfWritten.contains(chat)) {
       // A lock-out retires its key even if an add remains.
       boolean isStale = !GroupOp.of(op).isLockOut() && leavesTargetIn(op, opPosition);
-      Refusal refusal = isStale ? Refusal.STALE_PREV : refusalOfBannedJoin(op);
-      return refusal == null ? success : Outcome.refused(op.key(), refusal);
+      return rejectIf(isStale, Refusal.STALE_PREV)
+          .and(() -> checkNotBanned(op))
+          .outcome(op.key(), () -> success);
     }
     if (frozen.containsKey(chat)) {
       return Outcome.refused(op.key(), Refusal.GROUP_FROZEN);
@@ -234,18 +236,17 @@ public final class MemberWrites {
     return hasOlderGrant || requireNonNull(groups.row(op.chat())).heads().contains(op.key());
   }
 
-  /** Returns the refusal for a join that a ban has revoked; null for any other op. */
-  private @Nullable Refusal refusalOfBannedJoin(MemberOp op) {
+  /** Rejects a join that a ban has revoked. */
+  private Verdict checkNotBanned(MemberOp op) {
     Hash chat = op.chat();
     if (LimitedPermissions.referencedAdd(groups, chat, GroupOp.of(op)) == null
         || groups.role(chat, op.target()) != null
         || !groups.hasBan(chat, op.target())) {
-      return null;
+      return accepted();
     }
     ListedRules listed = ListedRules.of(groups, rosterRows, chat);
-    return listed != null && listed.awaitsUnban(op.target())
-        ? Refusal.GROUP_BUSY
-        : Refusal.NEWCOMER_REMOVED;
+    boolean awaitsUnban = listed != null && listed.awaitsUnban(op.target());
+    return rejected(awaitsUnban ? Refusal.GROUP_BUSY : Refusal.NEWCOMER_REMOVED);
   }
 
   /** The final outcome of a record, after {@link #replayAll}. */
@@ -257,12 +258,12 @@ public final class MemberWrites {
     return before;
   }
 
-  /** Why the rows of a group may not reflect all its stored ops; null if they do. */
-  public @Nullable Refusal lag(Hash chat) {
+  /** Checks that the rows of a group reflect all its stored ops. */
+  public Verdict checkRowsCurrent(Hash chat) {
     if (frozen.containsKey(chat)) {
-      return Refusal.GROUP_FROZEN;
+      return rejected(Refusal.GROUP_FROZEN);
     }
-    return postponed.containsKey(chat) ? Refusal.GROUP_BUSY : null;
+    return rejectIf(postponed.containsKey(chat), Refusal.GROUP_BUSY);
   }
 
   public boolean isStored(MemberOp op) throws RocksDBException {

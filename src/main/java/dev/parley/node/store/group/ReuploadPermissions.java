@@ -1,5 +1,8 @@
 package dev.parley.node.store.group;
 
+import static dev.parley.node.store.rows.Verdict.accepted;
+import static dev.parley.node.store.rows.Verdict.rejectIf;
+import static dev.parley.node.store.rows.Verdict.rejected;
 import static java.util.Objects.requireNonNull;
 
 import dev.parley.node.bus.Refusal;
@@ -9,6 +12,7 @@ import dev.parley.node.store.rows.GroupRow;
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.node.store.rows.OpPosition;
 import dev.parley.node.store.rows.RosterRows;
+import dev.parley.node.store.rows.Verdict;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
@@ -74,15 +78,15 @@ public final class ReuploadPermissions {
     return isInNetwork(caller) && roster.retired().earlierKeys(caller).contains(key);
   }
 
-  /** Why a create is rejected; null if it is not. A second one could displace the first. */
-  public @Nullable Refusal createRefusal(MemberOp create) {
+  /** Authorizes a create. A second one could displace the first. */
+  public Verdict checkCreate(MemberOp create) {
     if (rows.row(create.chat()) != null) {
-      return Refusal.EXISTS;
+      return rejected(Refusal.EXISTS);
     }
     if (ListedRules.impersonatesNode(rows, roster, create.chat(), GroupOp.of(create))) {
-      return Refusal.INVALID;
+      return rejected(Refusal.INVALID);
     }
-    return isAuthorAdmitted(create) ? null : Refusal.NOT_ADMIN;
+    return rejectIf(!isAuthorAdmitted(create), Refusal.NOT_ADMIN);
   }
 
   // Limited ops.
@@ -134,21 +138,21 @@ public final class ReuploadPermissions {
   }
 
   /**
-   * Returns why these limited ops of a group are rejected together. An unauthorized one admits
-   * nobody, and is accepted because another op needs it as an ancestor.
+   * Authorizes limited ops of a group together. An unauthorized one admits nobody, and is accepted
+   * because another op needs it as an ancestor.
    */
-  public @Nullable Refusal limitedOpsRefusal(Hash chat, List<MemberOp> ops) {
+  public Verdict checkLimitedOps(Hash chat, List<MemberOp> ops) {
     if (!ops.stream().allMatch(this::isLimited)) {
-      return Refusal.STALE_PREV;
+      return rejected(Refusal.STALE_PREV);
     }
     long newcomers =
         ops.stream()
             .filter(op -> !isUnauthorized(op))
             .filter(op -> op.role() == Role.MEMBER && rows.role(chat, op.target()) == null)
             .count();
-    return newcomers == 0 || LimitedPermissions.hasRoom(requireNonNull(rows.row(chat)), newcomers)
-        ? null
-        : Refusal.GROUP_FULL;
+    boolean fits =
+        newcomers == 0 || LimitedPermissions.hasRoom(requireNonNull(rows.row(chat)), newcomers);
+    return rejectIf(!fits, Refusal.GROUP_FULL);
   }
 
   // Ops of admins, and leaves.
@@ -157,7 +161,7 @@ public final class ReuploadPermissions {
    * Runs the cheap checks, which read only a few rows, on an op that is neither a create nor
    * limited.
    */
-  public @Nullable Refusal precheck(MemberOp op) {
+  public Verdict precheck(MemberOp op) {
     Hash chat = op.chat();
     if (GroupOp.of(op).isGivingUp()) {
       // Once an admin's leave is stored, that admin's earlier ops can no longer be re-uploaded.
@@ -165,16 +169,16 @@ public final class ReuploadPermissions {
       if (rows.role(chat, op.author()) == Role.ADMIN
           && !isInNetwork(op.author())
           && !hasAncestors(op)) {
-        return Refusal.STALE_PREV;
+        return rejected(Refusal.STALE_PREV);
       }
       // An applicant cannot leave, or anybody could empty the waiting list and fill it again.
       boolean isApplicant = chat.equals(roster.id()) && roster.hasOpenRequest(op.author());
-      return isApplicant || revocableBy(op).findAny().isEmpty() ? Refusal.NOT_MEMBER : null;
+      return rejectIf(isApplicant || revocableBy(op).findAny().isEmpty(), Refusal.NOT_MEMBER);
     }
     if (!isByAdmin(op) || ListedRules.impersonatesNode(rows, roster, chat, GroupOp.of(op))) {
-      return Refusal.NOT_ADMIN;
+      return rejected(Refusal.NOT_ADMIN);
     }
-    return hasAncestors(op) ? null : Refusal.STALE_PREV;
+    return rejectIf(!hasAncestors(op), Refusal.STALE_PREV);
   }
 
   private boolean hasAncestors(MemberOp op) {
@@ -211,24 +215,28 @@ public final class ReuploadPermissions {
     return !ancestors.isTooLarge() && revocableBy(op).anyMatch(ancestors::contains);
   }
 
-  /** Returns why a lock-out or a replacement link is rejected, as if it were new. */
-  public @Nullable Refusal retirementRefusal(MemberOp op) {
-    return rosterRefusal(op, KeyReplacementRules::checkRetirement);
+  /** Authorizes a lock-out or a replacement link, as if it were new. */
+  public Verdict checkRetirement(MemberOp op) {
+    return checkInRoster(op, KeyReplacementRules::checkRetirement);
   }
 
-  /** Returns why a join is rejected that no admin's op references. */
-  public @Nullable Refusal joinRefusal(MemberOp join) {
-    Refusal refusal = rosterRefusal(join, KeyReplacementRules::checkJoin);
-    return refusal == null ? limitedOpsRefusal(join.chat(), List.of(join)) : refusal;
+  /** Authorizes a join that no admin's op references. */
+  public Verdict checkJoin(MemberOp join) {
+    return checkInRoster(join, KeyReplacementRules::checkJoin)
+        .and(() -> checkLimitedOps(join.chat(), List.of(join)));
   }
 
-  private @Nullable Refusal rosterRefusal(
+  /**
+   * Applies a rule for new ops of the roster. A redundant op is stored, as others may descend from
+   * it.
+   */
+  private Verdict checkInRoster(
       MemberOp op, BiFunction<KeyReplacementRules, GroupOp, Verdict> rule) {
     return op.chat().equals(roster.id())
             && rule.apply(new KeyReplacementRules(rows, roster), GroupOp.of(op))
                 instanceof Verdict.Rejected rejected
-        ? rejected.reason()
-        : null;
+        ? rejected
+        : accepted();
   }
 
   /** Returns the author's unrevoked Adds that an op revokes if it descends from them. */

@@ -1,5 +1,8 @@
 package dev.parley.node.store.rows;
 
+import static dev.parley.node.store.rows.Verdict.rejectIf;
+import static dev.parley.node.store.rows.Verdict.rejected;
+
 import dev.parley.base.MalformedException;
 import dev.parley.crypto.Consent;
 import dev.parley.node.bus.Refusal;
@@ -94,15 +97,15 @@ public final class GroupRows {
     return value == null || MemberRow.isMember(value) ? Refusal.NOT_MEMBER : Refusal.REMOVED;
   }
 
-  /** Why a user lacks a permission in a chat of this kind now; null if the user has it. */
-  public @Nullable Refusal refusal(
+  /** Checks that a user has a permission in a chat of this kind now. */
+  public Verdict authorize(
       Hash chat, ChatKind kind, Address user, BiPredicate<Group, Role> permission) {
     Group group = group(chat);
     Role role = group == null || group.kind() != kind ? null : role(chat, user);
     if (role == null) {
-      return notMember(chat, user);
+      return rejected(notMember(chat, user));
     }
-    return permission.test(group, role) ? null : Refusal.NOT_ADMIN;
+    return rejectIf(!permission.test(group, role), Refusal.NOT_ADMIN);
   }
 
   /** A user's current role, with the grants that it is based on. */

@@ -1,5 +1,8 @@
 package dev.parley.node.store.write;
 
+import static dev.parley.node.store.rows.Verdict.accepted;
+import static dev.parley.node.store.rows.Verdict.rejectIf;
+import static dev.parley.node.store.rows.Verdict.rejected;
 import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.BoundedMap;
@@ -16,6 +19,7 @@ import dev.parley.node.store.rows.Batch;
 import dev.parley.node.store.rows.Column;
 import dev.parley.node.store.rows.FileRows;
 import dev.parley.node.store.rows.RosterRows;
+import dev.parley.node.store.rows.Verdict;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.clock.HybridClock;
@@ -136,21 +140,21 @@ public final class ClientQuotas {
   }
 
   /** Checks the quotas for a re-uploaded record, and charges the allowances of its sender. */
-  @Nullable Refusal check(SignedRecord record, Address sender) throws RocksDBException {
+  Verdict check(SignedRecord record, Address sender) throws RocksDBException {
     return check(record, sender, new Charge(clock.nowMs()));
   }
 
   /**
-   * Returns why a client's record is rejected; null if it is not.
+   * Checks the quotas and the allowances for a client's record.
    *
    * @param sender whose daily allowances are charged; null for the author's
    * @param charge collects the tokens that are taken
    */
-  @Nullable Refusal check(SignedRecord record, @Nullable Address sender, Charge charge)
+  Verdict check(SignedRecord record, @Nullable Address sender, Charge charge)
       throws RocksDBException {
     RosterSummary network = roster.current();
     if (record instanceof MemberOp op && sender == null && network.node(op.author()) != null) {
-      return ofOwnOp(op, charge);
+      return checkOwnOp(op, charge);
     }
     long fileBytes = 0;
     if (record instanceof FileRecord file) {
@@ -158,12 +162,12 @@ public final class ClientQuotas {
       if (first != null && file.isWithdrawal()) {
         // A withdrawal is free: it happens once per file, and the file's record was already
         // charged.
-        return null;
+        return accepted();
       }
       fileBytes = first == null ? file.size() : 0;
       long largest = largestFile(network, database.options());
       if (largest > 0 && fileBytes > Pieces.sizeFor(Math.min(largest, Pieces.MAX_SIZE))) {
-        return Refusal.FILE_TOO_LARGE;
+        return rejected(Refusal.FILE_TOO_LARGE);
       }
     }
     boolean isLarge =
@@ -176,41 +180,42 @@ public final class ClientQuotas {
       // Roster ops are exempt: only admins, links and leaving users sign them, and a lock-out must
       // always work.
       if (op.chat().equals(network.id()) || takesNoSpace(op)) {
-        return null;
+        return accepted();
       } else if (!charge.tryTake(opAllowances, allowanceOf(op, sender), bytes)) {
-        return Refusal.TOO_MANY_OPS;
+        return rejected(Refusal.TOO_MANY_OPS);
       } else if (op.type() == OpType.REMOVE) {
-        return null;
+        return accepted();
       }
     }
     TokenBuckets<Address> traffic =
         network.id() == null ? null : trafficAllowances.get(record.domain());
     if (traffic != null
         && !charge.tryTake(traffic, sender == null ? record.author() : sender, bytes)) {
-      return record instanceof Message ? Refusal.TOO_MANY_MESSAGES : Refusal.TOO_MANY_UPDATES;
+      return rejected(
+          record instanceof Message ? Refusal.TOO_MANY_MESSAGES : Refusal.TOO_MANY_UPDATES);
     }
     if (!isOver && !(isLarge && isDiskLow) || takesNoSpace(record)) {
-      return null;
+      return accepted();
     }
     if (isLarge) {
-      return isOver ? Refusal.QUOTA_EXCEEDED : Refusal.DISK_LOW;
+      return rejected(isOver ? Refusal.QUOTA_EXCEEDED : Refusal.DISK_LOW);
     }
-    return charge.tryTake(allowances, requireNonNull(sender == null ? payer : sender), bytes)
-        ? null
-        : Refusal.TOO_FAST_ABOVE_QUOTA;
+    boolean isAllowed =
+        charge.tryTake(allowances, requireNonNull(sender == null ? payer : sender), bytes);
+    return rejectIf(!isAllowed, Refusal.TOO_FAST_ABOVE_QUOTA);
   }
 
   /**
    * Checks the limits of an op that the node has signed, so that no member can exhaust the
    * allowance for maintaining listed groups.
    */
-  private @Nullable Refusal ofOwnOp(MemberOp op, Charge charge) {
+  private Verdict checkOwnOp(MemberOp op, Charge charge) {
     Address founder = op.type() == OpType.CREATE ? op.terms().address(Term.INVITER) : null;
     boolean isAllowed =
         founder == null
             || rosterRows.statusOf(founder) == RosterStatus.ADMIN
             || charge.tryTake(listedGroups, founder, DAY_SECONDS / MAX_LISTED_GROUPS_PER_DAY);
-    return isAllowed ? null : Refusal.TOO_MANY_GROUPS;
+    return rejectIf(!isAllowed, Refusal.TOO_MANY_GROUPS);
   }
 
   /**

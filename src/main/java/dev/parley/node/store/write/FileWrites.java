@@ -1,5 +1,6 @@
 package dev.parley.node.store.write;
 
+import static dev.parley.node.store.rows.Verdict.accepted;
 import static java.util.Objects.requireNonNull;
 
 import dev.parley.node.bus.Outcome;
@@ -12,6 +13,7 @@ import dev.parley.node.store.rows.ConflictOrder;
 import dev.parley.node.store.rows.FileRows;
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.node.store.rows.IndexEntry;
+import dev.parley.node.store.rows.Verdict;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.clock.HybridClock;
 import dev.parley.protocol.membership.Group;
@@ -54,10 +56,8 @@ final class FileWrites {
       // Treat a second withdrawal as a duplicate, since withdrawals bypass the quota.
       return Outcome.known(record.key(), first.hlc());
     }
-    Refusal refusal = first != null && record.isWithdrawal() ? null : authority(record);
-    return refusal == null
-        ? store(record.withHlc(clock.tick()), null)
-        : Outcome.refused(record.key(), refusal);
+    Verdict verdict = first != null && record.isWithdrawal() ? accepted() : authorize(record);
+    return verdict.outcome(record.key(), () -> store(record.withHlc(clock.tick()), null));
   }
 
   private static boolean contradicts(FileRecord record, FileRecord first) {
@@ -66,12 +66,12 @@ final class FileWrites {
         || !record.isWithdrawal() && record.size() != first.size();
   }
 
-  private @Nullable Refusal authority(FileRecord record) throws RocksDBException {
+  private Verdict authorize(FileRecord record) throws RocksDBException {
     if (record.kind() == ChatKind.DM) {
-      return null;
+      return accepted();
     }
     batch.flushIfTouched(record.chat());
-    return groups.refusal(record.chat(), record.kind(), record.author(), Group::mayWrite);
+    return groups.authorize(record.chat(), record.kind(), record.author(), Group::mayWrite);
   }
 
   private Outcome applyKnown(FileRecord record, IndexEntry seen) throws RocksDBException {

@@ -1,5 +1,6 @@
 package dev.parley.node.store.write;
 
+import static dev.parley.node.store.rows.Verdict.accepted;
 import static java.util.Objects.requireNonNull;
 
 import dev.parley.node.bus.Outcome;
@@ -19,6 +20,7 @@ import dev.parley.node.store.rows.IndexEntry;
 import dev.parley.node.store.rows.MessageKeys;
 import dev.parley.node.store.rows.MessageValue;
 import dev.parley.node.store.rows.Tag;
+import dev.parley.node.store.rows.Verdict;
 import dev.parley.node.store.rows.Visibility;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
@@ -29,7 +31,6 @@ import dev.parley.protocol.records.MentionHint;
 import dev.parley.protocol.records.Message;
 import dev.parley.protocol.sync.Fingerprint;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
 /**
@@ -76,8 +77,7 @@ final class MessageWrites {
       return add(message, isVisible(message));
     }
     Message stamped = message.withHlc(clock.tick());
-    Refusal refusal = authorize(stamped);
-    return refusal == null ? add(stamped, true) : Outcome.refused(message.key(), refusal);
+    return authorize(stamped).outcome(message.key(), () -> add(stamped, true));
   }
 
   /** Whether members see the message already; otherwise a later op may make it visible. */
@@ -132,12 +132,12 @@ final class MessageWrites {
   }
 
   /** Checks permissions. Dialogs need no check: their id is derived from both users. */
-  private @Nullable Refusal authorize(Message message) throws RocksDBException {
+  private Verdict authorize(Message message) throws RocksDBException {
     if (message.kind() == ChatKind.DM) {
-      return null;
+      return accepted();
     }
     batch.flushIfTouched(message.chat());
-    return groups.refusal(message.chat(), message.kind(), message.author(), Group::maySend);
+    return groups.authorize(message.chat(), message.kind(), message.author(), Group::maySend);
   }
 
   private Outcome applyKnown(Message message, IndexEntry seen, Source source)

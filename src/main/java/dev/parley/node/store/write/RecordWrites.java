@@ -1,5 +1,7 @@
 package dev.parley.node.store.write;
 
+import static dev.parley.node.store.rows.Verdict.rejectIf;
+import static dev.parley.node.store.rows.Verdict.rejected;
 import static java.util.Objects.requireNonNull;
 
 import dev.parley.node.bus.FilesChanged;
@@ -20,6 +22,7 @@ import dev.parley.node.store.rows.GroupRows;
 import dev.parley.node.store.rows.IndexEntry;
 import dev.parley.node.store.rows.RecentMessagesCache;
 import dev.parley.node.store.rows.SyncIndex;
+import dev.parley.node.store.rows.Verdict;
 import dev.parley.node.store.rows.Visibility;
 import dev.parley.node.store.write.RecordTable.WriteContext;
 import dev.parley.protocol.Address;
@@ -136,9 +139,9 @@ public final class RecordWrites implements AutoCloseable {
     Charge charge = new Charge(clock.nowMs());
     boolean isDue = false;
     try {
-      Refusal refusal = limits.check(record, null, charge);
-      if (refusal != null && !isStored(record)) {
-        return Outcome.refused(record.key(), refusal);
+      if (limits.check(record, null, charge) instanceof Verdict.Rejected rejected
+          && !isStored(record)) {
+        return Outcome.refused(record.key(), rejected.reason());
       }
       boolean isNewOp = record instanceof MemberOp op && !members.isStored(op);
       long scanned = members.scannedRows();
@@ -188,27 +191,28 @@ public final class RecordWrites implements AutoCloseable {
   }
 
   /**
-   * Returns why a re-uploaded record, which keeps its HLC timestamp, is rejected whoever sends it.
+   * Applies the rules for a re-uploaded record that hold whoever sends it. It keeps its HLC
+   * timestamp.
    */
-  @Nullable Refusal refusalOfReupload(SignedRecord record) throws RocksDBException {
+  Verdict checkReupload(SignedRecord record) throws RocksDBException {
     if (isPurged(record)) {
-      return Refusal.PURGED;
+      return rejected(Refusal.PURGED);
     }
     if (record instanceof Message message
         && (retention.hasExpired(message)
             || message.signed().originTs() < clock.nowMs() - ReuploadWriter.MAX_AGE_MS)) {
-      return Refusal.EXPIRED;
+      return rejected(Refusal.EXPIRED);
     }
     return switch (admissionOf(record)) {
-      case RESTAMPED, NOT_YET_READ -> Refusal.INVALID;
-      case AGED -> Refusal.EXPIRED;
-      case TOO_NEW -> Refusal.STALE;
+      case RESTAMPED, NOT_YET_READ -> rejected(Refusal.INVALID);
+      case AGED -> rejected(Refusal.EXPIRED);
+      case TOO_NEW -> rejected(Refusal.STALE);
       // Reject a slightly future timestamp, which a peer may send but a client could use to keep
       // the node's clock ahead. One beyond the drift bound does not advance the clock.
       case ACCEPTABLE ->
-          Hlc.physicalMs(record.hlc()) > clock.nextMs() && !clock.isAhead(record.hlc())
-              ? Refusal.STALE
-              : null;
+          rejectIf(
+              Hlc.physicalMs(record.hlc()) > clock.nextMs() && !clock.isAhead(record.hlc()),
+              Refusal.STALE);
     };
   }
 

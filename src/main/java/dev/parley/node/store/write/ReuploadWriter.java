@@ -1,5 +1,9 @@
 package dev.parley.node.store.write;
 
+import static dev.parley.node.store.rows.Verdict.accepted;
+import static dev.parley.node.store.rows.Verdict.rejectIf;
+import static dev.parley.node.store.rows.Verdict.rejected;
+
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.Submission.Source;
@@ -11,6 +15,7 @@ import dev.parley.node.store.rows.Column;
 import dev.parley.node.store.rows.DirectiveRows;
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.node.store.rows.IndexEntry;
+import dev.parley.node.store.rows.Verdict;
 import dev.parley.node.store.rows.Visibility;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
@@ -29,7 +34,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
 /**
@@ -82,27 +86,16 @@ final class ReuploadWriter {
   }
 
   private Outcome outcomeOf(SignedRecord record) throws RocksDBException {
-    Outcome settled = ifSettled(record);
-    if (settled != null) {
-      return settled;
-    }
-    return record instanceof MemberOp op ? apply(op) : apply((Message) record);
-  }
-
-  /**
-   * Returns the outcome of a duplicate, or of a record that is rejected whoever sends it; otherwise
-   * null.
-   */
-  private @Nullable Outcome ifSettled(SignedRecord record) throws RocksDBException {
-    Refusal refusal = writes.refusalOfReupload(record);
+    Verdict verdict = writes.checkReupload(record);
     byte[] seen = database.get(Column.seen(record.domain()), record.key().view());
-    if (seen != null && refusal != Refusal.PURGED) {
+    if (seen != null && !verdict.isRejectedAs(Refusal.PURGED)) {
       return ifInEffect(record, Outcome.known(record.key(), IndexEntry.of(seen).hlc()));
     }
-    if (refusal == null && !fits.test(record)) {
-      refusal = Refusal.DISK_FULL;
-    }
-    return refusal == null ? null : Outcome.refused(record.key(), refusal);
+    return verdict
+        .and(() -> rejectIf(!fits.test(record), Refusal.DISK_FULL))
+        .outcome(
+            record.key(),
+            () -> record instanceof MemberOp op ? apply(op) : apply((Message) record));
   }
 
   /**
@@ -110,42 +103,30 @@ final class ReuploadWriter {
    * no effect yet.
    */
   private Outcome ifInEffect(SignedRecord record, Outcome outcome) {
-    return record instanceof MemberOp op && members.lag(op.chat()) == Refusal.GROUP_BUSY
+    return record instanceof MemberOp op
+            && members.checkRowsCurrent(op.chat()).isRejectedAs(Refusal.GROUP_BUSY)
         ? Outcome.refused(op.key(), Refusal.GROUP_BUSY)
         : outcome;
   }
 
   private Outcome apply(Message message) throws RocksDBException {
-    Refusal refusal = refusalOf(message);
-    return refusal == null
-        ? writes.apply(message, Source.REPLICA)
-        : Outcome.refused(message.key(), refusal);
+    return rejectIf(DirectiveRows.isErased(database, message), Refusal.ERASED)
+        .and(() -> rejectIf(!permissions.isInNetwork(caller), Refusal.NOT_INVITED))
+        .and(() -> message.author().equals(caller) ? checkOwn(message) : checkOthers(message))
+        .and(() -> limits.check(message, caller))
+        .outcome(message.key(), () -> writes.apply(message, Source.REPLICA));
   }
 
-  private @Nullable Refusal refusalOf(Message message) throws RocksDBException {
-    if (DirectiveRows.isErased(database, message)) {
-      return Refusal.ERASED;
-    }
-    if (!permissions.isInNetwork(caller)) {
-      return Refusal.NOT_INVITED;
-    }
-    Refusal refusal =
-        message.author().equals(caller) ? refusalOfOwn(message) : refusalOfOthers(message);
-    return refusal == null ? limits.check(message, caller) : refusal;
-  }
-
-  private @Nullable Refusal refusalOfOwn(Message message) {
+  private Verdict checkOwn(Message message) {
     return message.kind() == ChatKind.DM
-        ? null
-        : groups.refusal(message.chat(), message.kind(), caller, permissionFor(message));
+        ? accepted()
+        : groups.authorize(message.chat(), message.kind(), caller, permissionFor(message));
   }
 
   /** An admin re-uploads the erasures of her group's members, who may have left since. */
-  private @Nullable Refusal refusalOfOthers(Message erasure) {
-    if (!permissions.isCallerAdmin(erasure.chat())) {
-      return Refusal.NOT_ADMIN;
-    }
-    return Visibility.isVisible(database, erasure) ? null : Refusal.NOT_MEMBER;
+  private Verdict checkOthers(Message erasure) {
+    return rejectIf(!permissions.isCallerAdmin(erasure.chat()), Refusal.NOT_ADMIN)
+        .and(() -> rejectIf(!Visibility.isVisible(database, erasure), Refusal.NOT_MEMBER));
   }
 
   /**
@@ -160,13 +141,14 @@ final class ReuploadWriter {
   /** Stores an op together with the held ops that it vouches for, or none of them. */
   private Outcome apply(MemberOp op) throws RocksDBException {
     List<MemberOp> ancestors = new ArrayList<>();
-    Refusal refusal = refusalOf(op, ancestors);
+    Verdict verdict = members.checkRowsCurrent(op.chat()).and(() -> authorize(op, ancestors));
     for (MemberOp earlier : ancestors) {
-      refusal = refusal == null ? limits.check(earlier, caller) : refusal;
+      verdict = verdict.and(() -> limits.check(earlier, caller));
     }
-    if (refusal != null) {
-      return Outcome.refused(op.key(), refusal);
-    }
+    return verdict.outcome(op.key(), () -> storeAfter(ancestors, op));
+  }
+
+  private Outcome storeAfter(List<MemberOp> ancestors, MemberOp op) throws RocksDBException {
     for (MemberOp earlier : ancestors) {
       outcomes.put(earlier.key(), store(earlier));
     }
@@ -176,44 +158,44 @@ final class ReuploadWriter {
   /**
    * @param ancestors receives the buffered ops that must be stored before the op
    */
-  private @Nullable Refusal refusalOf(MemberOp op, List<MemberOp> ancestors)
-      throws RocksDBException {
-    Refusal refusal = members.lag(op.chat());
-    if (refusal != null) {
-      return refusal;
-    }
+  private Verdict authorize(MemberOp op, List<MemberOp> ancestors) throws RocksDBException {
     if (op.type() == OpType.CREATE) {
-      return orByLimits(op, permissions.createRefusal(op));
+      return permissions.checkCreate(op).and(() -> limits.check(op, caller));
     }
     if (groups.row(op.chat()) == null) {
-      return Refusal.STALE_PREV;
+      return rejected(Refusal.STALE_PREV);
     }
     if (permissions.isLimited(op)) {
-      refusal =
-          permissions.isCallerAdmin(op.chat()) && !permissions.isUnauthorized(op)
-              ? orByLimits(op, permissions.joinRefusal(op))
-              : Refusal.NOT_ADMIN;
-      if (refusal != null) {
-        // An admin's op may still need the join as an ancestor.
-        permissions.buffer(op);
-      }
-      return refusal;
+      return authorizeJoin(op);
     }
-    if (isPostdatedResignation(op)) {
-      return Refusal.STALE;
+    return rejectIf(isPostdatedResignation(op), Refusal.STALE)
+        .and(() -> permissions.precheck(op))
+        // Charge the caller before traversing the op's ancestors, whatever the result.
+        .and(() -> limits.check(op, caller))
+        .and(() -> checkAuthority(op, ancestors))
+        .and(() -> permissions.checkRetirement(op));
+  }
+
+  private Verdict authorizeJoin(MemberOp join) throws RocksDBException {
+    boolean isVouchedFor =
+        permissions.isCallerAdmin(join.chat()) && !permissions.isUnauthorized(join);
+    Verdict verdict =
+        rejectIf(!isVouchedFor, Refusal.NOT_ADMIN)
+            .and(() -> permissions.checkJoin(join))
+            .and(() -> limits.check(join, caller));
+    if (!verdict.isAccepted()) {
+      // An admin's op may still need the join as an ancestor.
+      permissions.buffer(join);
     }
-    // Charge the caller before traversing the op's ancestors, whatever the result.
-    refusal = orByLimits(op, permissions.precheck(op));
-    if (refusal != null) {
-      return refusal;
+    return verdict;
+  }
+
+  private Verdict checkAuthority(MemberOp op, List<MemberOp> ancestors) {
+    if (!permissions.isAuthorizedByAdmin(op)) {
+      return rejectIf(!permissions.revokesOwnAdd(op), Refusal.STALE_PREV);
     }
-    if (permissions.isAuthorizedByAdmin(op)) {
-      ancestors.addAll(permissions.bufferedParents(op));
-      refusal = permissions.limitedOpsRefusal(op.chat(), ancestors);
-    } else if (!permissions.revokesOwnAdd(op)) {
-      refusal = Refusal.STALE_PREV;
-    }
-    return refusal == null ? permissions.retirementRefusal(op) : refusal;
+    ancestors.addAll(permissions.bufferedParents(op));
+    return permissions.checkLimitedOps(op.chat(), ancestors);
   }
 
   /**
@@ -227,11 +209,6 @@ final class ReuploadWriter {
         && groups.role(op.chat(), op.author()) == Role.ADMIN
         && writes.isAhead(op)
         && !isVouchedFor;
-  }
-
-  private @Nullable Refusal orByLimits(MemberOp op, @Nullable Refusal refusal)
-      throws RocksDBException {
-    return refusal == null ? limits.check(op, caller) : refusal;
   }
 
   /** Stores an op and flushes the batch, since later records may depend on it. */
