@@ -1,6 +1,12 @@
 package dev.parley.cli.node;
 
+import static dev.parley.base.JsonFields.integer;
+import static dev.parley.base.JsonFields.object;
+import static dev.parley.base.JsonFields.objects;
+import static dev.parley.base.JsonFields.text;
+
 import dev.parley.base.BaseUrl;
+import dev.parley.base.MalformedException;
 import dev.parley.cli.shell.Failure;
 import dev.parley.cli.shell.Printable;
 import io.vertx.core.json.JsonObject;
@@ -30,7 +36,7 @@ final class HealthFormat {
   static List<String> of(JsonObject seen, URI node) {
     HealthFormat format = new HealthFormat();
     try {
-      format.wrapped("", seen.getString("summary"));
+      format.wrapped("", text(seen, "summary"));
 
       format.certificate(seen.getJsonObject("certificate"));
       URI docs = documentation(seen, node);
@@ -40,13 +46,9 @@ final class HealthFormat {
         format.checks("Calls", objects(seen, "calls"), docs);
       }
       return format.lines;
-    } catch (ClassCastException | NullPointerException | IllegalArgumentException e) {
+    } catch (ClassCastException | MalformedException | IllegalArgumentException e) {
       throw new Failure("the node's response is incomplete: does it run another version?", e);
     }
-  }
-
-  private static List<JsonObject> objects(JsonObject seen, String name) {
-    return seen.getJsonArray(name).stream().map(JsonObject.class::cast).toList();
   }
 
   /**
@@ -54,7 +56,7 @@ final class HealthFormat {
    * browser is rarely on the server.
    */
   private static URI documentation(JsonObject seen, URI asked) {
-    String url = seen.getJsonObject("node").getString("url");
+    String url = object(seen, "node").getString("url");
     boolean lacksCertificate =
         objects(seen, "problems").stream()
             .anyMatch(problem -> "no_certificate".equals(problem.getString("code")));
@@ -67,7 +69,7 @@ final class HealthFormat {
     }
     lines.addAll(List.of("", heading));
     for (JsonObject fact : facts) {
-      item(fact.getString("risk"), fact.getString("text"));
+      item(text(fact, "risk"), text(fact, "text"));
       if (fact.getString("step") != null) {
         wrapped(INDENT, fact.getString("step"));
         link(docs, fact);
@@ -81,7 +83,7 @@ final class HealthFormat {
    */
   private void certificate(@Nullable JsonObject certificate) {
     if (certificate != null) {
-      String day = DAY.format(Instant.ofEpochMilli(certificate.getLong("expires")));
+      String day = DAY.format(Instant.ofEpochMilli(integer(certificate, "expires")));
       wrapped(
           "",
           String.format(
@@ -94,10 +96,10 @@ final class HealthFormat {
 
   private void problem(JsonObject problem, URI docs) {
     lines.add("");
-    String since = TIME.format(Instant.ofEpochMilli(problem.getLong("since")));
-    item(problem.getString("level"), problem.getString("title") + ", since " + since);
-    wrapped(INDENT, problem.getString("reason"));
-    wrapped(INDENT, problem.getString("remedy"));
+    String since = TIME.format(Instant.ofEpochMilli(integer(problem, "since")));
+    item(text(problem, "level"), text(problem, "title") + ", since " + since);
+    wrapped(INDENT, text(problem, "reason"));
+    wrapped(INDENT, text(problem, "remedy"));
     link(docs, problem);
   }
 
@@ -115,7 +117,7 @@ final class HealthFormat {
   }
 
   private void link(URI docs, JsonObject item) {
-    lines.add(INDENT + Printable.of(BaseUrl.resolve(docs, item.getString("help")).toString()));
+    lines.add(INDENT + Printable.of(BaseUrl.resolve(docs, text(item, "help")).toString()));
   }
 
   private void wrapped(String indent, String text) {

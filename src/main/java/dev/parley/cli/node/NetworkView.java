@@ -1,17 +1,24 @@
 package dev.parley.cli.node;
 
+import static dev.parley.base.JsonFields.flag;
+import static dev.parley.base.JsonFields.integer;
+import static dev.parley.base.JsonFields.object;
+import static dev.parley.base.JsonFields.objects;
+import static dev.parley.base.JsonFields.text;
+import static dev.parley.base.JsonFields.texts;
+
+import dev.parley.base.JsonFields;
+import dev.parley.base.MalformedException;
 import dev.parley.cli.shell.Failure;
 import dev.parley.cli.shell.Printable;
 import dev.parley.cli.shell.ShortNumber;
 import dev.parley.protocol.records.Domain;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Formats a node and its peers for 80 columns. Text from others is made {@link Printable}. */
@@ -36,8 +43,8 @@ final class NetworkView {
 
   private NetworkView(JsonObject node) {
     this.node = node;
-    this.network = node.getJsonObject("network");
-    this.peers = objects(network.getJsonArray("peers"));
+    this.network = object(node, "network");
+    this.peers = objects(network, "peers");
   }
 
   /** Formats a response to {@code GET /node}. */
@@ -48,29 +55,25 @@ final class NetworkView {
       view.mesh();
       view.totals();
       return view.lines;
-    } catch (ClassCastException | NullPointerException e) {
+    } catch (ClassCastException | MalformedException e) {
       throw new Failure(
           "the node's response lacks the network state: does it run another version?", e);
     }
   }
 
-  private static List<JsonObject> objects(JsonArray array) {
-    return IntStream.range(0, array.size()).mapToObj(array::getJsonObject).toList();
-  }
-
   private void itself() {
-    line("node  " + node.getString("peer_id") + "  version " + node.getString("version"));
-    for (Object address : node.getJsonArray("addresses")) {
-      line(INDENT + ((String) address).replace("/p2p/" + node.getString("peer_id"), ""));
+    line("node  " + text(node, "peer_id") + "  version " + text(node, "version"));
+    for (String address : texts(node, "addresses")) {
+      line(INDENT + address.replace("/p2p/" + text(node, "peer_id"), ""));
     }
     line(INDENT + peerSummary());
     line("");
-    objects(node.getJsonArray("warnings")).forEach(this::warning);
+    objects(node, "warnings").forEach(this::warning);
   }
 
   private void warning(JsonObject warning) {
-    StringBuilder text = new StringBuilder("! " + warning.getString("code") + ":");
-    for (String word : Printable.of(warning.getString("detail")).split(" ")) {
+    StringBuilder text = new StringBuilder("! " + text(warning, "code") + ":");
+    for (String word : Printable.of(text(warning, "detail")).split(" ")) {
       if (text.length() + 1 + word.length() > WIDTH) {
         line(text.toString());
         text.setLength(0);
@@ -83,11 +86,11 @@ final class NetworkView {
   }
 
   private String peerSummary() {
-    int connected = node.getInteger("peers");
+    long connected = integer(node, "peers");
     if (connected == 0) {
       return "no peers";
     }
-    if (network.getBoolean("catching_up")) {
+    if (flag(network, "catching_up")) {
       return count(connected, "peer") + ", none in sync yet: catching up";
     }
     if (!isNamed()) {
@@ -106,23 +109,23 @@ final class NetworkView {
   }
 
   private static boolean isInMesh(JsonObject peer) {
-    return !peer.getJsonArray("mesh").isEmpty();
+    return !texts(peer, "mesh").isEmpty();
   }
 
   private static boolean isEqual(JsonObject peer) {
-    List<JsonObject> domains = objects(peer.getJsonArray("sync"));
+    List<JsonObject> domains = objects(peer, "sync");
     return !domains.isEmpty() && domains.stream().allMatch(NetworkView::isInSync);
   }
 
   private static boolean wasCompared(JsonObject domain) {
     return domain.getLong("equal_ms_ago") != null
-        || domain.getLong("missing_here") + domain.getLong("missing_there") > 0;
+        || integer(domain, "missing_here") + integer(domain, "missing_there") > 0;
   }
 
   private static boolean isInSync(JsonObject domain) {
     return domain.getLong("equal_ms_ago") != null
-        && domain.getLong("missing_here") == 0
-        && domain.getLong("missing_there") == 0;
+        && integer(domain, "missing_here") == 0
+        && integer(domain, "missing_there") == 0;
   }
 
   private void mesh() {
@@ -137,7 +140,7 @@ final class NetworkView {
       return;
     }
     line(String.format(Locale.ROOT, ROW, "[node]", "", "score", "rtt", columns(kind -> kind)));
-    int hidden = node.getInteger("peers") - peers.size();
+    long hidden = integer(node, "peers") - peers.size();
     for (int i = 0; i < peers.size(); i++) {
       boolean last = hidden <= 0 && i == peers.size() - 1;
       line("  |");
@@ -155,16 +158,16 @@ final class NetworkView {
 
   private void peer(JsonObject peer, String below) {
     String link = isInMesh(peer) ? "==" : "--";
-    String arrow = peer.getString("direction").equals("outbound") ? ">" : "<";
-    String id = Printable.of(peer.getString("peer_id"));
-    List<JsonObject> domains = objects(peer.getJsonArray("sync"));
+    String arrow = text(peer, "direction").equals("outbound") ? ">" : "<";
+    String id = Printable.of(text(peer, "peer_id"));
+    List<JsonObject> domains = objects(peer, "sync");
     line(
         String.format(
             Locale.ROOT,
             ROW,
             "  +" + link + arrow,
             ".." + id.substring(Math.max(0, id.length() - 11)),
-            ShortNumber.score(peer.getDouble("score")),
+            ShortNumber.score(JsonFields.number(peer, "score").doubleValue()),
             ShortNumber.time(peer.getLong("round_trip_ms")),
             columns(kind -> cell(domains, kind))));
     String indent = below + "     ";
@@ -172,11 +175,11 @@ final class NetworkView {
     domains.stream()
         .filter(domain -> wasCompared(domain) && !isInSync(domain))
         .forEach(domain -> line(indent + words(domain)));
-    long silent = peer.getLong("silent_ms");
+    long silent = integer(peer, "silent_ms");
     if (silent > 0) {
       line(indent + "has not answered in gossip for " + ShortNumber.age(silent));
     }
-    String session = peer.getString("last_session");
+    String session = text(peer, "last_session");
     if (session.startsWith("failed")) {
       line(indent + "last comparison " + session);
     }
@@ -191,14 +194,14 @@ final class NetworkView {
 
   private static String cell(List<JsonObject> domains, String kind) {
     for (JsonObject domain : domains) {
-      if (domain.getString("domain").equals(kind) && wasCompared(domain)) {
+      if (text(domain, "domain").equals(kind) && wasCompared(domain)) {
         return isInSync(domain)
             ? "=" + ShortNumber.age(domain.getLong("equal_ms_ago"))
             : String.format(
                 Locale.ROOT,
                 "-%s +%s",
-                ShortNumber.number(domain.getLong("missing_here")),
-                ShortNumber.number(domain.getLong("missing_there")));
+                ShortNumber.number(integer(domain, "missing_here")),
+                ShortNumber.number(integer(domain, "missing_there")));
       }
     }
     return "?";
@@ -209,21 +212,21 @@ final class NetworkView {
     return String.format(
         Locale.ROOT,
         "%s: %d missing here, %d there; %s",
-        domain.getString("domain"),
-        domain.getLong("missing_here"),
-        domain.getLong("missing_there"),
+        text(domain, "domain"),
+        integer(domain, "missing_here"),
+        integer(domain, "missing_there"),
         equal == null ? "never in sync" : "equal " + ShortNumber.age(equal) + " ago");
   }
 
   private void totals() {
-    JsonObject received = network.getJsonObject("received");
+    JsonObject received = object(network, "received");
     line(
         String.format(
             Locale.ROOT,
             "records %s new from peers, %s duplicates",
             number(received, "stored"),
             number(received, "duplicates")));
-    JsonObject gossip = network.getJsonObject("gossip");
+    JsonObject gossip = object(network, "gossip");
     line(
         String.format(
             Locale.ROOT,
@@ -239,13 +242,13 @@ final class NetworkView {
             number(gossip, "rejected"),
             number(gossip, "ignored"),
             number(gossip, "dropped"),
-            ShortNumber.micros(gossip.getLong("commit_p50_us")),
-            ShortNumber.micros(gossip.getLong("commit_p99_us"))));
-    long reconnects = gossip.getLong("reconnects");
+            ShortNumber.micros(integer(gossip, "commit_p50_us")),
+            ShortNumber.micros(integer(gossip, "commit_p99_us"))));
+    long reconnects = integer(gossip, "reconnects");
     if (reconnects > 0) {
       line("        connected again to silent peers: " + count(reconnects, "time"));
     }
-    JsonObject sync = network.getJsonObject("sync");
+    JsonObject sync = object(network, "sync");
     line(
         String.format(
             Locale.ROOT,
@@ -257,7 +260,7 @@ final class NetworkView {
             number(sync, "refused"),
             number(sync, "bytes"),
             number(sync, "round_trips")));
-    JsonObject files = network.getJsonObject("files");
+    JsonObject files = object(network, "files");
     line(
         String.format(
             Locale.ROOT,
@@ -267,7 +270,7 @@ final class NetworkView {
             number(files, "fetched_bytes"),
             number(files, "served_bytes"),
             number(files, "wrong_pieces")));
-    JsonObject discovery = network.getJsonObject("discovery");
+    JsonObject discovery = object(network, "discovery");
     line(
         String.format(
             Locale.ROOT,
@@ -277,8 +280,8 @@ final class NetworkView {
             discovery.getString("mode")));
   }
 
-  private static String number(JsonObject object, String field) {
-    return ShortNumber.number(object.getLong(field));
+  private static String number(JsonObject json, String field) {
+    return ShortNumber.number(integer(json, field));
   }
 
   private static String count(long number, String what) {

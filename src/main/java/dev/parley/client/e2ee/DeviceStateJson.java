@@ -1,5 +1,6 @@
 package dev.parley.client.e2ee;
 
+import dev.parley.base.JsonFields;
 import dev.parley.base.MalformedException;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -41,22 +42,25 @@ final class DeviceStateJson {
     }
     try {
       String text = new String(content.view(), StandardCharsets.UTF_8);
-      JsonObject json = (JsonObject) CODEC.fromString(text);
+      if (!(CODEC.fromString(text) instanceof JsonObject json)) {
+        throw new MalformedException("the state is no JSON object");
+      }
       Map<Address, Contact> contacts = new LinkedHashMap<>();
-      json.getJsonObject("contacts")
-          .forEach(
-              one ->
-                  contacts.put(Address.parse(one.getKey()), contact((JsonObject) one.getValue())));
+      JsonObject byUser = JsonFields.object(json, "contacts");
+      for (String user : byUser.fieldNames()) {
+        contacts.put(Address.parse(user), contact(JsonFields.object(byUser, user)));
+      }
       return new DeviceState(
           secret(json.getJsonObject("secret")),
           json.getBoolean("recovered", false),
           secret(json.getJsonObject("next")),
-          contact(json.getJsonObject("own")),
+          contact(JsonFields.object(json, "own")),
           contacts);
     } catch (DecodeException
         | ClassCastException
         | IllegalArgumentException
-        | NullPointerException e) {
+        | MalformedException e) {
+      // The cause is dropped, since a parser's message may quote the secret.
       throw new MalformedException("the stored state of encryption has another format");
     }
   }
@@ -87,7 +91,7 @@ final class DeviceStateJson {
     return new Contact(
         Bytes.of(bytes(json, "blob")),
         hash(json, "digest"),
-        json.getLong("ts"),
+        JsonFields.integer(json, "ts"),
         json.getLong("checked_at", 0L),
         json.getBoolean("usable", false),
         hash(json, "key"),
@@ -108,6 +112,6 @@ final class DeviceStateJson {
   }
 
   private static byte[] bytes(JsonObject json, String field) {
-    return Base64.getDecoder().decode(json.getString(field));
+    return Base64.getDecoder().decode(JsonFields.text(json, field));
   }
 }

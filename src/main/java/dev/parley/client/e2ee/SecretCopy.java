@@ -2,6 +2,7 @@ package dev.parley.client.e2ee;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.parley.base.JsonFields;
 import dev.parley.base.MalformedException;
 import dev.parley.client.cipher.ByteReader;
 import dev.parley.client.cipher.Hkdf;
@@ -130,15 +131,13 @@ public final class SecretCopy implements DeviceStore {
 
   static UserSecret read(JsonObject copy, SigningKey key) {
     try {
-      long epoch = copy.getLong("epoch");
-      ByteReader in = new ByteReader(Bytes.of(HexFormat.of().parseHex(copy.getString("secret"))));
+      long epoch = JsonFields.integer(copy, "epoch");
+      ByteReader in =
+          new ByteReader(Bytes.of(HexFormat.of().parseHex(JsonFields.text(copy, "secret"))));
       byte[] salt = in.bytes(SALT_BYTES).view();
       return UserSecret.of(
           OneTimeCipher.open(key(key, salt), header(key, epoch), in.rest().view()));
-    } catch (ClassCastException
-        | IllegalArgumentException
-        | NullPointerException
-        | MalformedException e) {
+    } catch (IllegalArgumentException | MalformedException e) {
       throw new MalformedException(
           "the key file's copy of the secret for encrypted messages is damaged");
     }

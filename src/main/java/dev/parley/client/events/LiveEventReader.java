@@ -2,6 +2,7 @@ package dev.parley.client.events;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.parley.base.JsonFields;
 import dev.parley.base.MalformedException;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.LiveEvent.GroupChange;
@@ -129,16 +130,16 @@ public final class LiveEventReader {
 
   private ReadPosition readPosition(String cursor, JsonObject data) {
     Hash id = RecordJson.hash(data, "chat_id");
-    Address reader = Address.parse(RecordJson.text(data, "author"));
+    Address reader = Address.parse(JsonFields.text(data, "author"));
     Recipient chat =
         RecordJson.kind(data) == ChatKind.DM
-            ? partner(reader, Address.parse(RecordJson.text(data, "peer")))
+            ? partner(reader, Address.parse(JsonFields.text(data, "peer")))
             : new Recipient.Group(id);
     if (!chat.chat(self).equals(id)) {
       throw new MalformedException("chat_id", "does not derive from the two users");
     }
-    long position = Hlc.parse(RecordJson.text(data, "position"), "position");
-    long hlc = Hlc.parse(RecordJson.text(data, "hlc"), "hlc");
+    long position = Hlc.parse(JsonFields.text(data, "position"), "position");
+    long hlc = Hlc.parse(JsonFields.text(data, "hlc"), "hlc");
     return new ReadPositionImpl(cursor, chat, reader, position, Hlc.physicalMs(hlc));
   }
 }

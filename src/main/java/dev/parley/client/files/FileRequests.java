@@ -1,5 +1,6 @@
 package dev.parley.client.files;
 
+import dev.parley.base.JsonFields;
 import dev.parley.base.MalformedException;
 import dev.parley.client.ApiException;
 import dev.parley.client.ParleyClientImpl;
@@ -72,10 +73,9 @@ record FileRequests(ParleyClientImpl client, Recipient chat, Address author, Has
 
   private static State state(JsonObject json, int pieces) {
     BitSet missing = new BitSet(pieces);
-    for (Object item : json.getJsonArray("missing")) {
-      JsonArray range = (JsonArray) item;
-      if (range.size() != 2) {
-        throw new MalformedException("missing", "must be pairs");
+    for (JsonArray range : JsonFields.list(json, "missing", JsonArray.class)) {
+      if (range.size() != 2 || range.stream().anyMatch(bound -> !(bound instanceof Number))) {
+        throw new MalformedException("missing", "must be pairs of numbers");
       }
       int from = range.getInteger(0);
       int to = range.getInteger(1);
@@ -84,7 +84,7 @@ record FileRequests(ParleyClientImpl client, Recipient chat, Address author, Has
       }
       missing.set(from, to);
     }
-    return new State(json.getBoolean("has_list"), missing);
+    return new State(JsonFields.flag(json, "has_list"), missing);
   }
 
   Future<Void> putList(PieceList list) {

@@ -1,5 +1,6 @@
 package dev.parley.client.http;
 
+import dev.parley.base.JsonFields;
 import dev.parley.base.RecentValues;
 import dev.parley.client.ApiException;
 import dev.parley.client.ApiException.FieldError;
@@ -322,7 +323,7 @@ public final class HttpTransport {
     try {
       List<FieldError> errors =
           problem.containsKey("errors")
-              ? ResponseReader.objects(problem, "errors").stream()
+              ? JsonFields.objects(problem, "errors").stream()
                   .<FieldError>map(
                       e -> new FieldErrorImpl(e.getString("field", ""), e.getString("message", "")))
                   .toList()

@@ -1,5 +1,9 @@
 package dev.parley.client.http;
 
+import static dev.parley.base.JsonFields.number;
+import static dev.parley.base.JsonFields.text;
+import static dev.parley.base.JsonFields.texts;
+
 import dev.parley.base.MalformedException;
 import dev.parley.base.Utf8;
 import dev.parley.base.secp256k1.Secp256k1;
@@ -66,9 +70,9 @@ public final class RecordJson {
   }
 
   private static Directive directive(JsonObject json) {
-    JsonArray to = json.getJsonArray("to", new JsonArray());
+    List<String> to = json.containsKey("to") ? texts(json, "to") : List.of();
     return new Directive(
-        to.stream().map(user -> Address.parse((String) user)).toList(),
+        to.stream().map(Address::parse).toList(),
         json.containsKey("erases") ? hashes(json, "erases") : List.of(),
         json.getLong("until", 0L));
   }
@@ -216,32 +220,12 @@ public final class RecordJson {
         .put("sig_version", signed.version());
   }
 
-  public static String text(JsonObject json, String field) {
-    String value = json.getString(field);
-    if (value == null) {
-      throw new MalformedException(field, "is missing");
-    }
-    return value;
-  }
-
-  public static Number number(JsonObject json, String field) {
-    Number value = json.getNumber(field);
-    if (value == null) {
-      throw new MalformedException(field, "is missing");
-    }
-    return value;
-  }
-
   public static Hash hash(JsonObject json, String field) {
     return Hash.parse(text(json, field));
   }
 
   public static List<Hash> hashes(JsonObject json, String field) {
-    JsonArray array = json.getJsonArray(field);
-    if (array == null) {
-      throw new MalformedException(field, "is missing");
-    }
-    return array.stream().map(id -> Hash.parse((String) id)).toList();
+    return texts(json, field).stream().map(Hash::parse).toList();
   }
 
   public static ChatKind kind(JsonObject json) {

@@ -1,5 +1,8 @@
 package dev.parley.client.http;
 
+import static dev.parley.base.JsonFields.objects;
+
+import dev.parley.base.JsonFields;
 import dev.parley.base.MalformedException;
 import dev.parley.client.ApiException;
 import dev.parley.client.ConversationPage;
@@ -32,7 +35,6 @@ import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.Message;
 import dev.parley.protocol.records.ReadMark;
 import dev.parley.protocol.records.SignedRecord;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -55,10 +57,7 @@ public final class ResponseReader {
   public static <T> T read(JsonObject json, Function<JsonObject, T> parser) {
     try {
       return parser.apply(json);
-    } catch (MalformedException
-        | IllegalArgumentException
-        | ClassCastException
-        | NullPointerException e) {
+    } catch (MalformedException | IllegalArgumentException | ClassCastException e) {
       throw new UntrustedResponseException(String.valueOf(e.getMessage()), e);
     }
   }
@@ -71,9 +70,9 @@ public final class ResponseReader {
       }
     }
     return new NodeInfo(
-        NodeId.parse(RecordJson.text(json, "peer_id")),
-        json.getJsonArray("addresses", new JsonArray()).stream().map(String.class::cast).toList(),
-        RecordJson.text(json, "protocol"),
+        NodeId.parse(JsonFields.text(json, "peer_id")),
+        json.containsKey("addresses") ? JsonFields.texts(json, "addresses") : List.of(),
+        JsonFields.text(json, "protocol"),
         json.getString("version", ""),
         limits,
         Access.PRIVATE.toString().equals(json.getValue("access")));
@@ -113,7 +112,7 @@ public final class ResponseReader {
   private static Conversation conversation(JsonObject json, Address self) {
     Hash chat = RecordJson.hash(json, "chat_id");
     ChatKind kind = RecordJson.kind(json);
-    Address peer = kind == ChatKind.DM ? Address.parse(RecordJson.text(json, "peer")) : null;
+    Address peer = kind == ChatKind.DM ? Address.parse(JsonFields.text(json, "peer")) : null;
     if (peer != null && !chat.equals(Ids.dmChat(self, peer))) {
       throw new MalformedException("chat_id", "does not derive from the two users");
     }
@@ -130,7 +129,7 @@ public final class ResponseReader {
         json.getBoolean("accepted", false),
         Hlc.parse(json.getString("last_hlc", "0"), "last_hlc"),
         last == null ? null : PreviewImpl.of(last),
-        RecordJson.number(json, "unread").intValue(),
+        JsonFields.number(json, "unread").intValue(),
         json.getBoolean("unread_capped", false),
         Hlc.parse(json.getString("read_position", "0"), "read_position"),
         read(json, "peer_read"));
@@ -141,8 +140,8 @@ public final class ResponseReader {
     return read == null
         ? null
         : new ReadPosition(
-            Hlc.parse(RecordJson.text(read, "position"), "position"),
-            RecordJson.number(read, "ts").longValue());
+            Hlc.parse(JsonFields.text(read, "position"), "position"),
+            JsonFields.number(read, "ts").longValue());
   }
 
   public static MemberPage members(JsonObject json, Hash chat) {
@@ -151,10 +150,10 @@ public final class ResponseReader {
             .<Member>map(
                 item ->
                     new MemberImpl(
-                        Address.parse(RecordJson.text(item, "address")),
-                        RecordJson.constant(Role.class, RecordJson.text(item, "role"), "role"),
-                        Hlc.parse(RecordJson.text(item, "since"), "since"),
-                        Address.parse(RecordJson.text(item, "added_by")),
+                        Address.parse(JsonFields.text(item, "address")),
+                        RecordJson.constant(Role.class, JsonFields.text(item, "role"), "role"),
+                        Hlc.parse(JsonFields.text(item, "since"), "since"),
+                        Address.parse(JsonFields.text(item, "added_by")),
                         item.getString("inviter") == null
                             ? null
                             : Address.parse(item.getString("inviter")),
@@ -204,7 +203,7 @@ public final class ResponseReader {
         chat(sent),
         sent.signed().originTs(),
         Hlc.parse(json.getString("hlc", "0"), "hlc"),
-        RecordJson.text(json, "status"));
+        JsonFields.text(json, "status"));
   }
 
   /** Parses the response to a batch of ops; the receipt is that of the first. */
@@ -320,13 +319,5 @@ public final class ResponseReader {
       return mark.chat();
     }
     return null;
-  }
-
-  public static List<JsonObject> objects(JsonObject json, String field) {
-    JsonArray array = json.getJsonArray(field);
-    if (array == null) {
-      throw new MalformedException(field, "is missing");
-    }
-    return IntStream.range(0, array.size()).mapToObj(array::getJsonObject).toList();
   }
 }

@@ -2,6 +2,7 @@ package dev.parley.client.network;
 
 import static dev.parley.client.Procedures.await;
 
+import dev.parley.base.JsonFields;
 import dev.parley.base.MalformedException;
 import dev.parley.client.ApiException;
 import dev.parley.client.ParleyClientImpl;
@@ -200,13 +201,13 @@ final class Joining {
   /** Returns the HLC timestamp of the last join op; 0 if the user was already a member. */
   static long hlc(JsonObject json) {
     ResponseReader.requireAccepted(json);
-    List<JsonObject> results = ResponseReader.objects(json, "results");
+    List<JsonObject> results = JsonFields.objects(json, "results");
     if (results.isEmpty()) {
       throw new MalformedException("results", "must be one for each op");
     }
     JsonObject last = results.get(results.size() - 1);
-    boolean isKnown = RecordJson.text(last, "status").equals("known");
-    return isKnown ? 0 : Hlc.parse(RecordJson.text(last, "hlc"), "hlc");
+    boolean isKnown = JsonFields.text(last, "status").equals("known");
+    return isKnown ? 0 : Hlc.parse(JsonFields.text(last, "hlc"), "hlc");
   }
 
   /** Accepts a group by setting a read position, so that it is not listed as a message request. */

@@ -2,6 +2,7 @@ package dev.parley.client.network;
 
 import static dev.parley.client.Procedures.await;
 
+import dev.parley.base.JsonFields;
 import dev.parley.client.ApiException;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.ConversationPage.Conversation;
@@ -88,7 +89,7 @@ final class ListReader {
 
   private static Page<Link> links(JsonObject json, Hash chat) {
     return new Page<>(
-        ResponseReader.objects(json, "invitations").stream()
+        JsonFields.objects(json, "invitations").stream()
             .map(item -> NetworkResponses.link(item, chat))
             .toList(),
         json.getString("next"));
@@ -200,7 +201,7 @@ final class ListReader {
 
   private static Page<GroupListing> listedGroups(JsonObject json) {
     return new Page<>(
-        ResponseReader.objects(json, "groups").stream().map(NetworkResponses::listedGroup).toList(),
+        JsonFields.objects(json, "groups").stream().map(NetworkResponses::listedGroup).toList(),
         json.getString("next"));
   }
 

@@ -1,9 +1,10 @@
 package dev.parley.client.network;
 
+import static dev.parley.base.JsonFields.objects;
+import static dev.parley.base.JsonFields.text;
 import static dev.parley.client.http.RecordJson.hash;
-import static dev.parley.client.http.RecordJson.text;
-import static dev.parley.client.http.ResponseReader.objects;
 
+import dev.parley.base.JsonFields;
 import dev.parley.client.content.IdentityBlob;
 import dev.parley.client.http.RecordJson;
 import dev.parley.client.http.ResponseReader;
@@ -16,7 +17,6 @@ import dev.parley.protocol.NodeId;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.records.Identity;
 import dev.parley.protocol.records.NetworkSettings;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -36,7 +36,7 @@ final class NetworkResponses {
             hash(json, "chat_id"),
             RecordJson.kind(json),
             json.getString("title", ""),
-            RecordJson.number(json, "members").intValue(),
+            JsonFields.number(json, "members").intValue(),
             hash(json, "op_id"),
             json.getBoolean("approval", false));
   }
@@ -130,20 +130,20 @@ final class NetworkResponses {
   }
 
   static Network network(JsonObject json) {
-    JsonObject settings = json.getJsonObject("settings");
+    JsonObject settings = JsonFields.object(json, "settings");
     return new Network(
         hash(json, "id"),
         json.getString("name", ""),
         address(json, "root"),
-        RecordJson.number(json, "people").intValue(),
+        JsonFields.number(json, "people").intValue(),
         strings(json, "waiting").stream().map(Address::parse).toList(),
         RecordJson.constant(Role.class, text(json, "role"), "role"),
         number(json, "stored", 0),
         new NetworkSettings(
-            settings.getLong("message_days"),
-            settings.getLong("file_days"),
-            settings.getLong("quota"),
-            settings.getLong("largest_file")),
+            JsonFields.integer(settings, "message_days"),
+            JsonFields.integer(settings, "file_days"),
+            JsonFields.integer(settings, "quota"),
+            JsonFields.integer(settings, "largest_file")),
         nodes(json));
   }
 
@@ -152,8 +152,8 @@ final class NetworkResponses {
         hash(json, "chat_id"),
         RecordJson.kind(json),
         json.getString("title", ""),
-        RecordJson.number(json, "members").intValue(),
-        RecordJson.number(json, "admins").intValue(),
+        JsonFields.number(json, "members").intValue(),
+        JsonFields.number(json, "admins").intValue(),
         json.getValue("creator") == null ? null : Address.parse(text(json, "creator")),
         json.getBoolean("everyone", false),
         json.getBoolean("was_member", false),
@@ -209,7 +209,7 @@ final class NetworkResponses {
         number(json, "created", 0),
         number(json, "expires", Link.NO_LIMIT),
         number(json, "uses", Link.NO_LIMIT),
-        RecordJson.number(json, "used").intValue(),
+        JsonFields.number(json, "used").intValue(),
         json.getBoolean("for_nodes", false),
         json.getBoolean("admin", false),
         json.getBoolean("approval", false),
@@ -230,8 +230,7 @@ final class NetworkResponses {
   }
 
   private static List<String> strings(JsonObject json, String field) {
-    JsonArray array = json.getJsonArray(field);
-    return array == null ? List.of() : array.stream().map(String.class::cast).toList();
+    return json.getValue(field) == null ? List.of() : JsonFields.texts(json, field);
   }
 
   /** Returns the lost key that a link replaces. */

@@ -3,6 +3,7 @@ package dev.parley.client.sync;
 import static dev.parley.client.Procedures.await;
 
 import dev.parley.base.Chunks;
+import dev.parley.base.JsonFields;
 import dev.parley.base.MalformedException;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.MessagePage.Rejected;
@@ -65,7 +66,7 @@ final class ReplicaApi {
     @Nullable Position position() {
       try {
         return Position.of(
-            Hlc.parse(RecordJson.text(json, "hlc"), "hlc"), RecordJson.hash(json, "msg_id"));
+            Hlc.parse(JsonFields.text(json, "hlc"), "hlc"), RecordJson.hash(json, "msg_id"));
       } catch (MalformedException | ClassCastException e) {
         return null;
       }
@@ -101,7 +102,7 @@ final class ReplicaApi {
                 chat.path() + "/messages" + query,
                 json ->
                     new Page(
-                        atMost(2 * MAX_PAGE, ResponseReader.objects(json, "messages")).stream()
+                        atMost(2 * MAX_PAGE, JsonFields.objects(json, "messages")).stream()
                             .map(Listed::new)
                             .toList(),
                         startOf(json, floor, before),
@@ -162,7 +163,7 @@ final class ReplicaApi {
                 body,
                 json -> {
                   List<JsonObject> answers =
-                      atMost(questions.size(), ResponseReader.objects(json, "chats"));
+                      atMost(questions.size(), JsonFields.objects(json, "chats"));
                   if (answers.isEmpty()) {
                     throw new MalformedException("chats", "must not be empty");
                   }
@@ -192,15 +193,15 @@ final class ReplicaApi {
     Position before = asked.before;
     for (JsonObject part :
         json.containsKey("parts")
-            ? atMost(MAX_PARTS, ResponseReader.objects(json, "parts"))
+            ? atMost(MAX_PARTS, JsonFields.objects(json, "parts"))
             : List.<JsonObject>of()) {
       Position from = startOf(part, asked.floor, before);
       parts.add(
           new Part(
               from,
               before,
-              Math.max(0, Math.min(2 * MAX_PAGE, part.getInteger("count"))),
-              RecordJson.text(part, "hash")));
+              Math.max(0, Math.min(2 * MAX_PAGE, JsonFields.number(part, "count").intValue())),
+              JsonFields.text(part, "hash")));
       before = from;
     }
     return new Comparison(parts, json.getBoolean("new_ops", false));
@@ -224,8 +225,7 @@ final class ReplicaApi {
                 "/conversations" + query,
                 json -> {
                   Map<Hash, Listed> newest = new HashMap<>();
-                  for (JsonObject row :
-                      atMost(limit, ResponseReader.objects(json, "conversations"))) {
+                  for (JsonObject row : atMost(limit, JsonFields.objects(json, "conversations"))) {
                     if (row.remove("last") instanceof JsonObject last) {
                       newest.put(RecordJson.hash(row, "chat_id"), new Listed(last));
                     }
@@ -290,7 +290,7 @@ final class ReplicaApi {
                 "/records",
                 JsonObject.of(kind, records),
                 json ->
-                    atMost(records.size(), ResponseReader.objects(json, "results")).stream()
+                    atMost(records.size(), JsonFields.objects(json, "results")).stream()
                         .filter(result -> "rejected".equals(result.getString("status")))
                         .collect(
                             Collectors.toMap(

@@ -9,10 +9,7 @@ import io.vertx.core.net.NetSocket;
 import java.security.SecureRandom;
 import java.util.Arrays;
 
-/**
- * The key exchange of a session (section 3.3): each side sends an ephemeral key and reads the other
- * one.
- */
+/** The key exchange of a session: each side sends an ephemeral key and reads the other one. */
 final class DirectHandshake {
 
   private final Vertx vertx;

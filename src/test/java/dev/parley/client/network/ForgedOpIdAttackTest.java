@@ -4,12 +4,12 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.base.JsonFields;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ClientTestNode;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.e2ee.LyingNode;
-import dev.parley.client.http.ResponseReader;
 import dev.parley.client.http.SignedRequests;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;
@@ -90,7 +90,7 @@ class ForgedOpIdAttackTest {
             page.put(
                 "ops",
                 new JsonArray(
-                    ResponseReader.objects(page, "ops").stream()
+                    JsonFields.objects(page, "ops").stream()
                         .filter(op -> op.getString("op").equals("add"))
                         .toList())));
 
@@ -106,7 +106,7 @@ class ForgedOpIdAttackTest {
     liar.change(
         path + "/ops",
         page -> {
-          ResponseReader.objects(page, "ops").forEach(op -> authors.add(op.getString("author")));
+          JsonFields.objects(page, "ops").forEach(op -> authors.add(op.getString("author")));
           return page;
         });
 

@@ -18,9 +18,9 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * A text message of an L2PS network: the inner envelope, encrypted with the network's key
- * (specification B.10 and C.4). All members have that key, so a signature over the hash of sender,
- * recipient, text and time proves the author.
+ * A text message of an L2PS network: the inner envelope, encrypted with the network's key. All
+ * members have that key, so a signature over the hash of sender, recipient, text and time proves
+ * the author.
  *
  * @param text the text
  * @param signed whether the signature proves that the sender wrote it to this recipient

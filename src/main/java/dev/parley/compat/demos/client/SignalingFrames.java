@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
 
-/** Encodes and decodes signaling frames (specification A.4 to A.11 and G). */
+/** Encodes and decodes signaling frames. */
 final class SignalingFrames {
 
   private SignalingFrames() {}

@@ -10,7 +10,7 @@ import org.bouncycastle.crypto.kems.MLKEMExtractor;
 import org.bouncycastle.crypto.params.MLKEMParameters;
 import org.bouncycastle.crypto.params.MLKEMPrivateKeyParameters;
 
-/** The private ML-KEM-768 key, which decrypts messages (specification C.1). */
+/** The private ML-KEM-768 key, which decrypts messages. */
 public final class KemKey {
 
   private final MLKEMPrivateKeyParameters secret;

@@ -4,8 +4,8 @@ import dev.parley.protocol.codec.JsonWriter;
 import java.util.HexFormat;
 
 /**
- * The message hash of the L2PS clients (specification B.10): SHA-256 of a JSON text, with the bug
- * of the clients' library, which treats characters as bytes.
+ * The message hash of the L2PS clients: SHA-256 of a JSON text, with the bug of the clients'
+ * library, which treats characters as bytes.
  */
 public final class L2psHash {
 

@@ -6,7 +6,7 @@ import java.security.SecureRandom;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
 
-/** The AES-256-GCM key that the members of an L2PS network share (specification B.10, C.4). */
+/** The AES-256-GCM key that the members of an L2PS network share. */
 public final class NetworkKey {
 
   public static final int LENGTH = 32;

@@ -7,7 +7,7 @@ import org.bouncycastle.crypto.params.MLDSAPublicKeyParameters;
 import org.bouncycastle.crypto.signers.MLDSASigner;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 
-/** The signature algorithms for registrations (specification A.4). */
+/** The signature algorithms for registrations. */
 public enum ProofAlgorithm {
   /** ML-DSA-65 in pure mode with an empty context, over the unchanged message. */
   ML_DSA("ml-dsa", 1952) {

@@ -8,7 +8,7 @@ import org.bouncycastle.crypto.digests.SHA256Digest;
 import org.bouncycastle.crypto.generators.HKDFBytesGenerator;
 import org.bouncycastle.crypto.params.HKDFParameters;
 
-/** Derives all of a user's keys from one master seed (specification C.1). CPU-intensive. */
+/** Derives all of a user's keys from one master seed. CPU-intensive. */
 public final class ProofKeys {
 
   /** The recommended length of a new master seed. */

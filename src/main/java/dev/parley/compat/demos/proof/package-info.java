@@ -1,6 +1,6 @@
 /**
- * The signatures and the message encryption of the Demos messaging clients (specification A.4, B.10
- * and C.1). Post-quantum algorithms are slow, so don't call them on event loops.
+ * The signatures and the message encryption of the Demos messaging clients. Post-quantum algorithms
+ * are slow, so don't call them on event loops.
  */
 @NullMarked
 package dev.parley.compat.demos.proof;

@@ -2,8 +2,9 @@ package dev.parley.node.sync.sketch;
 
 /**
  * Iterates over the numbers of the symbols that contain an element. Symbol {@code i} contains it
- * with probability {@code 1 / (1 + i / 2)} (section 4 of the paper). All nodes must compute the
- * same numbers, so only integers and operations are used whose results IEEE 754 defines exactly.
+ * with probability {@code 1 / (1 + i / 2)} (Yang, Gilad and Alizadeh, SIGCOMM 2024). All nodes must
+ * compute the same numbers, so only integers and operations are used whose results IEEE 754 defines
+ * exactly.
  */
 final class SymbolIndices {
 

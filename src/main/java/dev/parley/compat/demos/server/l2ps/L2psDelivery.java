@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores each message, then delivers it to connected recipients (specification B.5), and reads the
- * history (B.7). Messages of one socket are stored in parallel and answered in order.
+ * Stores each message, then delivers it to connected recipients, and reads the history. Messages of
+ * one socket are stored in parallel and answered in order.
  */
 final class L2psDelivery {
 

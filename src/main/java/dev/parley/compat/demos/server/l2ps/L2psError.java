@@ -1,6 +1,6 @@
 package dev.parley.compat.demos.server.l2ps;
 
-/** An error response of the protocol (specification B.3). */
+/** An error response of the protocol. */
 final class L2psError extends RuntimeException {
 
   private static final long serialVersionUID = 1;

@@ -16,7 +16,7 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Registers clients in networks (specification B.4). */
+/** Registers clients in networks. */
 final class L2psRegistration {
 
   private static final Logger LOG = LoggerFactory.getLogger(L2psRegistration.class);

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Handles the requests of L2PS clients (specification B). */
+/** Handles the requests of L2PS clients. */
 final class L2psServer implements SocketHandler {
 
   private static final Logger LOG = LoggerFactory.getLogger(L2psServer.class);

@@ -18,9 +18,9 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * Authenticates clients by signed proofs (specification B.4, B.7). Unlike the original Demos
- * server, it has replay protection: a proof must be recent, and a registration proof is single-use.
- * Used proofs are persisted for a few minutes.
+ * Authenticates clients by signed proofs. Unlike the original Demos server, it has replay
+ * protection: a proof must be recent, and a registration proof is single-use. Used proofs are
+ * persisted for a few minutes.
  */
 final class Proofs {
 

@@ -10,10 +10,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request of a client (specification B.2).
+ * A request of a client.
  *
  * @param id the request's id, JSON as it was sent. The response repeats it, since the common client
- *     recognises responses by it (B.11)
+ *     recognises responses by it
  */
 record Request(Json type, Json payload, Json timestamp, @Nullable Bytes id) {
 

@@ -1,6 +1,6 @@
 package dev.parley.compat.demos.server.signaling;
 
-/** The types of error frames (specification A.3). */
+/** The types of error frames. */
 enum ErrorType {
   INVALID_MESSAGE,
   CLIENT_ID_TAKEN,

@@ -9,7 +9,7 @@ import java.util.Collection;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Encodes the frames of the server (specification A). */
+/** Encodes the frames of the server. */
 final class ServerFrames {
 
   private static final DateTimeFormatter TIME =

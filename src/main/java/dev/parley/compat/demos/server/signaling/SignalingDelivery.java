@@ -28,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores each message, then delivers it: at once, or when the recipient returns (specification A.7,
- * A.8). Messages of one socket are stored in parallel and answered in order.
+ * Stores each message, then delivers it: at once, or when the recipient returns. Messages of one
+ * socket are stored in parallel and answered in order.
  */
 final class SignalingDelivery {
 

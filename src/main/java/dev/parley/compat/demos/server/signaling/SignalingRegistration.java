@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Registers clients (specification A.4). Proofs are verified on worker threads; if two clients want
- * the same id, the first verified one gets it.
+ * Registers clients. Proofs are verified on worker threads; if two clients want the same id, the
+ * first verified one gets it.
  */
 final class SignalingRegistration {
 

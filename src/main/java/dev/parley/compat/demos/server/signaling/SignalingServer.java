@@ -25,7 +25,7 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Handles the requests of signaling clients (specification A). */
+/** Handles the requests of signaling clients. */
 final class SignalingServer implements SocketHandler {
 
   /** The namespace of this server's ids in the mail store. */

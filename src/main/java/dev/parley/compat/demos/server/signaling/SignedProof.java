@@ -11,7 +11,7 @@ import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The signed proof of a registration (specification A.4).
+ * The signed proof of a registration.
  *
  * @param signature by the key over the message
  */

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every refusal of the specification (B.2, B.3), in the order of the checks. */
+/** Every refusal of the protocol, in the order of the checks. */
 class L2psErrorsTest {
 
   private static final String MEMBER =
