@@ -117,8 +117,7 @@ class LayersTest {
       Map.ofEntries(
           Map.entry(
               "node.store", "db rows inbox group purge events retention write read integrity"),
-          Map.entry(
-              "node.http", "request server authentication tls api events operator membership"),
+          Map.entry("node.http", "request server authentication tls api events operator roster"),
           Map.entry("compat.demos", "proof bus mail server client"),
           Map.entry("cli", "shell load key link chat bot node network direct demos bench"));
 

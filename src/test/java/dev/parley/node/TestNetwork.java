@@ -27,7 +27,7 @@ import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.config.NetworkOptions;
 import dev.parley.node.config.NodeOptions;
 import dev.parley.node.http.HttpOptions;
-import dev.parley.node.membership.RootKeyFile;
+import dev.parley.node.roster.RootKeyFile;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;

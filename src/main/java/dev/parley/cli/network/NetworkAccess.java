@@ -15,7 +15,7 @@ import dev.parley.client.chat.Account;
 import dev.parley.crypto.HexSecretFile;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.config.UrlFile;
-import dev.parley.node.membership.RootKeyFile;
+import dev.parley.node.roster.RootKeyFile;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

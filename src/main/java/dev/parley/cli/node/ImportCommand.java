@@ -18,7 +18,7 @@ import dev.parley.node.config.NodeOptions;
 import dev.parley.node.export.ExportReader;
 import dev.parley.node.export.ImportSummary;
 import dev.parley.node.export.Importer;
-import dev.parley.node.membership.NetworkFile;
+import dev.parley.node.roster.NetworkFile;
 import dev.parley.node.store.InlineStore;
 import dev.parley.node.store.Store;
 import dev.parley.node.store.db.DatabaseDirectory;

@@ -18,7 +18,7 @@ import dev.parley.node.backup.RecoveryKeys;
 import dev.parley.node.backup.RecoveryNotes;
 import dev.parley.node.backup.Restore;
 import dev.parley.node.bus.RecoveryState;
-import dev.parley.node.membership.NetworkFile;
+import dev.parley.node.roster.NetworkFile;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;

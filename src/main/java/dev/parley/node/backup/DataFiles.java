@@ -3,7 +3,7 @@ package dev.parley.node.backup;
 import dev.parley.node.config.DataSettings;
 import dev.parley.node.config.OperatorKey;
 import dev.parley.node.files.FileDirectory;
-import dev.parley.node.membership.RootKeyFile;
+import dev.parley.node.roster.RootKeyFile;
 import dev.parley.node.store.db.PinnedFiles;
 import java.io.IOException;
 import java.nio.file.Files;

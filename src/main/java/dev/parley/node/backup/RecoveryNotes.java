@@ -2,7 +2,7 @@ package dev.parley.node.backup;
 
 import dev.parley.node.bus.RecoveryState;
 import dev.parley.node.config.NodeOptions;
-import dev.parley.node.membership.RootKeyFile;
+import dev.parley.node.roster.RootKeyFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

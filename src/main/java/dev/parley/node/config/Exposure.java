@@ -5,7 +5,7 @@ import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.peers.Reach;
 import dev.parley.node.http.HttpOptions;
 import dev.parley.node.http.server.LocalMachine;
-import dev.parley.node.membership.AccessPolicy;
+import dev.parley.node.roster.AccessPolicy;
 import dev.parley.protocol.Access;
 import java.net.DatagramSocket;
 import java.net.InetAddress;

@@ -4,7 +4,7 @@ import dev.parley.base.MalformedException;
 import dev.parley.base.VisibleCharacters;
 import dev.parley.crypto.JoinLink;
 import dev.parley.node.InvalidSettingException;
-import dev.parley.node.membership.MembershipOptions;
+import dev.parley.node.roster.MembershipOptions;
 import dev.parley.protocol.Access;
 import java.net.URI;
 import java.net.URISyntaxException;

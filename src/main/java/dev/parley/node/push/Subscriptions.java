@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.parley.base.BoundedMap;
 import dev.parley.base.MalformedException;
 import dev.parley.node.bus.Notification;
-import dev.parley.node.http.membership.Subscribers;
+import dev.parley.node.http.roster.Subscribers;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.clock.Hlc;
 import java.util.ArrayList;

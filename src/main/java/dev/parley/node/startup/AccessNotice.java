@@ -2,7 +2,7 @@ package dev.parley.node.startup;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.node.membership.NodeMembership;
+import dev.parley.node.roster.NodeMembership;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
 

@@ -1,8 +1,8 @@
 package dev.parley.node.startup;
 
 import dev.parley.node.http.HttpOptions;
-import dev.parley.node.http.membership.AccessControlOptions;
 import dev.parley.node.http.operator.OperatorOptions;
+import dev.parley.node.http.roster.AccessControlOptions;
 import dev.parley.node.http.server.FormerUrls;
 import dev.parley.node.push.PushOptions;
 import dev.parley.node.turn.TurnOptions;

@@ -8,7 +8,7 @@ import dev.parley.node.config.NodeFiles;
 import dev.parley.node.config.NodeOptions;
 import dev.parley.node.config.NodeRole;
 import dev.parley.node.config.OperatorKey;
-import dev.parley.node.membership.LocalNode;
+import dev.parley.node.roster.LocalNode;
 import dev.parley.node.store.db.OpenFiles;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.NodeId;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.keys.KeyType;
 import dev.parley.libp2p.keys.PrivateKey;
-import dev.parley.node.membership.NetworkBootstrap;
+import dev.parley.node.roster.NetworkBootstrap;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Locale;

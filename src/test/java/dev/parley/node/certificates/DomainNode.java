@@ -13,7 +13,7 @@ import dev.parley.crypto.SigningKey;
 import dev.parley.node.Parley;
 import dev.parley.node.TestNetwork;
 import dev.parley.node.config.NodeOptions;
-import dev.parley.node.membership.RootKeyFile;
+import dev.parley.node.roster.RootKeyFile;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

@@ -10,7 +10,7 @@ import dev.parley.node.Parley;
 import dev.parley.node.config.NodeOptions;
 import dev.parley.node.http.HttpTestNode;
 import dev.parley.node.http.HttpTestUser;
-import dev.parley.node.membership.RootKeyFile;
+import dev.parley.node.roster.RootKeyFile;
 import dev.parley.protocol.Access;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;

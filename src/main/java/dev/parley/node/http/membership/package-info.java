@@ -1,7 +1,0 @@
-/**
- * Access control for a private node, and the endpoints for invite links, joining and the roster.
- */
-@NullMarked
-package dev.parley.node.http.membership;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The node's own membership: selects the access mode, creates or joins a private network, and signs
- * the ops that maintain the roster.
- */
-@NullMarked
-package dev.parley.node.membership;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,109 @@
+package dev.parley.node.roster;
+
+import static dev.parley.Wait.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.parley.client.ParleyClient;
+import dev.parley.crypto.Signatures;
+import dev.parley.crypto.SigningKey;
+import dev.parley.node.Parley;
+import dev.parley.node.TestNetwork;
+import dev.parley.node.bus.MembersPage.Member;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Role;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+@ExtendWith(VertxExtension.class)
+class AdmissionsTest {
+
+  @TempDir private Path directory;
+
+  private final SigningKey ada = SigningKey.random();
+  private TestNetwork network;
+  private Parley node;
+
+  @BeforeEach
+  void found(Vertx vertx) {
+    network = TestNetwork.found(vertx, directory);
+    node = network.first();
+  }
+
+  @AfterEach
+  void stop() {
+    network.close();
+  }
+
+  private List<Address> withRole(Role role) {
+    return network.roster(node).members().stream()
+        .filter(member -> member.role() == role)
+        .map(Member::address)
+        .toList();
+  }
+
+  @Test
+  void an_admitted_user_is_served_at_once() {
+    ParleyClient client = network.client(node, ada);
+    assertThatThrownBy(() -> await(client.conversations(10, null)))
+        .hasMessageContaining("not_invited");
+
+    await(node.admit(ada.address()));
+
+    assertThat(await(client.conversations(10, null))).isNotNull();
+  }
+
+  @Test
+  void many_users_can_be_admitted_at_the_same_time() {
+    List<Address> users = Stream.generate(() -> SigningKey.random().address()).limit(20).toList();
+
+    await(Future.all(users.stream().map(node::admit).toList()));
+
+    assertThat(withRole(Role.MEMBER)).containsExactlyInAnyOrderElementsOf(users);
+  }
+
+  @Test
+  void an_admin_stays_an_admin() {
+    Address admin = network.addPerson(Role.ADMIN).address();
+
+    await(node.admit(admin));
+
+    assertThat(withRole(Role.ADMIN)).contains(admin);
+  }
+
+  @Test
+  void a_node_is_not_admitted_as_a_user() {
+    assertThatThrownBy(() -> await(node.admit(Signatures.addressOf(node.peerId()))))
+        .hasMessageContaining("is a node");
+  }
+
+  @Test
+  void nobody_is_admitted_while_the_root_key_is_away() throws IOException {
+    Path rootKey = RootKeyFile.in(network.data("first"));
+    Files.move(rootKey, directory.resolve("safe"));
+    assertThatThrownBy(() -> await(node.admit(ada.address())))
+        .hasMessageContaining("without " + rootKey);
+
+    Files.move(directory.resolve("safe"), rootKey);
+    await(node.admit(ada.address()));
+    assertThat(withRole(Role.MEMBER)).containsExactly(ada.address());
+  }
+
+  @Test
+  void a_closed_node_admits_nobody() {
+    network.stop("first");
+
+    assertThatThrownBy(() -> await(node.admit(ada.address()))).hasMessageContaining("is closed");
+  }
+}
