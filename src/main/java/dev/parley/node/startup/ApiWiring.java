@@ -22,7 +22,6 @@ import dev.parley.node.http.api.GroupsApi;
 import dev.parley.node.http.api.MessagesApi;
 import dev.parley.node.http.api.NodeApi;
 import dev.parley.node.http.api.OpsBody;
-import dev.parley.node.http.api.OtherNode;
 import dev.parley.node.http.api.PiecesApi;
 import dev.parley.node.http.api.ReadYourWrites;
 import dev.parley.node.http.api.RecordSubmitter;
@@ -36,40 +35,20 @@ import dev.parley.node.http.api.UsersApi;
 import dev.parley.node.http.authentication.AccessControl;
 import dev.parley.node.http.authentication.Authenticator;
 import dev.parley.node.http.authentication.Handlers;
-import dev.parley.node.http.authentication.ReplayGuard;
 import dev.parley.node.http.authentication.UserRateLimits;
 import dev.parley.node.http.events.EventStreams;
 import dev.parley.node.http.events.EventsApi;
 import dev.parley.node.http.events.NodeStatus;
 import dev.parley.node.http.events.StreamMetrics;
 import dev.parley.node.http.events.StreamQuota;
-import dev.parley.node.http.operator.AdminApi;
-import dev.parley.node.http.operator.BlockedUsers;
-import dev.parley.node.http.operator.BlockedUsersApi;
-import dev.parley.node.http.operator.DataApi;
 import dev.parley.node.http.operator.HealthVerticle;
-import dev.parley.node.http.operator.LogLevel;
 import dev.parley.node.http.operator.MetricsScraper;
 import dev.parley.node.http.operator.MonitoringApi;
-import dev.parley.node.http.operator.OpenAccessControl;
-import dev.parley.node.http.operator.OperatorAccess;
-import dev.parley.node.http.operator.Operators;
-import dev.parley.node.http.operator.PeerAdminApi;
-import dev.parley.node.http.operator.StorageApi;
-import dev.parley.node.http.request.Siblings;
 import dev.parley.node.http.roster.AccessControlOptions;
-import dev.parley.node.http.roster.GuestMailboxes;
-import dev.parley.node.http.roster.GuestsApi;
 import dev.parley.node.http.roster.InvitationsApi;
 import dev.parley.node.http.roster.JoinApi;
-import dev.parley.node.http.roster.ListedGroupsApi;
-import dev.parley.node.http.roster.Members;
-import dev.parley.node.http.roster.NetworkApi;
 import dev.parley.node.http.roster.NodeDirectory;
-import dev.parley.node.http.roster.NodeOrigins;
-import dev.parley.node.http.roster.PrivateAccessControl;
 import dev.parley.node.http.roster.RecoveryApi;
-import dev.parley.node.http.roster.RosterVerticle;
 import dev.parley.node.http.server.ClientIp;
 import dev.parley.node.http.server.Cors;
 import dev.parley.node.http.server.FormerUrls;
@@ -100,7 +79,6 @@ import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Deployable;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.net.InetSocketAddress;
 import java.time.InstantSource;
@@ -111,7 +89,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Creates the parts of a node's API, and wires their routes. It keeps the state that all event
- * loops share, and passes each part only what that part needs.
+ * loops share, and passes each part only what that part needs. {@link AccessWiring} has what
+ * depends on the access mode, and {@link OperatorWiring} the endpoints for operators.
  */
 public final class ApiWiring implements ApiFactory {
 
@@ -137,28 +116,18 @@ public final class ApiWiring implements ApiFactory {
   private final UserRateLimits rateLimits;
   private final String pageCode = UUID.randomUUID().toString();
   private final Certificates certificates = new Certificates();
-  private final Operators operators;
-  private final OperatorAccess access;
-  private final LogLevel logLevel;
+  private final OperatorWiring operator;
+  private final AccessWiring access;
   private final WebPush push;
   private final SharedSubscriptions sharedSubscriptions;
   private final Readiness readiness;
   private final Pages pages;
-  private final boolean isPrivate;
-  private final @Nullable Address self;
-  private final Siblings siblings;
   private final ReadYourWrites.Settled settledWrites = new ReadYourWrites.Settled();
-  private final Members members;
-  private final NodeOrigins nodeOrigins;
-  private final GuestMailboxes guests;
   private final WriteLimit writeLimit;
 
   private final @Nullable TlsPort tls;
   private final TurnOptions turn;
   private volatile @Nullable InetSocketAddress tlsListener;
-
-  /** The block list, which only a node that is not private has. */
-  private final @Nullable BlockedUsers blocked;
 
   /** Creates the state that the API's event loops share. Blocks on disk I/O. */
   public ApiWiring(
@@ -185,24 +154,18 @@ public final class ApiWiring implements ApiFactory {
     clientIp = new ClientIp(options.trustForwardedFor());
     perIp = new RateLimiter("ip", options.perIp(), System::nanoTime);
     RateLimiter perAddress = new RateLimiter("address", options.perAddress(), System::nanoTime);
-    isPrivate = options.access() == Access.PRIVATE;
-    self = Signatures.addressOf(node.id());
-    List<OtherNode> configured = isPrivate ? List.of() : options.otherNodes();
-    siblings = new Siblings(node.id(), configured.stream().map(OtherNode::id).toList());
-    members = new Members(self, siblings);
-    rateLimits = new UserRateLimits(perAddress, perIp, clientIp, isPrivate, members::isCached);
-    operators = Operators.load(api.operators());
-    access = new OperatorAccess(operators, new ReplayGuard(clock.millis()), clock);
-    logLevel = new LogLevel(vertx, api.operators().log());
+    long ipBytesPerDay = options.access() == Access.OPEN ? options.ipBytesPerDay() : 0;
+    writeLimit = new WriteLimit(ipBytesPerDay, clientIp, System::nanoTime);
+    operator = new OperatorWiring(vertx, api, addresses, clock, clientIp, signatures);
+    access = AccessWiring.of(vertx, api, node, clock, operator.operators(), writeLimit);
+    rateLimits =
+        new UserRateLimits(
+            perAddress, perIp, clientIp, access.isPrivate(), access.members()::isCached);
     push = WebPush.load(api.push(), options.pool());
     sharedSubscriptions =
         new SharedSubscriptions(push.subscriptions(), accessControlOptions.pool(), clock);
     readiness = new Readiness(options.pool());
     pages = Pages.load(pageCode);
-    nodeOrigins = new NodeOrigins(configured);
-    guests = new GuestMailboxes(vertx, addresses.guests(), accessControlOptions.pool(), clock);
-    long ipBytesPerDay = options.access() == Access.OPEN ? options.ipBytesPerDay() : 0;
-    writeLimit = new WriteLimit(ipBytesPerDay, clientIp, System::nanoTime);
     turn = api.turn().at(options.access());
     TurnForwarder forwarder =
         turn.backend() == null
@@ -212,7 +175,6 @@ public final class ApiWiring implements ApiFactory {
         options.https().isOn()
             ? new TlsPort(certificates, options.limits(), options.perIp(), metrics, forwarder)
             : null;
-    blocked = isPrivate ? null : BlockedUsers.load(api.operators().blockedFile());
   }
 
   @Override
@@ -241,13 +203,13 @@ public final class ApiWiring implements ApiFactory {
 
   /** Returns the one-time code that makes a user the operator. */
   public @Nullable String operatorCode() {
-    return operators.code();
+    return operator.operators().code();
   }
 
   /** Reverts an operator's temporary log level. */
   @Override
   public void close() {
-    logLevel.restore();
+    operator.logLevel().restore();
   }
 
   /** Returns the warnings about push services. Does not block. */
@@ -258,9 +220,10 @@ public final class ApiWiring implements ApiFactory {
   @Override
   public List<Deployable> backgroundVerticles() {
     List<Deployable> verticles = new ArrayList<>();
-    HealthMonitor monitor = new HealthMonitor(node, members::lacksNode);
+    HealthMonitor monitor = new HealthMonitor(node, access.members()::lacksNode);
     verticles.add(
-        new HealthVerticle(node, clock, monitor, metrics, scraper, logLevel, certificates));
+        new HealthVerticle(
+            node, clock, monitor, metrics, scraper, operator.logLevel(), certificates));
     if (push.isOn()) {
       PushMetrics pushMetrics = new PushMetrics(meters, push.subscriptions());
       verticles.add(
@@ -272,18 +235,9 @@ public final class ApiWiring implements ApiFactory {
               clock,
               streamQuota::has,
               pushMetrics,
-              isPrivate));
+              access.isPrivate()));
     }
-    if (isPrivate) {
-      verticles.add(
-          new RosterVerticle(
-              addresses, clock, members, guests, streamQuota, push.subscriptions(), readiness));
-    }
-    // Track the nodes' origins only if CORS is restricted; by default, a private node allows every
-    // origin.
-    if (isPrivate && !options.corsOrigins().isEmpty()) {
-      verticles.add(nodeOrigins.following(addresses, members));
-    }
+    verticles.addAll(access.verticles(streamQuota, push, readiness));
     return verticles;
   }
 
@@ -324,7 +278,8 @@ public final class ApiWiring implements ApiFactory {
     new SignalsApi(new SignalClient(vertx, addresses)).addTo(handlers);
     new EventsApi(clientIp, streams).addTo(handlers);
     new PushApi(push, sharedSubscriptions, clock, clientIp).addTo(handlers);
-    new IceApi(turn, node.url(), () -> tlsListener, clock).addTo(handlers, access::admitsMachine);
+    new IceApi(turn, node.url(), () -> tlsListener, clock)
+        .addTo(handlers, operator.access()::admitsMachine);
     new NodeApi(
             node,
             formerUrls,
@@ -332,47 +287,34 @@ public final class ApiWiring implements ApiFactory {
             clock,
             options.showPeers(),
             options.otherNodes(),
-            siblings,
-            operators::contains,
+            access.siblings(),
+            operator.operators()::contains,
             network,
             reader)
         .addTo(handlers);
-    new AdminApi(vertx, addresses, clock, operators, logLevel, access, clientIp).addTo(handlers);
-    new DataApi(vertx, addresses, reader, signatures, access).addTo(handlers);
-    new PeerAdminApi(vertx, addresses, access).addTo(handlers);
-    new BlockedUsersApi(vertx, blocked, operators, access, this::disconnect).addTo(handlers);
-    new StorageApi(operators, reader, network).addTo(handlers);
+    operator.addTo(handlers, reader, network, access.blockedUsers(), this::disconnect);
     new PagesApi(vertx, pages, redirectsLocalhost, node.url()).addTo(handlers.anonymous());
     new PeerUpgrades(accessControlOptions.peers(), clientIp, options.corsOrigins())
         .addTo(handlers.anonymous());
     new MonitoringApi(vertx, node, scraper, reader, network, this::serves)
-        .addToPublicPort(handlers, isPrivate, options.showPeers());
+        .addToPublicPort(handlers, access.isPrivate(), options.showPeers());
     Cors cors = new Cors(options.corsOrigins(), this::isOriginOfNode, request -> isLocal);
     OriginCheck originCheck = OriginCheck.ofApi(isLocal, cors, pageCode);
     AccessControl accessControl =
         new ReadYourWrites(
             vertx,
-            siblings,
+            access.siblings(),
             settledWrites,
             clientIp,
             reader,
             network,
-            user -> isPrivate ? members.isOutsider(reader, user) : Future.succeededFuture(false),
-            accessControl(handlers, reader));
+            user -> access.isOutsider(reader, user),
+            access.accessControl(handlers, reader));
     return pipeline(cors, originCheck, accessControl, handlers);
   }
 
   private boolean isOriginOfNode(String origin) {
-    return nodeOrigins.contains(origin) || formerUrls.hasOrigin(origin);
-  }
-
-  private AccessControl accessControl(Handlers handlers, ReaderClient reader) {
-    if (!isPrivate) {
-      return new OpenAccessControl(requireNonNull(blocked), operators, writeLimit);
-    }
-    GuestsApi guestsApi = new GuestsApi(guests);
-    guestsApi.addTo(handlers);
-    return new PrivateAccessControl(members, operators, reader, guestsApi);
+    return access.nodeOrigins().contains(origin) || formerUrls.hasOrigin(origin);
   }
 
   private void disconnect(Address user) {
@@ -382,7 +324,7 @@ public final class ApiWiring implements ApiFactory {
 
   /** Whether this node is ready for client traffic. */
   private boolean serves() {
-    return readiness.isReady() && (!isPrivate || members.hasNode());
+    return readiness.isReady() && access.isReady();
   }
 
   @Override
@@ -417,18 +359,20 @@ public final class ApiWiring implements ApiFactory {
     GroupOpsApi ops =
         new GroupOpsApi(vertx, signatures, rateLimits, writer, undoing, submitter, replays, clock);
     ops.addTo(handlers);
-    NodeDirectory nodes = new NodeDirectory(reader, network, self, clock);
-    new RecoveryApi(signatures, rateLimits, reader, members, isPrivate).addTo(handlers);
-    new InvitationsApi(rateLimits, reader, members, nodes).addTo(handlers);
-    new JoinApi(signatures, reader, ops, members, accessControlOptions.joins(), isPrivate)
+    NodeDirectory nodes =
+        new NodeDirectory(reader, network, Signatures.addressOf(node.id()), clock);
+    new RecoveryApi(signatures, rateLimits, reader, access.members(), access.isPrivate())
         .addTo(handlers);
-    if (isPrivate) {
-      new NetworkApi(reader, nodes).addTo(handlers);
-      new ListedGroupsApi(reader, ops, accessControlOptions.key(), node.id(), clock)
-          .addTo(handlers);
-    } else {
-      NetworkApi.addAbsentTo(handlers);
-    }
+    new InvitationsApi(rateLimits, reader, access.members(), nodes).addTo(handlers);
+    new JoinApi(
+            signatures,
+            reader,
+            ops,
+            access.members(),
+            accessControlOptions.joins(),
+            access.isPrivate())
+        .addTo(handlers);
+    access.addNetworkApi(handlers, reader, nodes, ops);
     FilesClient files = new FilesClient(vertx, addresses, inFlight);
     new PiecesApi(reader, files, options.pool().isOn()).addTo(handlers);
     new RecordsApi(rateLimits, reader, files).addTo(handlers);
@@ -444,7 +388,7 @@ public final class ApiWiring implements ApiFactory {
     return new RequestPipeline(
         vertx,
         limitsPerLoop,
-        siblings,
+        access.siblings(),
         clock,
         cors,
         allowed,

@@ -8,6 +8,7 @@ import java.util.Set;
  * paths in this order, so the frequent ones come first.
  */
 public enum Endpoint {
+  // The core: the endpoints of p2p-mes, and the description of the node.
   SEND_TO_DIALOG(HttpMethod.POST, "/dialogs/{peer}/messages", Access.RECORD, "wait"),
   READ_DIALOG(HttpMethod.GET, "/dialogs/{peer}/messages", Access.REQUEST, Range.NAMES),
   CONTROL_DIALOG(HttpMethod.POST, "/dialogs/{peer}/control", Access.RECORD, "wait"),
@@ -16,24 +17,27 @@ public enum Endpoint {
   READ_GROUP(HttpMethod.GET, "/groups/{chat_id}/messages", Access.REQUEST, Range.NAMES),
   CONTROL_GROUP(HttpMethod.POST, "/groups/{chat_id}/control", Access.RECORD, "wait"),
   MARK_GROUP(HttpMethod.POST, "/groups/{chat_id}/messages/read", Access.RECORD, "wait"),
+  CONVERSATIONS(HttpMethod.GET, "/conversations", Access.REQUEST, "limit", "after", "only"),
+  OPS(HttpMethod.POST, "/groups/{chat_id}/ops", Access.REQUEST, "wait"),
+  LEAVE(HttpMethod.DELETE, "/groups/{chat_id}/membership", Access.RECORD, "wait", "prev"),
+  MEMBERS(HttpMethod.GET, "/groups/{chat_id}/members", Access.REQUEST, "limit", "after"),
+  PUBLISH_IDENTITY(HttpMethod.PUT, "/identity", Access.RECORD, "wait"),
+  IDENTITY(HttpMethod.GET, "/identity/{address}", Access.REQUEST),
+  NODE(HttpMethod.GET, "/node", Access.OPEN),
+
+  // Extensions: files, live events, push, calls, private networks and re-uploads.
   FILE_TO_DIALOG(HttpMethod.POST, "/dialogs/{peer}/files", Access.RECORD, "wait"),
   FILE_TO_GROUP(HttpMethod.POST, "/groups/{chat_id}/files", Access.RECORD, "wait"),
   SIGNAL_DIALOG(HttpMethod.POST, "/dialogs/{peer}/signal", Access.RECORD),
   SIGNAL_GROUP(HttpMethod.POST, "/groups/{chat_id}/signal", Access.RECORD),
-  CONVERSATIONS(HttpMethod.GET, "/conversations", Access.REQUEST, "limit", "after", "only"),
   READ_PIECE(HttpMethod.GET, "/files/{author}/{file_id}/pieces/{index}", Access.REQUEST),
   PUT_PIECE(HttpMethod.PUT, "/files/{author}/{file_id}/pieces/{index}", Access.REQUEST),
   READ_LIST(HttpMethod.GET, "/files/{author}/{file_id}/list", Access.REQUEST),
   PUT_LIST(HttpMethod.PUT, "/files/{author}/{file_id}/list", Access.REQUEST),
   FILE_STATE(HttpMethod.GET, "/files/{author}/{file_id}", Access.REQUEST),
-  OPS(HttpMethod.POST, "/groups/{chat_id}/ops", Access.REQUEST, "wait"),
   READ_OPS(
       HttpMethod.GET, "/groups/{chat_id}/ops", Access.REQUEST, "limit", "after", "ancestors_of"),
-  LEAVE(HttpMethod.DELETE, "/groups/{chat_id}/membership", Access.RECORD, "wait", "prev"),
-  MEMBERS(HttpMethod.GET, "/groups/{chat_id}/members", Access.REQUEST, "limit", "after"),
   INVITATIONS(HttpMethod.GET, "/groups/{chat_id}/invitations", Access.REQUEST, "limit", "after"),
-  PUBLISH_IDENTITY(HttpMethod.PUT, "/identity", Access.RECORD, "wait"),
-  IDENTITY(HttpMethod.GET, "/identity/{address}", Access.REQUEST),
   IDENTITIES(HttpMethod.POST, "/identities", Access.REQUEST),
   RECOVERY(HttpMethod.POST, "/recovery", Access.REQUEST),
   COMPARE(HttpMethod.POST, "/compare", Access.REQUEST),
@@ -47,7 +51,6 @@ public enum Endpoint {
   UNSUBSCRIBE(HttpMethod.DELETE, "/push/{id}", Access.REQUEST),
   TEST_PUSH(HttpMethod.POST, "/push/{id}/test", Access.REQUEST),
   ICE(HttpMethod.GET, "/ice", Access.REQUEST),
-  NODE(HttpMethod.GET, "/node", Access.OPEN),
   NETWORK(HttpMethod.GET, "/network", Access.REQUEST),
   STORAGE(HttpMethod.GET, "/network/storage", Access.REQUEST, "limit", "standing"),
   UNUSED_GROUPS(
@@ -59,6 +62,8 @@ public enum Endpoint {
   INVITATION(HttpMethod.GET, "/invitation", Access.REQUEST, "group", "identity_suffix"),
   JOIN(HttpMethod.POST, "/join", Access.REQUEST, "wait"),
   GUESTS(HttpMethod.POST, "/guests", Access.REQUEST),
+
+  // Operations and pages.
   OPERATOR(HttpMethod.GET, "/operator", Access.REQUEST),
   OPERATOR_CODE(HttpMethod.POST, "/operator/code", Access.REQUEST),
   ADD_BOOTSTRAP(HttpMethod.POST, "/operator/bootstrap", Access.REQUEST),
