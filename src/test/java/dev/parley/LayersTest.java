@@ -103,7 +103,7 @@ class LayersTest {
               "cli",
               HTTP
                   + " libp2p client node node.store node.files node.export"
-                  + " node.sync compat.direct cli.shell cli.load"
+                  + " compat.direct cli.shell cli.load"
                   + " cli.demos"));
 
   /** These packages only group layers, and have no classes. */
@@ -119,7 +119,7 @@ class LayersTest {
               "node.store", "db rows inbox group purge events retention write read integrity"),
           Map.entry("node.http", "request server authentication tls api events operator roster"),
           Map.entry("compat.demos", "proof bus mail server client"),
-          Map.entry("cli", "shell load key link chat bot node network direct demos bench"));
+          Map.entry("cli", "shell load key api link chat bot node network direct demos bench"));
 
   /** Not static: it is large, and would slow down the garbage collection of all later tests. */
   private final JavaClasses classes =

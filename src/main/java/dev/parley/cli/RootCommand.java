@@ -1,5 +1,6 @@
 package dev.parley.cli;
 
+import dev.parley.cli.api.ApiCommand;
 import dev.parley.cli.bench.BenchCommand;
 import dev.parley.cli.bot.BotCommand;
 import dev.parley.cli.chat.ChatCommand;
@@ -62,7 +63,7 @@ final class RootCommand extends Command implements Runnable {
         repair, compact   Rebuild a damaged database, or free disk space.
         export, import    Write all records as JSON lines, or read them.
         listen, connect   Chat directly with one person, without a node.
-        demos, bench, docs, completion, version
+        api, demos, bench, docs, completion, version
 
       `parley COMMAND --help` explains a command.
       """;
@@ -102,6 +103,7 @@ final class RootCommand extends Command implements Runnable {
     subcommand("repair", RepairCommand::new);
     subcommand("stats", StatsCommand::new);
     subcommand("doctor", DoctorCommand::new);
+    subcommand("api", ApiCommand::new);
     subcommand("bench", BenchCommand::new);
     subcommand("docs", DocsCommand::new);
     subcommand("completion", CompletionCommand::new);

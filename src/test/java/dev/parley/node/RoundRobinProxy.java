@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A load balancer that sends each request to the next node, and never repeats one. */
-final class RoundRobinProxy implements AutoCloseable {
+public final class RoundRobinProxy implements AutoCloseable {
 
   /** The status and path of each response that is an error. */
   final Queue<String> errors = new ConcurrentLinkedQueue<>();
@@ -34,13 +34,13 @@ final class RoundRobinProxy implements AutoCloseable {
   private final Queue<HttpConnection> streams = new ConcurrentLinkedQueue<>();
   private volatile List<Integer> ports;
 
-  RoundRobinProxy(Vertx vertx, Parley... nodes) {
+  public RoundRobinProxy(Vertx vertx, Parley... nodes) {
     use(nodes);
     client = vertx.createHttpClient(new PoolOptions().setHttp1MaxSize(32));
     server = await(vertx.createHttpServer().requestHandler(this::pass).listen(0, "127.0.0.1"));
   }
 
-  URI url() {
+  public URI url() {
     return URI.create("http://127.0.0.1:" + server.actualPort());
   }
 

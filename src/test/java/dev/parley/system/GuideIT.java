@@ -1,12 +1,22 @@
 package dev.parley.system;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.OptionsEditor;
 import dev.parley.Programs;
 import dev.parley.client.ClientTestNode;
+import dev.parley.node.Parley;
+import dev.parley.node.RoundRobinProxy;
+import dev.parley.node.TestNetwork;
+import dev.parley.node.config.NodeOptions;
 import dev.parley.node.export.SampleRecords;
+import dev.parley.node.http.api.OtherNode;
+import dev.parley.node.http.server.RateLimit;
 import dev.parley.npm.NodePrograms;
+import dev.parley.protocol.Access;
 import dev.parley.system.fixtures.Jar;
+import io.vertx.core.Vertx;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,7 +26,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,6 +52,7 @@ class GuideIT {
   private static final Path PYTHON = Path.of("target", "python").toAbsolutePath();
   private static final Path REQUIREMENTS = Path.of("src/test/python/requirements.txt");
   private static final Path JSHELL = Path.of(System.getProperty("java.home"), "bin", "jshell");
+  private static final String DEFAULT_URL = "http://127.0.0.1:3000";
   private static final String SEALED = "for your eyes only";
   private static final String LIGHT =
       "-J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -R-XX:TieredStopAtLevel=1";
@@ -71,6 +85,59 @@ class GuideIT {
     Path program =
         write(blocks(PAGE, "python") + example("more.py"), directory.resolve("client.py"));
     assertThat(run(python(), program.toString())).contains("known", SEALED);
+  }
+
+  @Test
+  void the_page_works_behind_a_load_balancer() throws Exception {
+    Path programs =
+        NodePrograms.install("api", "clients of the API").resolve("api").toAbsolutePath();
+    Vertx vertx = Vertx.vertx();
+    try (TestNetwork network = TestNetwork.empty(vertx, directory.resolve("siblings"));
+        RoundRobinProxy proxy = new RoundRobinProxy(vertx, startSiblings(network))) {
+      String url = proxy.url().toString();
+      Path js =
+          Files.writeString(
+              programs.resolve("balanced.mjs"), blocks(PAGE, "js").replace(DEFAULT_URL, url));
+      Path py =
+          Files.writeString(
+              directory.resolve("balanced.py"), blocks(PAGE, "python").replace(DEFAULT_URL, url));
+
+      // Without the tokens, a run fails if a request overtakes gossip, which most do.
+      for (int run = 0; run < 5; run++) {
+        assertThat(
+                List.of(
+                    Programs.run(new ProcessBuilder("node", js.toString())),
+                    Programs.run(new ProcessBuilder(python(), py.toString()))))
+            .allSatisfy(
+                told ->
+                    assertThat(told)
+                        .containsSubsequence("hello, Bob", "1 unread", "admin", "Alice"));
+      }
+    } finally {
+      await(vertx.close());
+    }
+  }
+
+  /** Starts three open nodes twice, since each must list the ids of the others. */
+  private static Parley[] startSiblings(TestNetwork network) {
+    Map<String, OtherNode> listed = new LinkedHashMap<>();
+    for (String name : List.of("a", "b", "c")) {
+      Parley started = network.start(name, options -> options.withAccess(Access.OPEN));
+      listed.put(name, new OtherNode(TestNetwork.url(started).toString(), started.peerId()));
+      network.stop(name);
+    }
+    List<OtherNode> all = List.copyOf(listed.values());
+    UnaryOperator<NodeOptions> listing =
+        options ->
+            options
+                .withAccess(Access.OPEN)
+                .withHttp(
+                    OptionsEditor.with(
+                        options.http().withRates(RateLimit.OFF, RateLimit.OFF), "otherNodes", all));
+    Parley[] nodes =
+        listed.keySet().stream().map(name -> network.addNode(name, listing)).toArray(Parley[]::new);
+    await().until(() -> Stream.of(nodes).allMatch(one -> network.state(one).peers().size() == 2));
+    return nodes;
   }
 
   @Test
@@ -131,7 +198,7 @@ class GuideIT {
 
   private static Path write(String program, Path file) throws IOException {
 
-    return Files.writeString(file, program.replace("http://127.0.0.1:3000", node.url().toString()));
+    return Files.writeString(file, program.replace(DEFAULT_URL, node.url().toString()));
   }
 
   /** One behind the other, the blocks of a language are a program. */

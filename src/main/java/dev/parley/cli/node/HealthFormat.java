@@ -1,9 +1,9 @@
 package dev.parley.cli.node;
 
-import static dev.parley.base.JsonFields.integer;
-import static dev.parley.base.JsonFields.object;
-import static dev.parley.base.JsonFields.objects;
-import static dev.parley.base.JsonFields.text;
+import static dev.parley.client.http.JsonFields.integer;
+import static dev.parley.client.http.JsonFields.object;
+import static dev.parley.client.http.JsonFields.objects;
+import static dev.parley.client.http.JsonFields.text;
 
 import dev.parley.base.BaseUrl;
 import dev.parley.base.MalformedException;

@@ -1,17 +1,17 @@
 package dev.parley.cli.node;
 
-import static dev.parley.base.JsonFields.flag;
-import static dev.parley.base.JsonFields.integer;
-import static dev.parley.base.JsonFields.object;
-import static dev.parley.base.JsonFields.objects;
-import static dev.parley.base.JsonFields.text;
-import static dev.parley.base.JsonFields.texts;
+import static dev.parley.client.http.JsonFields.flag;
+import static dev.parley.client.http.JsonFields.integer;
+import static dev.parley.client.http.JsonFields.object;
+import static dev.parley.client.http.JsonFields.objects;
+import static dev.parley.client.http.JsonFields.text;
+import static dev.parley.client.http.JsonFields.texts;
 
-import dev.parley.base.JsonFields;
 import dev.parley.base.MalformedException;
 import dev.parley.cli.shell.Failure;
 import dev.parley.cli.shell.Printable;
 import dev.parley.cli.shell.ShortNumber;
+import dev.parley.client.http.JsonFields;
 import dev.parley.protocol.records.Domain;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;

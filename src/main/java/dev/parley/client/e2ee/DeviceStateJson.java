@@ -1,7 +1,7 @@
 package dev.parley.client.e2ee;
 
-import dev.parley.base.JsonFields;
 import dev.parley.base.MalformedException;
+import dev.parley.client.http.JsonFields;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;

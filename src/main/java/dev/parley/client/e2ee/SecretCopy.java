@@ -2,11 +2,11 @@ package dev.parley.client.e2ee;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.JsonFields;
 import dev.parley.base.MalformedException;
 import dev.parley.client.cipher.ByteReader;
 import dev.parley.client.cipher.Hkdf;
 import dev.parley.client.cipher.OneTimeCipher;
+import dev.parley.client.http.JsonFields;
 import dev.parley.crypto.SharedRandom;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Bytes;

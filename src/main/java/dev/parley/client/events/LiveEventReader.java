@@ -2,7 +2,6 @@ package dev.parley.client.events;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.JsonFields;
 import dev.parley.base.MalformedException;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.LiveEvent.GroupChange;
@@ -20,6 +19,7 @@ import dev.parley.client.events.LiveEventRecords.RejectedImpl;
 import dev.parley.client.events.LiveEventRecords.ResyncImpl;
 import dev.parley.client.events.LiveEventRecords.TypingImpl;
 import dev.parley.client.http.HttpTransport;
+import dev.parley.client.http.JsonFields;
 import dev.parley.client.http.RecordJson;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;

@@ -1,11 +1,11 @@
 package dev.parley.client.files;
 
-import dev.parley.base.JsonFields;
 import dev.parley.base.MalformedException;
 import dev.parley.client.ApiException;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.UnconfirmedException;
+import dev.parley.client.http.JsonFields;
 import dev.parley.client.http.SignedRequests;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;

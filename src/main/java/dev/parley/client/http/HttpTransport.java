@@ -1,6 +1,5 @@
 package dev.parley.client.http;
 
-import dev.parley.base.JsonFields;
 import dev.parley.base.RecentValues;
 import dev.parley.client.ApiException;
 import dev.parley.client.ApiException.FieldError;
@@ -282,14 +281,21 @@ public final class HttpTransport {
     return http.close();
   }
 
+  /** Returns the five headers that authenticate a request. */
+  public static Map<String, String> signatureHeaders(Signed signed) {
+    Map<String, String> headers = new LinkedHashMap<>();
+    headers.put("X-User", signed.author().toString());
+    headers.put("X-Ts", Long.toString(signed.originTs()));
+    headers.put("X-Node", signed.origin().toString());
+    headers.put("X-Sig", signed.requireSignature().toHex());
+    headers.put("X-Sig-Version", Integer.toString(signed.version()));
+    return headers;
+  }
+
   private Map<String, String> headers(@Nullable Signed signed, byte @Nullable [] body) {
     Map<String, String> headers = new LinkedHashMap<>();
     if (signed != null) {
-      headers.put("X-User", signed.author().toString());
-      headers.put("X-Ts", Long.toString(signed.originTs()));
-      headers.put("X-Node", signed.origin().toString());
-      headers.put("X-Sig", signed.requireSignature().toHex());
-      headers.put("X-Sig-Version", Integer.toString(signed.version()));
+      headers.putAll(signatureHeaders(signed));
       String written = written(signed.author());
       if (!written.isEmpty()) {
         headers.put(WRITTEN, written);

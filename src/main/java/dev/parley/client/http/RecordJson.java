@@ -1,8 +1,8 @@
 package dev.parley.client.http;
 
-import static dev.parley.base.JsonFields.number;
-import static dev.parley.base.JsonFields.text;
-import static dev.parley.base.JsonFields.texts;
+import static dev.parley.client.http.JsonFields.number;
+import static dev.parley.client.http.JsonFields.text;
+import static dev.parley.client.http.JsonFields.texts;
 
 import dev.parley.base.MalformedException;
 import dev.parley.base.Utf8;

@@ -1,8 +1,7 @@
 package dev.parley.client.http;
 
-import static dev.parley.base.JsonFields.objects;
+import static dev.parley.client.http.JsonFields.objects;
 
-import dev.parley.base.JsonFields;
 import dev.parley.base.MalformedException;
 import dev.parley.client.ApiException;
 import dev.parley.client.ConversationPage;

@@ -2,13 +2,13 @@ package dev.parley.client.network;
 
 import static dev.parley.client.Procedures.await;
 
-import dev.parley.base.JsonFields;
 import dev.parley.base.MalformedException;
 import dev.parley.client.ApiException;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.content.IdentityBlob;
 import dev.parley.client.groups.Change;
+import dev.parley.client.http.JsonFields;
 import dev.parley.client.http.RecordJson;
 import dev.parley.client.http.RequestSigner;
 import dev.parley.client.http.ResponseReader;

@@ -2,7 +2,6 @@ package dev.parley.client.network;
 
 import static dev.parley.client.Procedures.await;
 
-import dev.parley.base.JsonFields;
 import dev.parley.client.ApiException;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.ConversationPage.Conversation;
@@ -11,6 +10,7 @@ import dev.parley.client.MemberPage.Member;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.groups.GroupClientImpl;
+import dev.parley.client.http.JsonFields;
 import dev.parley.client.http.RecordJson;
 import dev.parley.client.http.ResponseReader;
 import dev.parley.client.http.SignedRequests;

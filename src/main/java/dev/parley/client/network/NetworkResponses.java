@@ -1,11 +1,11 @@
 package dev.parley.client.network;
 
-import static dev.parley.base.JsonFields.objects;
-import static dev.parley.base.JsonFields.text;
+import static dev.parley.client.http.JsonFields.objects;
+import static dev.parley.client.http.JsonFields.text;
 import static dev.parley.client.http.RecordJson.hash;
 
-import dev.parley.base.JsonFields;
 import dev.parley.client.content.IdentityBlob;
+import dev.parley.client.http.JsonFields;
 import dev.parley.client.http.RecordJson;
 import dev.parley.client.http.ResponseReader;
 import dev.parley.client.network.LinkPreview.Destination;

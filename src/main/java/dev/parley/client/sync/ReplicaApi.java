@@ -3,12 +3,12 @@ package dev.parley.client.sync;
 import static dev.parley.client.Procedures.await;
 
 import dev.parley.base.Chunks;
-import dev.parley.base.JsonFields;
 import dev.parley.base.MalformedException;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.MessagePage.Rejected;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
+import dev.parley.client.http.JsonFields;
 import dev.parley.client.http.RecordJson;
 import dev.parley.client.http.ResponseReader;
 import dev.parley.client.http.Results.RejectedImpl;

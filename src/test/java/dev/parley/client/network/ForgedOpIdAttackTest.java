@@ -4,12 +4,12 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.base.JsonFields;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ClientTestNode;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.e2ee.LyingNode;
+import dev.parley.client.http.JsonFields;
 import dev.parley.client.http.SignedRequests;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;

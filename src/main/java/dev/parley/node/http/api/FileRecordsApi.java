@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The endpoints that announce a file in a chat, or withdraw it. */
 public final class FileRecordsApi {
-  private record Body(Hash fileId, long size) {}
+  record Body(Hash fileId, long size) {}
 
   /**
    * The window in which another record for the same file is a free retry. A later one is charged,
@@ -96,7 +96,7 @@ public final class FileRecordsApi {
         });
   }
 
-  private static Body read(byte[] body) {
+  static Body read(byte[] body) {
     Hash fileId = null;
     Long size = null;
     try (JsonReader in = JsonReader.open(body)) {

@@ -10,11 +10,11 @@ import dev.parley.node.http.authentication.Handlers;
 import dev.parley.node.http.authentication.UserRateLimits;
 import dev.parley.node.http.request.Credentials;
 import dev.parley.node.http.request.Endpoint;
-import dev.parley.node.http.request.ErrorCode;
 import dev.parley.node.http.request.HttpError;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.SigningString;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -146,7 +146,8 @@ public final class GroupOpsApi {
     private static Future<OpResult> notSigned(MemberOp op) {
       String detail = "sig is not a valid signature of the op by X-User";
       return Future.succeededFuture(
-          OpResult.rejected(op, HttpError.because(ErrorCode.BAD_SIGNATURE, detail)));
+          OpResult.rejected(
+              op, HttpError.badSignature(detail, List.of(SigningString.ofRecord(op)))));
     }
   }
 }

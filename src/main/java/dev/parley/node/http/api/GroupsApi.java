@@ -58,7 +58,7 @@ public final class GroupsApi {
                     json.field("op_id", op.key()).name("hlc").decimal(outcome.hlc())));
   }
 
-  private static List<Hash> opIds(QueryParameters query, String name) {
+  static List<Hash> opIds(QueryParameters query, String name) {
     String text = query.text(name);
     try {
       return text == null ? List.of() : Stream.of(text.split(",", -1)).map(Hash::parse).toList();
@@ -67,7 +67,7 @@ public final class GroupsApi {
     }
   }
 
-  private static MemberOp removal(Hash chat, ChatKind kind, List<Hash> prev, Signed byWhomLeaves) {
+  static MemberOp removal(Hash chat, ChatKind kind, List<Hash> prev, Signed byWhomLeaves) {
     try {
       return MemberOp.of(
           chat,

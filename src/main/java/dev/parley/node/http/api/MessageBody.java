@@ -9,9 +9,12 @@ import dev.parley.node.http.request.JsonReader;
 import dev.parley.node.http.request.QueryParameters;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.records.Directive;
+import dev.parley.protocol.records.Message;
+import dev.parley.protocol.records.Signed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -34,6 +37,14 @@ public record MessageBody(
   /** Reads a body without {@code text}, which must have {@code msg_type}. */
   static MessageBody ofControl(byte[] body) {
     return read(body, false);
+  }
+
+  Message toDialog(Address peer, Signed signed) {
+    return Message.dialog(peer, type, text, control, directive, signed);
+  }
+
+  Message toGroup(Hash chat, ChatKind kind, Signed signed) {
+    return Message.group(chat, kind, type, text, control, directive, signed);
   }
 
   private static MessageBody read(byte[] body, boolean hasText) {

@@ -78,8 +78,7 @@ public final class MessagesApi {
       HttpCall request, Signed signed, Function<byte[], MessageBody> parser) {
     Address peer = request.addressParameter("peer");
     MessageBody body = parser.apply(request.body());
-    Message message =
-        Message.dialog(peer, body.type(), body.text(), body.control(), body.directive(), signed);
+    Message message = body.toDialog(peer, signed);
     return Stream.of(Candidate.of(message, call -> submit(call, message, body.conditions())));
   }
 
@@ -90,9 +89,7 @@ public final class MessagesApi {
     return groupKinds.candidates(
         chat,
         GroupKindCache.WITH_MESSAGES,
-        kind ->
-            Message.group(
-                chat, kind, body.type(), body.text(), body.control(), body.directive(), signed),
+        kind -> body.toGroup(chat, kind, signed),
         (call, message) -> submit(call, message, body.conditions()));
   }
 
@@ -211,7 +208,7 @@ public final class MessagesApi {
         call, stored, outcome, json -> json.name("position").decimal(stored.position()));
   }
 
-  private static long position(byte[] body) {
+  static long position(byte[] body) {
     Long position = null;
     try (JsonReader in = JsonReader.open(body)) {
       for (String field = in.nextField(); field != null; field = in.nextField()) {

@@ -106,7 +106,7 @@ public final class UsersApi {
                     call, identity, (json, outcome) -> json.name("hlc").decimal(outcome.hlc()))));
   }
 
-  private static Bytes blob(byte[] body) {
+  static Bytes blob(byte[] body) {
     Bytes blob = null;
     try (JsonReader in = JsonReader.open(body)) {
       for (String field = in.nextField(); field != null; field = in.nextField()) {

@@ -6,11 +6,13 @@ import dev.parley.crypto.Signatures;
 import dev.parley.node.http.authentication.Handlers.RecordParser;
 import dev.parley.node.http.request.Credentials;
 import dev.parley.node.http.request.Endpoint;
-import dev.parley.node.http.request.ErrorCode;
 import dev.parley.node.http.request.HttpError;
 import dev.parley.node.http.server.Dispatcher;
 import dev.parley.node.http.server.HttpCall;
 import dev.parley.protocol.records.SigningString;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -88,23 +90,29 @@ public final class Authenticator implements Dispatcher {
             claimed.node().toString(),
             call.bodyHash());
     if (!signatures.signedBy(claimed.user(), claimed.version(), text, claimed.signature())) {
-      throw badSignature("request");
+      throw badSignature("request", List.of(text));
     }
     return text;
   }
 
   /** Returns the candidate that the user has signed, and throws if there is none. */
   private Candidate verifyRecord(HttpCall call, Credentials claimed, RecordParser parser) {
-    return parser
-        .parse(call, claimed.toSigned())
-        .filter(candidate -> candidate.isSigned(signatures, claimed))
-        .findFirst()
-        .orElseThrow(() -> claimed.isFresh() ? badSignature("record") : claimed.stale());
+    List<Candidate> tried = new ArrayList<>(1);
+    for (Iterator<Candidate> all = parser.parse(call, claimed.toSigned()).iterator();
+        all.hasNext(); ) {
+      Candidate candidate = all.next();
+      if (candidate.isSigned(signatures, claimed)) {
+        return candidate;
+      }
+      tried.add(candidate);
+    }
+    throw claimed.isFresh()
+        ? badSignature("record", tried.stream().map(Candidate::signingString).toList())
+        : claimed.stale();
   }
 
-  private static HttpError badSignature(String subject) {
-    return HttpError.because(
-        ErrorCode.BAD_SIGNATURE,
-        "X-Sig is not a valid signature of this " + subject + " by X-User");
+  private static HttpError badSignature(String subject, List<byte[]> expected) {
+    return HttpError.badSignature(
+        "X-Sig is not a valid signature of this " + subject + " by X-User", expected);
   }
 }

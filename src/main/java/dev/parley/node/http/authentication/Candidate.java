@@ -3,19 +3,25 @@ package dev.parley.node.http.authentication;
 import dev.parley.crypto.Signatures;
 import dev.parley.node.http.request.Credentials;
 import dev.parley.protocol.records.SignedRecord;
+import dev.parley.protocol.records.SigningString;
 import dev.parley.protocol.signal.Signal;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** A record or signal that a request's signature may cover, with the handler to run if it does. */
 public final class Candidate {
 
   private final BiPredicate<Signatures, Credentials> isSigned;
+  private final Supplier<byte[]> signingString;
   private final Consumer<AuthenticatedCall> handler;
 
   private Candidate(
-      BiPredicate<Signatures, Credentials> isSigned, Consumer<AuthenticatedCall> handler) {
+      BiPredicate<Signatures, Credentials> isSigned,
+      Supplier<byte[]> signingString,
+      Consumer<AuthenticatedCall> handler) {
     this.isSigned = isSigned;
+    this.signingString = signingString;
     this.handler = handler;
   }
 
@@ -23,6 +29,7 @@ public final class Candidate {
     return new Candidate(
         (signatures, claimed) ->
             record.signed().equals(claimed.toSigned()) && signatures.verify(record),
+        () -> SigningString.ofRecord(record),
         handler);
   }
 
@@ -33,11 +40,16 @@ public final class Candidate {
             claimed.isFresh()
                 && signal.signed().equals(claimed.toSigned())
                 && signatures.verify(signal),
+        signal::signingString,
         handler);
   }
 
   boolean isSigned(Signatures signatures, Credentials claimed) {
     return isSigned.test(signatures, claimed);
+  }
+
+  byte[] signingString() {
+    return signingString.get();
   }
 
   Consumer<AuthenticatedCall> handler() {

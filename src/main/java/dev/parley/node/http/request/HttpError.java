@@ -9,6 +9,7 @@ import dev.parley.node.bus.Refusal;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.codec.JsonWriter;
 import io.vertx.core.eventbus.ReplyException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -113,6 +114,19 @@ public final class HttpError extends RuntimeException {
         "unseen",
         refused.unseen().stream().map(Hash::toHex).toList(),
         null);
+  }
+
+  /**
+   * The error for a signature that does not verify.
+   *
+   * @param expected the signing strings that would be accepted. They must derive from the request
+   *     alone, since the caller is not authenticated. They are sorted, so that their order reveals
+   *     nothing either.
+   */
+  public static HttpError badSignature(String detail, List<byte[]> expected) {
+    List<String> texts =
+        expected.stream().map(text -> new String(text, StandardCharsets.UTF_8)).sorted().toList();
+    return new HttpError(ErrorCode.BAD_SIGNATURE, null, detail, 0, "signing_strings", texts, null);
   }
 
   /** The error for a message whose conditions do not hold. */
@@ -290,6 +304,11 @@ public final class HttpError extends RuntimeException {
     return retryAfterSeconds;
   }
 
+  /** The sentence for people. */
+  public String detail() {
+    return field == null ? getMessage() : field + " " + getMessage();
+  }
+
   /** The error as {@code application/problem+json} (RFC 9457). */
   public JsonWriter toJson() {
     return open().end();
@@ -300,7 +319,7 @@ public final class HttpError extends RuntimeException {
     JsonWriter json = new JsonWriter(256).object();
     json.field("type", "urn:parley:error:" + code).field("title", code.title());
     json.field("status", code.status()).field("code", code.toString());
-    json.field("detail", field == null ? getMessage() : field + " " + getMessage());
+    json.field("detail", detail());
     if (field != null) {
       json.name("errors").array().object().field("field", field).field("message", getMessage());
       json.end().endArray();
@@ -308,7 +327,7 @@ public final class HttpError extends RuntimeException {
     return writeDetails(json);
   }
 
-  /** Writes the error's optional fields {@code reason}, {@code unseen} and {@code changed}. */
+  /** Writes the error's optional fields: its {@code reason}, and its list. */
   public JsonWriter writeDetails(JsonWriter json) {
     if (reason != null) {
       json.field("reason", reason);

@@ -20,6 +20,7 @@ import dev.parley.node.http.request.HttpError;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.SigningString;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -62,9 +63,12 @@ public final class JoinApi {
   private void join(AuthenticatedCall call) {
     call.query().waitUntil();
     JoinBody body = JoinBody.read(call);
-    if (!body.ops().stream().allMatch(signatures::verify)) {
-      throw HttpError.because(
-          ErrorCode.BAD_SIGNATURE, "sig is not a valid signature of the op by invitation");
+    for (MemberOp op : body.ops()) {
+      if (!signatures.verify(op)) {
+        throw HttpError.badSignature(
+            "sig is not a valid signature of the op by invitation",
+            List.of(SigningString.ofRecord(op)));
+      }
     }
     Hash group = body.group() == null ? null : body.group().chat();
     call.then(

@@ -135,11 +135,16 @@ class StrangerAttackTest {
       Reply asStranger = call(forger(SigningKey.random().address()), endpoint, chat);
       assertThat(asStranger.code()).as(endpoint.name()).isEqualTo("bad_signature");
       for (Address claimed : claims) {
-        assertThat(call(forger(claimed), endpoint, chat).body())
+        assertThat(withoutCallersValues(call(forger(claimed), endpoint, chat)))
             .as(endpoint.name())
-            .isEqualTo(asStranger.body());
+            .isEqualTo(withoutCallersValues(asStranger));
       }
     }
+  }
+
+  /** Masks the lines of a signing string that depend on the caller: user, time and digest. */
+  private static String withoutCallersValues(Reply reply) {
+    return reply.body().replaceAll("0x\\p{XDigit}{40}|\\p{XDigit}{64}|\\d{13}", "…");
   }
 
   private HttpTestUser forger(Address claimed) {

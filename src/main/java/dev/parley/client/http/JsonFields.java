@@ -1,5 +1,6 @@
-package dev.parley.base;
+package dev.parley.client.http;
 
+import dev.parley.base.MalformedException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

@@ -1,0 +1,236 @@
+package dev.parley.cli.api;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.parley.base.MalformedException;
+import dev.parley.cli.key.DefaultNode;
+import dev.parley.cli.key.UserKeyFile;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Failure;
+import dev.parley.cli.shell.Printable;
+import dev.parley.client.ClientOptions;
+import dev.parley.client.http.BlockingHttp;
+import dev.parley.client.http.HttpTransport;
+import dev.parley.client.http.JsonFields;
+import dev.parley.client.http.RecordJson;
+import dev.parley.crypto.SigningKey;
+import dev.parley.node.http.api.OpsBody;
+import dev.parley.node.http.api.UnsignedRequest;
+import dev.parley.node.http.request.Endpoint;
+import dev.parley.node.http.request.HttpError;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.NodeId;
+import dev.parley.protocol.Signature;
+import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.Signed;
+import dev.parley.protocol.records.SigningString;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+
+/** {@code parley api}: signs a request or the record that it creates, and prints the response. */
+public final class ApiCommand extends Command implements Callable<Integer> {
+
+  private static final int MAX_BODY_BYTES = 16 << 20;
+
+  /** Stands in for a signature while its signing string is computed. */
+  private static final Signature UNSIGNED = Signature.of(new byte[Signature.LENGTH]);
+
+  private final UserKeyFile keyFile = new UserKeyFile(this);
+  private final Argument<String> method =
+      parameter("METHOD", String.class, "GET, POST, PUT or DELETE.");
+  private final Argument<String> target =
+      parameter("PATH", String.class, "The path with its query, such as /conversations?limit=5.");
+  private final Argument<@Nullable String> body =
+      parameter("BODY", String.class, "The JSON of the request.").optional();
+  private final Argument<@Nullable Path> input =
+      option("--input", "FILE", Path.class, "Take the body from a file.");
+  private final Argument<@Nullable URI> node =
+      option(
+          "--node",
+          "URL",
+          URI.class,
+          "The node, by default PARLEY_NODE, the one that `join` has remembered, or "
+              + DefaultNode.LOCAL
+              + ".");
+  private final Argument<Boolean> printsSigningString =
+      flag("--signing-string", "Print each text that is signed to standard error.");
+  private final Argument<Boolean> printsHeaders =
+      flag(
+          "--headers",
+          "Send nothing, and print the headers for `curl -H @-`. They are valid for 30 seconds.");
+  private final Argument<Boolean> json =
+      flag("--json", "Print the headers as JSON. A response is always printed as it is.");
+
+  public ApiCommand() {
+    super(
+        "Sign and send any request of the HTTP API, and print the response.",
+        "A request that writes a record gets the signature of that record, and each op without `sig` gets `ts` and `sig`.",
+        "Nothing is encrypted. For event streams and the bytes of files, use --headers with curl.");
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    UnsignedRequest request = request();
+    Endpoint endpoint = request.endpoint().orElse(null);
+    if (!printsHeaders.get()
+        && endpoint != null
+        && (endpoint == Endpoint.EVENTS || endpoint.transfersPieces())) {
+      throw wrongUsage("this endpoint has no JSON: use --headers, and pipe them to `curl -H @-`");
+    }
+    ClientOptions options = options();
+    try (BlockingClient link = BlockingClient.blocking(options)) {
+      NodeId peerId = link.await(link.client().node()).peerId();
+      Signed unsigned =
+          new Signed(
+              options.key().address(),
+              System.currentTimeMillis(),
+              peerId,
+              SigningString.PLAIN,
+              UNSIGNED,
+              0);
+      if (endpoint == Endpoint.OPS && !printsHeaders.get()) {
+        request = withSignedOps(request, unsigned, options.key());
+      }
+      Signature signature =
+          sign(request.signingString(unsigned, chat -> kindOf(link, chat)), options.key());
+      Signed signed =
+          new Signed(
+              unsigned.author(), unsigned.originTs(), peerId, SigningString.PLAIN, signature, 0);
+      Map<String, String> headers = HttpTransport.signatureHeaders(signed);
+      if (request.body().length > 0) {
+        boolean isBinary = endpoint != null && endpoint.acceptsBytes();
+        headers.put("Content-Type", isBinary ? "application/octet-stream" : "application/json");
+      }
+      if (printsHeaders.get()) {
+        print(headers);
+      } else {
+        send(link, options, request, headers);
+      }
+      return 0;
+    } catch (HttpError e) {
+      throw wrongUsage(e.detail(), e);
+    } catch (MalformedException e) {
+      throw wrongUsage(e.getMessage(), e);
+    } catch (DecodeException e) {
+      throw wrongUsage("BODY must be a JSON object", e);
+    }
+  }
+
+  private UnsignedRequest request() throws IOException {
+    UnsignedRequest request =
+        new UnsignedRequest(method.get().toUpperCase(Locale.ROOT), target.get(), body());
+    if (!List.of("GET", "POST", "PUT", "DELETE").contains(request.method())) {
+      throw wrongUsage("METHOD must be GET, POST, PUT or DELETE");
+    }
+    if (!request.target().matches("/[\\w\\-.~%!$&'()*+,;=:@/?]*")) {
+      throw wrongUsage("PATH must begin with a slash, and be percent-encoded");
+    }
+    if (request.method().equals("GET") && request.body().length > 0) {
+      throw wrongUsage("a GET has no body");
+    }
+    return request;
+  }
+
+  private byte[] body() throws IOException {
+    Path file = input.get();
+    if (file == null) {
+      return body.get() == null ? new byte[0] : body.get().getBytes(UTF_8);
+    }
+    if (body.get() != null) {
+      throw wrongUsage("give either BODY or --input");
+    }
+    try (InputStream in = Files.newInputStream(file)) {
+      byte[] bytes = in.readNBytes(MAX_BODY_BYTES + 1);
+      if (bytes.length > MAX_BODY_BYTES) {
+        throw wrongUsage(file + " is larger than any request");
+      }
+      return bytes;
+    }
+  }
+
+  private ClientOptions options() {
+    URI url =
+        Optional.ofNullable(node.get())
+            .or(() -> DefaultNode.inEnvironment(this))
+            .or(() -> keyFile.account().node())
+            .orElse(DefaultNode.LOCAL);
+    try {
+      return ClientOptions.of(url, keyFile.account().key());
+    } catch (IllegalArgumentException e) {
+      throw wrongUsage(e.getMessage(), e);
+    }
+  }
+
+  private static ChatKind kindOf(BlockingClient link, Hash chat) {
+    return link.await(
+        link.client().requests().get("/groups/" + chat + "/members?limit=1", RecordJson::kind));
+  }
+
+  private UnsignedRequest withSignedOps(UnsignedRequest request, Signed unsigned, SigningKey key) {
+    JsonObject all = new JsonObject(new String(request.body(), UTF_8));
+    List<JsonObject> ops = JsonFields.objects(all, "ops");
+    for (JsonObject op : ops) {
+      if (!op.containsKey("sig")) {
+        op.put("ts", op.getValue("ts", unsigned.originTs())).put("sig", UNSIGNED.toHex());
+        byte[] alone = JsonObject.of("ops", List.of(op)).toBuffer().getBytes();
+        MemberOp parsed =
+            OpsBody.read(alone, request.chat(), unsigned.author(), unsigned.origin()).ops().get(0);
+        op.put("sig", sign(SigningString.ofRecord(parsed), key).toHex());
+      }
+    }
+    return new UnsignedRequest(
+        request.method(), request.target(), all.put("ops", ops).toBuffer().getBytes());
+  }
+
+  private Signature sign(byte[] text, SigningKey key) {
+    if (printsSigningString.get()) {
+      err().println(new String(text, UTF_8));
+      err().flush();
+    }
+    return key.sign(SigningString.PLAIN, text);
+  }
+
+  private void print(Map<String, String> headers) {
+    if (json.get()) {
+      out().println(JsonObject.mapFrom(headers).encode());
+    } else {
+      headers.forEach((name, value) -> out().println(name + ": " + value));
+    }
+    out().flush();
+  }
+
+  private void send(
+      BlockingClient link,
+      ClientOptions options,
+      UnsignedRequest request,
+      Map<String, String> headers) {
+    BlockingHttp http = new BlockingHttp(options, link.client().requests().nodes());
+    byte[] bytes = request.body().length == 0 ? null : request.body();
+    HttpTransport.Response response =
+        link.await(
+            http.send(options.nodes().get(0), request.method(), request.target(), headers, bytes));
+    String text = new String(response.body(), UTF_8);
+    // A node must not send escape sequences to a terminal.
+    text.lines()
+        .map(line -> terminal().isAttended() ? Printable.of(line) : line)
+        .forEach(out()::println);
+    out().flush();
+    if (response.status() / 100 != 2) {
+      throw new Failure("the node has responded with status " + response.status());
+    }
+  }
+}

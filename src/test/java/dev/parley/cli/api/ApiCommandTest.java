@@ -1,0 +1,206 @@
+package dev.parley.cli.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.cli.InProcessCli;
+import dev.parley.cli.InProcessCli.Result;
+import dev.parley.client.ClientTestNode;
+import dev.parley.node.http.request.Endpoint;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Ids;
+import io.vertx.core.json.JsonObject;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+@Tag("slow")
+class ApiCommandTest {
+
+  private static final Map<String, String> PASSPHRASE = Map.of("PARLEY_PASSPHRASE", "secret");
+  private static final String BOB = "0x" + "b0".repeat(20);
+
+  @TempDir private static Path directory;
+  private static ClientTestNode node;
+  private static String ada;
+  private static int groups;
+
+  @BeforeAll
+  static void start() {
+    node = ClientTestNode.start(directory.resolve("data"));
+    ada = InProcessCli.newKey(directory.resolve("ada.json"), PASSPHRASE);
+  }
+
+  @AfterAll
+  static void stop() {
+    node.close();
+  }
+
+  private static Result api(String... words) {
+    Stream<String> options =
+        Stream.of(
+            "api",
+            "--node",
+            node.url().toString(),
+            "--key",
+            directory.resolve("ada.json").toString());
+    return new InProcessCli()
+        .environment(PASSPHRASE)
+        .run(Stream.concat(options, Stream.of(words)).toArray(String[]::new));
+  }
+
+  private static JsonObject response(String... words) {
+    Result result = api(words);
+    assertThat(result.code()).as(result.out() + result.err()).isZero();
+    return new JsonObject(result.out());
+  }
+
+  /** A channel, since its kind differs from the usual one. */
+  private static Hash createChannel() {
+    byte[] nonce = new byte[16];
+    nonce[0] = (byte) ++groups;
+    Hash chat = Ids.groupChat(Address.parse(ada), ChatKind.CHANNEL, Bytes.of(nonce));
+    JsonObject create =
+        JsonObject.of(
+            "op",
+            "create",
+            "target",
+            ada,
+            "role",
+            "admin",
+            "kind",
+            "channel",
+            "nonce",
+            Bytes.of(nonce).toHex(),
+            "title",
+            "News");
+    response("POST", "/groups/" + chat + "/ops", JsonObject.of("ops", List.of(create)).encode());
+    return chat;
+  }
+
+  static Stream<Endpoint> recordEndpoints() {
+    return Stream.of(Endpoint.values()).filter(one -> one.access() == Endpoint.Access.RECORD);
+  }
+
+  @ParameterizedTest
+  @MethodSource("recordEndpoints")
+  void the_node_accepts_the_signature_at_every_record_endpoint(Endpoint endpoint) {
+    Hash chat = createChannel();
+    String path = endpoint.template().replace("{peer}", BOB).replace("{chat_id}", chat.toHex());
+    String body =
+        switch (path.substring(path.lastIndexOf('/') + 1)) {
+          case "messages" -> "{\"text\": \"grüezi\"}";
+          case "control" -> "{\"msg_type\": 200, \"control\": \"AQI=\"}";
+          case "read" -> "{\"position\": \"1\"}";
+          case "files" -> JsonObject.of("file_id", chat.toHex(), "size", 1_000).encode();
+          case "identity" -> "{\"blob\": \"AQI=\"}";
+          case "signal" -> "{}";
+          default -> "";
+        };
+    if (endpoint == Endpoint.LEAVE) {
+      path +=
+          "?prev="
+              + response("GET", "/groups/" + chat + "/members").getJsonArray("heads").getString(0);
+    }
+
+    Result result = api(endpoint.method().name(), path, body);
+
+    assertThat(result.code()).as(result.out() + result.err()).isZero();
+  }
+
+  @Test
+  void a_read_with_a_query_is_signed_as_a_request_and_its_signing_string_is_printed() {
+    Result result = api("get", "/conversations?limit=1", "--signing-string");
+
+    assertThat(new JsonObject(result.out()).fieldNames()).contains("conversations");
+    assertThat(result.err().lines())
+        .hasSize(7)
+        .startsWith("p2p-mes-1", "GET", "/conversations?limit=1", ada);
+  }
+
+  @Test
+  void the_headers_authenticate_another_client_and_a_wrong_signature_shows_the_same_string()
+      throws Exception {
+    Result result = api("GET", "/conversations", "--headers", "--signing-string");
+    HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(node.url() + "/conversations"));
+    result.lines().stream().map(line -> line.split(": ", 2)).forEach(request::headers);
+    HttpClient http = HttpClient.newHttpClient();
+
+    assertThat(http.send(request.build(), HttpResponse.BodyHandlers.discarding()).statusCode())
+        .isEqualTo(200);
+    request.setHeader("X-Sig", "01".repeat(64) + "00");
+    JsonObject problem =
+        new JsonObject(http.send(request.build(), HttpResponse.BodyHandlers.ofString()).body());
+    assertThat(problem.getJsonArray("signing_strings")).containsExactly(result.err().strip());
+  }
+
+  @Test
+  void a_wrong_signature_does_not_reveal_the_kind_of_a_chat() throws Exception {
+    Hash chat = createChannel();
+    String path = "/groups/" + chat + "/messages";
+    String body = "{\"text\": \"hi\"}";
+    Result signed = api("POST", path, body, "--headers", "--signing-string");
+    HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(node.url() + path));
+    signed.lines().stream().map(line -> line.split(": ", 2)).forEach(request::headers);
+    request
+        .setHeader("X-Sig", "01".repeat(64) + "00")
+        .POST(HttpRequest.BodyPublishers.ofString(body));
+    HttpClient http = HttpClient.newHttpClient();
+
+    String before = http.send(request.build(), HttpResponse.BodyHandlers.ofString()).body();
+    response("POST", path, body);
+    String whileKindIsCached =
+        http.send(request.build(), HttpResponse.BodyHandlers.ofString()).body();
+
+    assertThat(new JsonObject(before).getJsonArray("signing_strings"))
+        .hasSize(2)
+        .contains(signed.err().strip());
+    assertThat(new JsonObject(whileKindIsCached).getJsonArray("signing_strings"))
+        .isEqualTo(new JsonObject(before).getJsonArray("signing_strings"));
+  }
+
+  @Test
+  void an_error_response_is_printed_and_fails_the_command() {
+    Result result = api("GET", "/identity/" + BOB);
+
+    assertThat(result.code()).isEqualTo(1);
+    assertThat(new JsonObject(result.out()).getString("code")).isEqualTo("not_found");
+    assertThat(result.err()).contains("404").hasLineCount(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          GET   | conversations         | ''           | slash
+          GET   | /events               | ''           | --headers
+          PUT   | /identity             | {"name": 1}  | name
+          POST  | /dialogs/bob/messages | {"text": "a"} | address
+          POST  | /groups/00/ops        | [            | JSON
+          FETCH | /node                 | ''           | METHOD
+          GET   | /node                 | {}           | body
+          """)
+  void a_request_that_cannot_be_signed_is_a_usage_error(
+      String method, String path, String body, String reason) {
+    Result result = api(method, path, body);
+
+    assertThat(result.code()).as(result.err()).isEqualTo(2);
+    assertThat(result.err()).contains(reason);
+  }
+}
