@@ -47,11 +47,18 @@ final class MapExchange {
    */
   private static final long SIGN_AHEAD_MS = 10_000;
 
+  /**
+   * The least time between two messages with nothing but timers. The other user of a dialog can
+   * change its timer at will, and must not make this device sign a message each time.
+   */
+  private static final long TIMERS_INTERVAL_MS = 10 * 60_000;
+
   private final EncryptedClient client;
   private final ParleyClientImpl plain;
   private final DeviceMap map;
   private final Recipient dialog;
   private volatile boolean mayHaveMissed;
+  private volatile long timerSentMs;
 
   MapExchange(EncryptedClient client, DeviceMap map) {
     this.client = client;
@@ -63,7 +70,19 @@ final class MapExchange {
   /** Whether there is something to send, or it is time for a check. */
   boolean isDue() {
     SharedSettings settings = map.read();
-    return settings.hasUnsent() || isCheckDue(settings.state) || isOfOtherSecret(settings.state);
+    return hasEntriesToSend(settings.state)
+        || isCheckDue(settings.state)
+        || isOfOtherSecret(settings.state);
+  }
+
+  private boolean hasEntriesToSend(MapState state) {
+    boolean maySendTimers = Math.abs(plain.nowMs() - timerSentMs) >= TIMERS_INTERVAL_MS;
+    return state.rows.values().stream()
+        .anyMatch(row -> row.sent() == 0 && (maySendTimers || !isTimer(row.entry())));
+  }
+
+  private static boolean isTimer(MapEntry entry) {
+    return entry.kind() == EntryKind.TIMER.number();
   }
 
   private boolean isCheckDue(MapState state) {
@@ -230,12 +249,15 @@ final class MapExchange {
       requireReady(await(client.keys().check()));
       MapEntry.inMessages(entries).forEach(this::send);
     }
+    if (entries.stream().anyMatch(MapExchange::isTimer)) {
+      timerSentMs = plain.nowMs();
+    }
   }
 
   private List<MapEntry> unsent() {
     long nowMs = plain.nowMs();
     SharedSettings known = map.read();
-    if (!known.hasUnsent() && !isDeviceDue(known.state, nowMs)) {
+    if (!hasEntriesToSend(known.state) && !isDeviceDue(known.state, nowMs)) {
       return List.of();
     }
     map.change(

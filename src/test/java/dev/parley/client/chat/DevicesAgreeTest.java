@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -161,6 +162,28 @@ class DevicesAgreeTest {
     assertThat(storage.shared().entries()).contains(unknown);
     assertThat(inbox(phone)).extracting(Conversation::peer).containsExactly(ben.address);
     assertThat(await(phone.timer(ben.dialog))).hasHours(1);
+  }
+
+  @Test
+  void the_other_user_of_a_dialog_cannot_make_a_device_send_a_message_for_each_timer() {
+    ada.says(ben.dialog, "hello");
+    // Listing the chats makes Ben a contact, whose timers are shared.
+    ada.inbox();
+    IntConsumer benSetsTimer =
+        hours -> {
+          await(ben.chat.setTimer(ada.dialog, Duration.ofHours(hours)));
+          ada.reads(ben.dialog);
+          synced(ada.chat);
+        };
+    benSetsTimer.accept(1);
+    int sent = ownMessages();
+
+    IntStream.rangeClosed(2, 5).forEach(benSetsTimer);
+
+    assertThat(ownMessages()).isEqualTo(sent);
+    all.clock.advance(Duration.ofMinutes(10));
+    assertThat(synced(ada.chat).hasUnsent()).isFalse();
+    assertThat(ownMessages()).isEqualTo(sent + 1);
   }
 
   @Test
