@@ -36,7 +36,7 @@ public final class VertxVersion {
     }
     return "Parley needs Vert.x 5.0.7 or a newer 5.x, but this application has "
         + version
-        + ": change the version of its BOM";
+        + ": change the version of its BOM. If you cannot, as in Quarkus, run the node as a process of its own, and use ParleyClient.blocking";
   }
 
   private static String read() {

@@ -35,6 +35,9 @@ public final class StatsCommand extends Command implements Callable<Integer> {
   /** Moves the cursor to the top left and clears the screen. */
   private static final String CLEAR = "\u001b[H\u001b[2J";
 
+  /** With fewer messages, the fixed size of a database would dominate their average. */
+  private static final int MIN_AVERAGED_MESSAGES = 10_000;
+
   private final OperatorKeyFile operator = new OperatorKeyFile(this);
   private final Argument<@Nullable URI> node =
       option("--node", "URL", URI.class, "The URL of a running node.");
@@ -149,12 +152,14 @@ public final class StatsCommand extends Command implements Callable<Integer> {
               stats.records().get(domain.ordinal()),
               Objects.toString(inspection.roots().get(domain), "unreadable"));
     }
-    inspection
-        .tableBytes()
-        .forEach((table, bytes) -> out().printf(Locale.ROOT, "%-14s bytes=%d%n", table, bytes));
+    inspection.tableBytes().entrySet().stream()
+        .filter(table -> table.getValue() > 0)
+        .forEach(
+            table ->
+                out().printf(Locale.ROOT, "%-14s bytes=%d%n", table.getKey(), table.getValue()));
     out().printf(Locale.ROOT, "total          bytes=%d%n", stats.diskBytes());
     long messages = stats.records().get(Domain.MESSAGES.ordinal());
-    if (messages > 0) {
+    if (messages >= MIN_AVERAGED_MESSAGES) {
       out().printf(Locale.ROOT, "per message    bytes=%d%n", stats.diskBytes() / messages);
     }
     out().print("files on disk ");

@@ -65,7 +65,17 @@ final class Box {
   }
 
   static HPKE hpke() {
-    return new HPKE(
-        HPKE.mode_base, HPKE.kem_X_WING, HPKE.kdf_HKDF_SHA256, HPKE.aead_CHACHA20_POLY1305);
+    return hpke(HPKE.kem_X_WING);
+  }
+
+  /** Another exception than Bouncy Castle's, which callers would take for a rejected key. */
+  static HPKE hpke(short kem) {
+    try {
+      return new HPKE(HPKE.mode_base, kem, HPKE.kdf_HKDF_SHA256, HPKE.aead_CHACHA20_POLY1305);
+    } catch (IllegalArgumentException e) {
+      throw new UnsupportedOperationException(
+          "this application's Bouncy Castle lacks X-Wing, which Parley needs for encryption: set the version of org.bouncycastle:bcprov-jdk18on to 1.87 or newer",
+          e);
+    }
   }
 }

@@ -7,6 +7,7 @@ import dev.parley.cli.InProcessCli;
 import dev.parley.cli.InProcessCli.Result;
 import dev.parley.node.Parley;
 import dev.parley.node.TestNetwork;
+import dev.parley.protocol.sync.RangeDigest;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
@@ -44,6 +45,16 @@ class RunningNodesTest {
         .startsWith("node  " + ann.peerId())
         .contains("      /ip4/127.0.0.1/tcp/")
         .contains("no peers");
+  }
+
+  @Test
+  void stats_of_a_young_node_have_its_roots_and_no_empty_tables() {
+    Result result = new InProcessCli().run("stats", "--data", directory.resolve("ann").toString());
+    String emptyRoot = RangeDigest.EMPTY.hash().toHex();
+
+    assertThat(result.lines())
+        .contains("message   records=0 root=" + emptyRoot)
+        .noneMatch(line -> line.matches("\\w+ +bytes=0"));
   }
 
   @Test

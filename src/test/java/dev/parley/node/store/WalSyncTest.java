@@ -18,9 +18,9 @@ import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.rocksdb.DBOptions;
 import org.rocksdb.Statistics;
 import org.rocksdb.TickerType;
@@ -38,11 +38,9 @@ class WalSyncTest {
   private Database database;
   private RunningStore running;
 
-  @BeforeEach
-  void open() {
+  private void open(Durability durability) {
     StoreOptions options =
-        OptionsEditor.with(
-            StoreOptions.at(directory.resolve("store")), "durability", Durability.ALWAYS);
+        OptionsEditor.with(StoreOptions.at(directory.resolve("store")), "durability", durability);
     database = Database.open(options, Column.LAYOUT, this::enableStatistics);
     running = new RunningStore(vertx, new TestStore(database, NOW), options, 1);
   }
@@ -54,8 +52,27 @@ class WalSyncTest {
     statistics.close();
   }
 
-  @Test
-  void the_wal_is_synced_before_each_durable_write_is_acknowledged() {
+  @ParameterizedTest
+  @EnumSource(names = {"INTERVAL", "ALWAYS"})
+  void the_wal_is_synced_after_a_write_that_nobody_waits_for(Durability durability) {
+    open(durability);
+    // This write is synced at once, and with it whatever the start has written.
+    await(
+        running.submit(
+            Source.LOCAL, true, RecordFactory.create(user(1), 1, ChatKind.GROUP, "title", NOW)));
+    long before = walSyncs();
+
+    await(
+        running.submit(
+            Source.LOCAL, false, RecordFactory.create(user(1), 2, ChatKind.GROUP, "title", NOW)));
+
+    await().until(() -> walSyncs() > before);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"INTERVAL", "ALWAYS"})
+  void the_wal_is_synced_before_each_durable_write_is_acknowledged(Durability durability) {
+    open(durability);
     AtomicLong syncsAtReply = new AtomicLong();
     // The interceptor runs on the writer's thread, so it cannot see a sync that follows the reply.
     vertx

@@ -9,6 +9,7 @@ import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.DiskGuard;
+import dev.parley.node.store.db.Durability;
 import dev.parley.node.store.db.StoreHealth;
 import dev.parley.node.store.db.StoreOptions;
 import dev.parley.node.store.db.Workers;
@@ -108,7 +109,9 @@ final class MailVerticle extends VerticleBase {
         done.add(apply(message.body()));
       }
       writes.write();
-      disk.syncIfAlways();
+      if (options.durability() == Durability.ALWAYS) {
+        disk.syncNow();
+      }
       health.recovered();
     } catch (RocksDBException | RuntimeException e) {
       // Logs a stack trace only for a runtime exception, which indicates a bug.

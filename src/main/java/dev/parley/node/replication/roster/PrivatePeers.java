@@ -126,8 +126,10 @@ public final class PrivatePeers implements AdmissionPolicy {
     }
     for (Connection connection : host.connections()) {
       if (!connection.isClosed() && !nodes.accepts(connection.remotePeer())) {
-        LOG.info("the peer {} is no longer a node of the roster", connection.remotePeer());
-        host.disconnect(connection.remotePeer(), "it is no longer a node of the roster");
+        LOG.info(
+            "disconnecting the peer {}, which is not in this node's copy of the roster",
+            connection.remotePeer());
+        host.disconnect(connection.remotePeer(), "it is not in the roster");
       }
     }
     if (removed == nodes.isRemoved()) {

@@ -120,14 +120,16 @@ public final class DiskGuard {
   }
 
   private void syncSoon() {
-    if (syncs != null && options.durability() == Durability.INTERVAL) {
+    if (syncs != null && options.durability() != Durability.NEVER) {
       syncs.within(options.flushInterval().toMillis());
     }
   }
 
-  /** Syncs now if the durability setting is {@link Durability#ALWAYS}. */
-  public void syncIfAlways() throws RocksDBException {
-    if (options.durability() == Durability.ALWAYS) {
+  /**
+   * Syncs for a write that somebody waits for, unless the durability is {@link Durability#NEVER}.
+   */
+  public void syncNow() throws RocksDBException {
+    if (options.durability() != Durability.NEVER) {
       syncLog();
     }
   }

@@ -1,10 +1,16 @@
 package dev.parley.node.store.db;
 
-/** When the write-ahead log is synced to disk. A killed process loses nothing in any mode. */
+/** When writes are fsynced. A killed process loses nothing in any mode. */
 public enum Durability {
-  /** Fsync before acknowledging each durable write; concurrent writes share one fsync. */
+  /**
+   * Like {@link #INTERVAL}, and fsync each piece of a file and each Demos letter before its
+   * response.
+   */
   ALWAYS,
-  /** Fsync at a fixed interval. A power failure loses at most the writes since the last one. */
+  /**
+   * Fsync a record before the response if its client waits for the commit, and everything else at a
+   * fixed interval. Concurrent writes share one fsync.
+   */
   INTERVAL,
   /** Leave flushing to the operating system. */
   NEVER

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param directory of the database
  * @param durability when the log is synced
- * @param flushInterval between two syncs with {@link Durability#INTERVAL}
+ * @param flushInterval after which a write is synced if nobody waits for it
  * @param queueLimit how many records may wait for the writer before it rejects more
  * @param readers how many queries run at once
  * @param cacheBytes the size of the block cache, which includes the write buffers

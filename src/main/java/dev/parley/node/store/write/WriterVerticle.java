@@ -174,7 +174,7 @@ public final class WriterVerticle extends VerticleBase {
       reply(taken, outcomes, false);
       announce(committed);
       if (anyDurable(taken)) {
-        disk.syncIfAlways();
+        disk.syncNow();
       }
       health.recovered();
     } catch (RocksDBException | RuntimeException e) {
