@@ -77,7 +77,7 @@ const TECHNICAL_QUESTIONS: Record<string, string> = {
   'Byzantine fault tolerance': 'design/threat-model#untrusted-nodes-and-byzantine-faults',
   'event loop threading model': 'internals/architecture#threading-model',
   backpressure: 'internals/architecture#backpressure',
-  'high availability': 'run/high-availability',
+  'high availability': 'run/scaling#high-availability-and-load-balancing',
   'rate limiting': 'build/errors#rate-limiting',
   'group key rotation': 'protocol/encryption#key-rotation',
   'send a message with the REST API': 'build/client#4-send-a-message-with-the-rest-api',

@@ -183,8 +183,8 @@ class ShellGuidesIT {
   @Test
   void a_cluster_serves_a_private_network() throws Exception {
     Programs.assumeInstalled("openssl");
-    shell = new GuideShell("run/cluster.md", home);
-    shell.run(shell.block("openssl"));
+    shell = new GuideShell("run/scaling.md", home);
+    shell.run(shell.block("cluster.secret &&"));
     shell.replace("10.0.0.", "127.0.0.");
     shell.replace("/etc/parley/", "");
     shell.write("node.toml", shell.block("[cluster]"));
@@ -201,7 +201,7 @@ class ShellGuidesIT {
     shell.run("parley key new --light && parley chat join '" + printed(store, LINK) + "'");
     assertThat(shell.run("parley chat inbox")).contains("General");
     assertThat(store.errors()).contains("members of the cluster");
-    shell.assertAllBlocksRanBut();
+    shell.assertAllBlocksRanBut("pool_secret", "/health/ready");
   }
 
   @Test
