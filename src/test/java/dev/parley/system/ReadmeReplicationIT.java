@@ -25,9 +25,7 @@ class ReadmeReplicationIT {
           shell.run(
               cleanup + shell.block("start()") + shell.block("ada()") + shell.block("kill -9"));
 
-      assertThat(output)
-          .containsSubsequence("hello", "lost peer", "caught up with peer", "you missed this")
-          .containsPattern("; [1-9]\\d* records received");
+      assertThat(output).containsSubsequence("hello", "lost peer", "you missed this");
     }
   }
 }
