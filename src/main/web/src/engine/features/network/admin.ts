@@ -168,7 +168,10 @@ export class AdminActions implements Admin {
         standing: standing === 'former' && verified?.followersOf(address).length ? 'replaced' : standing,
         stored: bytes,
       }));
-      const storedByStrangers = all.filter(isLink).reduce((rest, { stored }) => rest - stored, former.strangers);
+      // The node reads the total before the authors, so a link that signs a join meanwhile can exceed it.
+      const storedByStrangers = all
+        .filter(isLink)
+        .reduce((rest, { stored }) => Math.max(0, rest - stored), strangers.strangers);
       return {
         nodes: nodes.map(node => nodeOf(node, nodes, { ...former, strangers: storedByStrangers })),
         storedByStrangers,
