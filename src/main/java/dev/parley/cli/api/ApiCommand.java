@@ -147,10 +147,11 @@ public final class ApiCommand extends Command implements Callable<Integer> {
 
   private byte[] body() throws IOException {
     Path file = input.get();
+    String text = body.get();
     if (file == null) {
-      return body.get() == null ? new byte[0] : body.get().getBytes(UTF_8);
+      return text == null ? new byte[0] : text.getBytes(UTF_8);
     }
-    if (body.get() != null) {
+    if (text != null) {
       throw wrongUsage("give either BODY or --input");
     }
     try (InputStream in = Files.newInputStream(file)) {

@@ -11,7 +11,6 @@ import dev.parley.base.MalformedException;
 import dev.parley.cli.shell.Failure;
 import dev.parley.cli.shell.Printable;
 import dev.parley.cli.shell.ShortNumber;
-import dev.parley.client.http.JsonFields;
 import dev.parley.protocol.records.Domain;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -167,7 +166,7 @@ final class NetworkView {
             ROW,
             "  +" + link + arrow,
             ".." + id.substring(Math.max(0, id.length() - 11)),
-            ShortNumber.score(JsonFields.number(peer, "score").doubleValue()),
+            ShortNumber.score(peer.getDouble("score")),
             ShortNumber.time(peer.getLong("round_trip_ms")),
             columns(kind -> cell(domains, kind))));
     String indent = below + "     ";

@@ -138,6 +138,7 @@ class BackupTest {
 
   @Test
   void an_unfinished_table_and_an_unfinished_write_are_left_out() throws IOException {
+    Bytes digest = node.digest();
     node.store.database.kill();
     create("db/999999.sst");
     Path log =
@@ -150,7 +151,7 @@ class BackupTest {
     Result result = backUp();
 
     assertThat(result.manifest().files()).extracting(Entry::path).doesNotContain("db/999999.sst");
-    assertThat(digestOf(restore(result.backup()))).isEqualTo(node.digest());
+    assertThat(digestOf(restore(result.backup()))).isEqualTo(digest);
     node = new SampleNode(node.data);
   }
 
