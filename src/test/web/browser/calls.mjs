@@ -125,13 +125,13 @@ export async function joinClub(browser, link, name, options) {
 }
 
 /** Returns the pages of a club's admin and of these members, who alternate between the nodes. All show their group. */
-export async function committee(browser, nodes, names) {
+export async function committee(browser, nodes, names, options) {
   const [admin, fragment] = await foundClub(browser, nodes[0].firstLink);
   const members = [];
   for (const [i, name] of names.entries())
     members.push(await joinClub(browser, nodes[i % nodes.length].url + fragment, name));
   await press(admin, 'New chat');
-  await newGroup(admin, 'Committee', { members: names });
+  await newGroup(admin, 'Committee', { members: names, ...options });
   for (const page of members) await chatRow(page, 'Committee').click();
   return [admin, ...members];
 }

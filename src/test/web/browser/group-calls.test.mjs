@@ -30,7 +30,8 @@ async function joinForGood(page) {
 
 before(async () => {
   browser = await launch({ flags: CALL_FLAGS });
-  [ada, cem, ben, dora, eva] = await committee(browser, nodes, ['Cem', 'Ben', 'Dora', 'Eva']);
+  // Without history, somebody who is added later cannot read the message of the ongoing call.
+  [ada, cem, ben, dora, eva] = await committee(browser, nodes, ['Cem', 'Ben', 'Dora', 'Eva'], { hidesHistory: true });
 });
 after(() => browser?.close());
 

@@ -28,12 +28,13 @@ export async function joinAndMessageInviter(page, name) {
 }
 
 /** Creates a group, starting from "New chat". It is private unless `type` names another choice. */
-export async function newGroup(page, title, { members = [], type } = {}) {
+export async function newGroup(page, title, { members = [], type, hidesHistory = false } = {}) {
   await press(page, 'New group');
   for (const name of members) await page.getByRole('checkbox', { name }).check();
   await press(page, 'Continue');
   await page.getByLabel('Group name').fill(title);
   if (type) await page.getByRole('radio', { name: type }).check();
+  if (hidesHistory) await page.getByRole('switch', { name: /^New members see earlier/ }).uncheck();
   await press(page, 'Create group');
 }
 

@@ -177,8 +177,9 @@ test('a friend’s link names the network', () =>
 test('turning approval on revokes a link that was not shared, and lists one that was', () =>
   visit('', {}, async page => {
     const toggle = async checked => {
-      await page.getByRole('switch').click();
-      await page.getByRole('switch', { checked }).waitFor();
+      const name = /^Approve new members/;
+      await page.getByRole('switch', { name }).click();
+      await page.getByRole('switch', { name, checked }).waitFor();
       await page.locator('button:enabled', { hasText: 'Copy link' }).waitFor();
     };
     await clubLink(page);

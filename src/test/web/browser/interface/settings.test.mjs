@@ -47,9 +47,11 @@ test('in Arabic, the time beside a Latin text begins on the right, and a Latin t
       const [hour, period] = await ends(page.locator('.theirs .words:dir(ltr) > .meta').last());
       assert.ok(hour > period);
 
-      const [first, last] = await ends(page.locator('.chat-identity .name'));
-      const { x, width } = await page.locator('.chat-identity button').boundingBox();
-      assert.ok(first >= x - 1 && last > x + width);
+      const title = page.locator('.chat-identity .name');
+      const [first] = await ends(title);
+      const { x } = await page.locator('.chat-identity button').boundingBox();
+      assert.ok(await title.evaluate(({ scrollWidth, clientWidth }) => scrollWidth > clientWidth), 'it is cut');
+      assert.ok(first >= x - 1, 'its first letter is visible');
     });
   }));
 

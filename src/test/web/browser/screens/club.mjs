@@ -98,7 +98,7 @@ export default [
       asAdmin,
       goTo({ at: 'begin' }),
       press('Invite people'),
-      page => page.getByRole('switch').click(),
+      page => page.getByRole('switch', { name: /^Approve new members/ }).click(),
       see('Print poster'),
     ),
   ],
