@@ -50,7 +50,8 @@ test('in Arabic, the time beside a Latin text begins on the right, and a Latin t
       const title = page.locator('.chat-identity .name');
       const [first] = await ends(title);
       const { x } = await page.locator('.chat-identity button').boundingBox();
-      assert.ok(await title.evaluate(({ scrollWidth, clientWidth }) => scrollWidth > clientWidth), 'it is cut');
+      const [needed, available] = await title.evaluate(({ scrollWidth, clientWidth }) => [scrollWidth, clientWidth]);
+      assert.ok(needed > available, 'it is cut');
       assert.ok(first >= x - 1, 'its first letter is visible');
     });
   }));
