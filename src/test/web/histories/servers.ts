@@ -1,5 +1,5 @@
 /** The nodes of a history, and what can go wrong with them. */
-import { cpSync, mkdtempSync, readdirSync, renameSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { directory, Node, privateNetwork, quickCommand } from '../nodes.mjs';
 import { until } from '../wait.mjs';
@@ -11,9 +11,13 @@ import type { World } from './world';
 const LIVE_EDGE_MS = 11 * SECOND;
 const OPS_DOMAIN = 1;
 
-/** Copies a folder that is in use. Returns false if a file has appeared or vanished meanwhile, as in a compaction. */
+/**
+ * Copies a folder that is in use. Returns false if a file has appeared, vanished or grown meanwhile. Such a copy mixes
+ * two states, as no crash does: its high-water mark may be ahead of its write-ahead log, which a node reports as a loss.
+ */
 function copyUnlessChanged(from: string, to: string): boolean {
-  const list = () => readdirSync(from, { recursive: true }).join();
+  const withSize = (name: string) => `${name} ${statSync(join(from, name)).size}`;
+  const list = () => readdirSync(from, { recursive: true, encoding: 'utf8' }).map(withSize).join();
   rmSync(to, { recursive: true, force: true });
   try {
     const before = list();
