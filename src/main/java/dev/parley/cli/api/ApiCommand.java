@@ -73,7 +73,7 @@ public final class ApiCommand extends Command implements Callable<Integer> {
           "--headers",
           "Send nothing, and print the headers for `curl -H @-`. They are valid for 30 seconds.");
   private final Argument<Boolean> json =
-      flag("--json", "Print the headers as JSON. A response is always printed as it is.");
+      flag("--json", "Print the headers as JSON. A response is never reformatted.");
 
   public ApiCommand() {
     super(
@@ -136,8 +136,9 @@ public final class ApiCommand extends Command implements Callable<Integer> {
     if (!List.of("GET", "POST", "PUT", "DELETE").contains(request.method())) {
       throw wrongUsage("METHOD must be GET, POST, PUT or DELETE");
     }
-    if (!request.target().matches("/[\\w\\-.~%!$&'()*+,;=:@/?]*")) {
-      throw wrongUsage("PATH must begin with a slash, and be percent-encoded");
+    // A URL reference that begins with two slashes names another host.
+    if (!request.target().matches("/(?!/)[\\w\\-.~%!$&'()*+,;=:@/?]*")) {
+      throw wrongUsage("PATH must begin with a single slash, and be percent-encoded");
     }
     if (request.method().equals("GET") && request.body().length > 0) {
       throw wrongUsage("a GET has no body");
@@ -225,10 +226,8 @@ public final class ApiCommand extends Command implements Callable<Integer> {
         link.await(
             http.send(options.nodes().get(0), request.method(), request.target(), headers, bytes));
     String text = new String(response.body(), UTF_8);
-    // A node must not send escape sequences to a terminal.
-    text.lines()
-        .map(line -> terminal().isAttended() ? Printable.of(line) : line)
-        .forEach(out()::println);
+    // Output may reach a terminal through a pipe too, so escape sequences are never passed on.
+    text.lines().map(Printable::jsonLine).forEach(out()::println);
     out().flush();
     if (response.status() / 100 != 2) {
       throw new Failure("the node has responded with status " + response.status());

@@ -33,9 +33,14 @@ public final class Printable {
    * controls and those that reverse text. A parser reads the same values either way.
    */
   public static String json(JsonObject json) {
+    return jsonLine(json.encode());
+  }
+
+  /** Escapes a line of encoded JSON without changing its values. Tabs may indent it, and stay. */
+  public static String jsonLine(String line) {
     StringBuilder safe = new StringBuilder();
-    for (int point : json.encode().codePoints().toArray()) {
-      if (VisibleCharacters.contains(point)) {
+    for (int point : line.codePoints().toArray()) {
+      if (point == '\t' || VisibleCharacters.contains(point)) {
         safe.appendCodePoint(point);
       } else {
         for (char unit : Character.toChars(point)) {

@@ -175,6 +175,19 @@ class ApiCommandTest {
   }
 
   @Test
+  void a_response_has_no_control_characters_even_if_the_input_is_not_a_terminal() {
+    String path = "/groups/" + createChannel() + "/messages";
+    String text = "\u009b2J \u202e grüezi";
+    response("POST", path, JsonObject.of("text", text).encode());
+
+    String printed = api("GET", path).out();
+
+    assertThat(printed).doesNotContain("\u009b", "\u202e");
+    assertThat(new JsonObject(printed).getJsonArray("messages").getJsonObject(0).getString("text"))
+        .isEqualTo(text);
+  }
+
+  @Test
   void an_error_response_is_printed_and_fails_the_command() {
     Result result = api("GET", "/identity/" + BOB);
 
@@ -189,6 +202,7 @@ class ApiCommandTest {
       textBlock =
           """
           GET   | conversations         | ''           | slash
+          GET   | //127.0.0.1:1/node    | ''           | slash
           GET   | /events               | ''           | --headers
           PUT   | /identity             | {"name": 1}  | name
           POST  | /dialogs/bob/messages | {"text": "a"} | address
