@@ -1,0 +1,207 @@
+package dev.parley.system.benchmarks.nostr;
+
+import static dev.parley.Wait.await;
+
+import dev.parley.cli.load.LoadReport;
+import dev.parley.client.ClientOptions;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.http.RequestSigner;
+import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.NodeId;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.records.Message;
+import dev.parley.protocol.records.Signed;
+import dev.parley.protocol.records.SigningString;
+import dev.parley.system.fixtures.EventListeners;
+import dev.parley.system.fixtures.JarNode;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpResponseExpectation;
+import io.vertx.core.http.PoolOptions;
+import io.vertx.core.http.RequestOptions;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.parsetools.RecordParser;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** An open node without rate limits, and a client of it. A chat is a dialog. */
+final class ParleyNode implements ComparedServer {
+
+  private static final Pattern MESSAGE = Pattern.compile("\"sig\":", Pattern.LITERAL);
+
+  /**
+   * Less than the node's idle timeout, which would close connections while the relay has its turn.
+   */
+  private static final int KEEP_ALIVE_SECONDS = 5;
+
+  private final Vertx vertx;
+  private final JarNode node;
+  private final URI url;
+  private final HttpClient client;
+  private final List<RequestSigner> users;
+  private final RequestSigner broadcaster;
+  private final Hash group;
+
+  ParleyNode(Vertx vertx, JarNode node) throws IOException {
+    this.vertx = vertx;
+    this.node = node;
+    url = node.url();
+    client = httpClient(CONNECTIONS);
+    NodeId id = node.id();
+    users = Stream.generate(() -> signer(SigningKey.random(), id)).limit(LISTENERS).toList();
+    SigningKey admin = SigningKey.random();
+    broadcaster = signer(admin, id);
+    group = createGroupOfAll(admin);
+  }
+
+  static JarNode start(Path data) throws IOException {
+    Map<String, String> settings = new HashMap<>(EventListeners.settingsFor(2 * LISTENERS));
+    settings.putAll(LoadReport.LIMITS_OFF);
+    return JarNode.start(data, settings);
+  }
+
+  @Override
+  public long pid() {
+    return node.pid();
+  }
+
+  @Override
+  public Request send(int chat, String text) {
+    Address peer = peerIn(chat);
+    Message message =
+        users.get(chat).record(now(), signed -> Message.dialog(peer, 0, text, Bytes.EMPTY, signed));
+    return post("/dialogs/" + peer, message);
+  }
+
+  @Override
+  public Request read(int chat) {
+    RequestOptions request =
+        get(users.get(chat), "/dialogs/" + peerIn(chat) + "/messages?limit=" + PAGE);
+    return connection ->
+        client
+            .request(request)
+            .compose(
+                open ->
+                    open.send()
+                        .expecting(HttpResponseExpectation.SC_OK)
+                        .compose(HttpClientResponse::body))
+            .map(body -> body.toString(StandardCharsets.ISO_8859_1))
+            .expecting(body -> MESSAGE.matcher(body).results().count() == PAGE);
+  }
+
+  @Override
+  public Request broadcast(String text) {
+    Message message =
+        broadcaster.record(
+            now(), signed -> Message.group(group, ChatKind.GROUP, 0, text, Bytes.EMPTY, signed));
+    return post("/groups/" + group, message);
+  }
+
+  @Override
+  public Listeners listen(Runnable onDelivery) {
+    HttpClient streams = httpClient(LISTENERS);
+    for (RequestSigner user : users) {
+      await(
+          streams
+              .request(get(user, "/events"))
+              .compose(
+                  open ->
+                      open.send()
+                          .expecting(HttpResponseExpectation.SC_OK)
+                          .compose(stream -> follow(stream, onDelivery))));
+    }
+    return streams::close;
+  }
+
+  /** Completes when the stream is ready. */
+  private static Future<Void> follow(HttpClientResponse stream, Runnable onDelivery) {
+    Promise<Void> ready = Promise.promise();
+    RecordParser.newDelimited("\n\n", stream)
+        .exceptionHandler(ready::tryFail)
+        .handler(
+            bytes -> {
+              String event = bytes.toString(StandardCharsets.ISO_8859_1);
+              if (event.contains("event: message")) {
+                onDelivery.run();
+              } else if (event.contains("event: ready")) {
+                ready.tryComplete();
+              }
+            });
+    return ready.future();
+  }
+
+  private Hash createGroupOfAll(SigningKey admin) {
+    ParleyClient founder = ParleyClient.create(vertx, ClientOptions.of(url, admin));
+    Hash chat = await(founder.groups().create(ChatKind.GROUP, "all")).chat();
+    users.forEach(user -> await(founder.groups().add(chat, user.address(), Role.MEMBER)));
+    await(founder.close());
+    return chat;
+  }
+
+  private Address peerIn(int chat) {
+    return users.get((chat + 1) % CHATS).address();
+  }
+
+  private Request post(String chatPath, Message message) {
+    RequestOptions request =
+        signed(HttpMethod.POST, chatPath + "/messages?wait=committed", message.signed())
+            .putHeader("Content-Type", "application/json");
+    String body = JsonObject.of("text", message.text()).encode();
+    return connection ->
+        client
+            .request(request)
+            .compose(
+                open ->
+                    open.send(body)
+                        .expecting(HttpResponseExpectation.SC_CREATED)
+                        .compose(HttpClientResponse::body));
+  }
+
+  private static RequestOptions get(RequestSigner user, String path) {
+    return signed(HttpMethod.GET, path, user.request("GET", path, now(), new byte[0]));
+  }
+
+  private static RequestOptions signed(HttpMethod method, String path, Signed signed) {
+    return new RequestOptions()
+        .setMethod(method)
+        .setURI(path)
+        .putHeader("X-User", signed.author().toString())
+        .putHeader("X-Ts", Long.toString(signed.originTs()))
+        .putHeader("X-Node", signed.origin().toString())
+        .putHeader("X-Sig", signed.requireSignature().toHex())
+        .putHeader("X-Sig-Version", Integer.toString(signed.version()));
+  }
+
+  private HttpClient httpClient(int connections) {
+    return vertx.createHttpClient(
+        new HttpClientOptions()
+            .setDefaultHost(url.getHost())
+            .setDefaultPort(url.getPort())
+            .setKeepAliveTimeout(KEEP_ALIVE_SECONDS),
+        new PoolOptions().setHttp1MaxSize(connections));
+  }
+
+  private static RequestSigner signer(SigningKey key, NodeId node) {
+    return new RequestSigner(key, SigningString.PLAIN, node);
+  }
+
+  private static long now() {
+    return System.currentTimeMillis();
+  }
+}
