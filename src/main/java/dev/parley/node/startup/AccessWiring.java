@@ -1,7 +1,9 @@
 package dev.parley.node.startup;
 
+import dev.parley.crypto.Signatures;
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.http.api.GroupOpsApi;
+import dev.parley.node.http.api.OtherNode;
 import dev.parley.node.http.authentication.AccessControl;
 import dev.parley.node.http.authentication.Handlers;
 import dev.parley.node.http.events.StreamQuota;
@@ -17,6 +19,7 @@ import dev.parley.node.pool.Readiness;
 import dev.parley.node.push.WebPush;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.NodeId;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -25,7 +28,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The parts of the API that differ between a private node and an open or local one. */
-sealed interface AccessWiring permits OpenAccessWiring, PrivateAccessWiring {
+abstract sealed class AccessWiring permits OpenAccessWiring, PrivateAccessWiring {
+
+  private final Siblings siblings;
+  private final Members members;
+  private final NodeOrigins nodeOrigins;
+
+  /**
+   * @param others the configured siblings; none for a private node, whose roster names them
+   */
+  AccessWiring(NodeId self, List<OtherNode> others) {
+    siblings = new Siblings(self, others.stream().map(OtherNode::id).toList());
+    members = new Members(Signatures.addressOf(self), siblings);
+    nodeOrigins = new NodeOrigins(others);
+  }
 
   /** Tests the access mode. Blocks on disk I/O. */
   static AccessWiring of(
@@ -40,29 +56,36 @@ sealed interface AccessWiring permits OpenAccessWiring, PrivateAccessWiring {
         : new OpenAccessWiring(api, node, operators, writeLimit);
   }
 
-  boolean isPrivate();
-
-  Siblings siblings();
+  final Siblings siblings() {
+    return siblings;
+  }
 
   /** The cached roster, which is empty unless the node is private. */
-  Members members();
+  final Members members() {
+    return members;
+  }
 
-  NodeOrigins nodeOrigins();
+  final NodeOrigins nodeOrigins() {
+    return nodeOrigins;
+  }
+
+  abstract boolean isPrivate();
 
   /** The block list, which only a node that is not private has. */
-  @Nullable BlockedUsers blockedUsers();
+  abstract @Nullable BlockedUsers blockedUsers();
 
   /** Whether the node knows who may use it. */
-  boolean isReady();
+  abstract boolean isReady();
 
   /** Whether a user has no access to the node's records. */
-  Future<Boolean> isOutsider(ReaderClient reader, Address user);
+  abstract Future<Boolean> isOutsider(ReaderClient reader, Address user);
 
-  List<Deployable> verticles(StreamQuota streams, WebPush push, Readiness readiness);
+  abstract List<Deployable> verticles(StreamQuota streams, WebPush push, Readiness readiness);
 
   /** Adds the endpoints below {@code /network}. */
-  void addNetworkApi(Handlers handlers, ReaderClient reader, NodeDirectory nodes, GroupOpsApi ops);
+  abstract void addNetworkApi(
+      Handlers handlers, ReaderClient reader, NodeDirectory nodes, GroupOpsApi ops);
 
   /** Creates the access control of one event loop, and adds the endpoints that belong to it. */
-  AccessControl accessControl(Handlers handlers, ReaderClient reader);
+  abstract AccessControl accessControl(Handlers handlers, ReaderClient reader);
 }

@@ -1,6 +1,5 @@
 package dev.parley.node.startup;
 
-import dev.parley.crypto.Signatures;
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.http.api.GroupOpsApi;
 import dev.parley.node.http.authentication.AccessControl;
@@ -8,14 +7,11 @@ import dev.parley.node.http.authentication.Handlers;
 import dev.parley.node.http.events.StreamQuota;
 import dev.parley.node.http.operator.BlockedUsers;
 import dev.parley.node.http.operator.Operators;
-import dev.parley.node.http.request.Siblings;
 import dev.parley.node.http.roster.GuestMailboxes;
 import dev.parley.node.http.roster.GuestsApi;
 import dev.parley.node.http.roster.ListedGroupsApi;
-import dev.parley.node.http.roster.Members;
 import dev.parley.node.http.roster.NetworkApi;
 import dev.parley.node.http.roster.NodeDirectory;
-import dev.parley.node.http.roster.NodeOrigins;
 import dev.parley.node.http.roster.PrivateAccessControl;
 import dev.parley.node.http.roster.RosterVerticle;
 import dev.parley.node.monitoring.NodeDescription;
@@ -30,86 +26,66 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Wires a node of a private network: its roster says who may use it, and who its siblings are. */
-final class PrivateAccessWiring implements AccessWiring {
+final class PrivateAccessWiring extends AccessWiring {
 
   private final ApiOptions api;
   private final NodeDescription node;
   private final InstantSource clock;
   private final Operators operators;
-  private final Siblings siblings;
-  private final Members members;
-  private final NodeOrigins nodeOrigins = new NodeOrigins(List.of());
   private final GuestMailboxes guests;
 
   PrivateAccessWiring(
       Vertx vertx, ApiOptions api, NodeDescription node, InstantSource clock, Operators operators) {
+    super(node.id(), List.of());
     this.api = api;
     this.node = node;
     this.clock = clock;
     this.operators = operators;
-    siblings = new Siblings(node.id(), List.of());
-    members = new Members(Signatures.addressOf(node.id()), siblings);
     guests =
         new GuestMailboxes(vertx, node.addresses().guests(), api.accessControl().pool(), clock);
   }
 
   @Override
-  public boolean isPrivate() {
+  boolean isPrivate() {
     return true;
   }
 
   @Override
-  public Siblings siblings() {
-    return siblings;
-  }
-
-  @Override
-  public Members members() {
-    return members;
-  }
-
-  @Override
-  public NodeOrigins nodeOrigins() {
-    return nodeOrigins;
-  }
-
-  @Override
-  public @Nullable BlockedUsers blockedUsers() {
+  @Nullable BlockedUsers blockedUsers() {
     return null;
   }
 
   @Override
-  public boolean isReady() {
-    return members.hasNode();
+  boolean isReady() {
+    return members().hasNode();
   }
 
   @Override
-  public Future<Boolean> isOutsider(ReaderClient reader, Address user) {
-    return members.isOutsider(reader, user);
+  Future<Boolean> isOutsider(ReaderClient reader, Address user) {
+    return members().isOutsider(reader, user);
   }
 
   @Override
-  public List<Deployable> verticles(StreamQuota streams, WebPush push, Readiness readiness) {
+  List<Deployable> verticles(StreamQuota streams, WebPush push, Readiness readiness) {
     Deployable roster =
         new RosterVerticle(
-            node.addresses(), clock, members, guests, streams, push.subscriptions(), readiness);
+            node.addresses(), clock, members(), guests, streams, push.subscriptions(), readiness);
     // Track the nodes' origins only if CORS is restricted; by default, every origin is allowed.
     return api.http().corsOrigins().isEmpty()
         ? List.of(roster)
-        : List.of(roster, nodeOrigins.following(node.addresses(), members));
+        : List.of(roster, nodeOrigins().following(node.addresses(), members()));
   }
 
   @Override
-  public void addNetworkApi(
-      Handlers handlers, ReaderClient reader, NodeDirectory nodes, GroupOpsApi ops) {
+  void addNetworkApi(Handlers handlers, ReaderClient reader, NodeDirectory nodes, GroupOpsApi ops) {
     new NetworkApi(reader, nodes).addTo(handlers);
     new ListedGroupsApi(reader, ops, api.accessControl().key(), node.id(), clock).addTo(handlers);
   }
 
   @Override
-  public AccessControl accessControl(Handlers handlers, ReaderClient reader) {
+  AccessControl accessControl(Handlers handlers, ReaderClient reader) {
     GuestsApi guestsApi = new GuestsApi(guests);
     guestsApi.addTo(handlers);
-    return new PrivateAccessControl(members, operators, reader, guestsApi);
+    return new PrivateAccessControl(members(), operators, reader, guestsApi);
   }
 }
