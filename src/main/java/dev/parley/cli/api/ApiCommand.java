@@ -167,9 +167,7 @@ public final class ApiCommand extends Command implements Callable<Integer> {
   private ClientOptions options() {
     URI url =
         Optional.ofNullable(node.get())
-            .or(() -> DefaultNode.inEnvironment(this))
-            .or(() -> keyFile.account().node())
-            .orElse(DefaultNode.LOCAL);
+            .orElseGet(() -> DefaultNode.of(this, () -> keyFile.account().node()));
     try {
       return ClientOptions.of(url, keyFile.account().key());
     } catch (IllegalArgumentException e) {

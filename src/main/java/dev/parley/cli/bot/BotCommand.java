@@ -207,12 +207,10 @@ public final class BotCommand extends Command implements Callable<Void> {
   }
 
   private ClientOptions optionsFor(Account account) {
+    Optional<URI> linked = Optional.ofNullable(link.get()).map(JoinLink::node);
     URI url =
         Optional.ofNullable(node.get())
-            .or(() -> DefaultNode.inEnvironment(this))
-            .or(() -> Optional.ofNullable(link.get()).map(JoinLink::node))
-            .or(account::node)
-            .orElse(DefaultNode.LOCAL);
+            .orElseGet(() -> DefaultNode.of(this, () -> linked.or(account::node)));
     try {
       return ClientOptions.of(url, account.key());
     } catch (IllegalArgumentException e) {

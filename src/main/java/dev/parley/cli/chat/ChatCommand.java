@@ -19,6 +19,7 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -121,12 +122,12 @@ public final class ChatCommand extends Command implements Callable<Integer> {
 
   /** Connects as the key file's user, with another default node. */
   BlockingClient open(URI node) {
-    return BlockingClient.blocking(options(() -> node, key()), storage());
+    return BlockingClient.blocking(options(() -> Optional.of(node), key()), storage());
   }
 
   /** Connects with a throwaway key, so that no key file is needed. */
   BlockingClient openAnonymously(URI node) {
-    return BlockingClient.blocking(options(() -> node, SigningKey.random()));
+    return BlockingClient.blocking(options(() -> Optional.of(node), SigningKey.random()));
   }
 
   /** Returns the user's local storage, without connecting to a node. */
@@ -160,14 +161,11 @@ public final class ChatCommand extends Command implements Callable<Integer> {
   }
 
   private ClientOptions options() {
-    return options(() -> keyFile.account().node().orElse(DefaultNode.LOCAL), key());
+    return options(() -> keyFile.account().node(), key());
   }
 
-  private ClientOptions options(Supplier<URI> byDefault, SigningKey signer) {
-    List<URI> urls =
-        nodes.get().isEmpty()
-            ? List.of(DefaultNode.inEnvironment(this).orElseGet(byDefault))
-            : nodes.get();
+  private ClientOptions options(Supplier<Optional<URI>> byDefault, SigningKey signer) {
+    List<URI> urls = nodes.get().isEmpty() ? List.of(DefaultNode.of(this, byDefault)) : nodes.get();
     try {
       return ClientOptions.of(urls, signer);
     } catch (IllegalArgumentException e) {

@@ -3,6 +3,7 @@ package dev.parley.cli.key;
 import dev.parley.cli.shell.Command;
 import java.net.URI;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The node that a command uses if no option names one. */
 public final class DefaultNode {
@@ -12,6 +13,16 @@ public final class DefaultNode {
   private static final String VARIABLE = "PARLEY_NODE";
 
   private DefaultNode() {}
+
+  /**
+   * Returns the node set in the environment, or else the command's own default, or else {@link
+   * #LOCAL}.
+   *
+   * @param fallback is called only if needed, since it may have to read the key file
+   */
+  public static URI of(Command command, Supplier<Optional<URI>> fallback) {
+    return inEnvironment(command).or(fallback).orElse(LOCAL);
+  }
 
   /** Returns the node set in the environment, which overrides the one in the key file. */
   public static Optional<URI> inEnvironment(Command command) {

@@ -126,10 +126,7 @@ final class NetworkAccess {
       return node.get();
     }
     if (data.named() == null) {
-      return DefaultNode.inEnvironment(command)
-          .or(remembered)
-          .or(() -> UrlFile.read(data.path()))
-          .orElse(DefaultNode.LOCAL);
+      return DefaultNode.of(command, () -> remembered.get().or(() -> UrlFile.read(data.path())));
     }
     return UrlFile.read(data.named())
         .orElseThrow(() -> new Failure(UrlFile.whyUnknown(requireNonNull(data.named()))));
