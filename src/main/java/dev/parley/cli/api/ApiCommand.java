@@ -15,7 +15,7 @@ import dev.parley.client.http.BlockingHttp;
 import dev.parley.client.http.HttpTransport;
 import dev.parley.client.http.JsonFields;
 import dev.parley.client.http.RecordJson;
-import dev.parley.crypto.SigningKey;
+import dev.parley.client.http.RequestSigner;
 import dev.parley.node.http.api.OpsBody;
 import dev.parley.node.http.api.UnsignedRequest;
 import dev.parley.node.http.request.Endpoint;
@@ -23,8 +23,6 @@ import dev.parley.node.http.request.HttpError;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.NodeId;
-import dev.parley.protocol.Signature;
-import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.Signed;
 import dev.parley.protocol.records.SigningString;
 import io.vertx.core.json.DecodeException;
@@ -45,9 +43,6 @@ import org.jspecify.annotations.Nullable;
 public final class ApiCommand extends Command implements Callable<Integer> {
 
   private static final int MAX_BODY_BYTES = 16 << 20;
-
-  /** Stands in for a signature while its signing string is computed. */
-  private static final Signature UNSIGNED = Signature.of(new byte[Signature.LENGTH]);
 
   private final UserKeyFile keyFile = new UserKeyFile(this);
   private final Argument<String> method =
@@ -84,8 +79,8 @@ public final class ApiCommand extends Command implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    UnsignedRequest request = request();
-    Endpoint endpoint = request.endpoint().orElse(null);
+    UnsignedRequest given = request();
+    Endpoint endpoint = given.endpoint().orElse(null);
     if (!printsHeaders.get()
         && endpoint != null
         && (endpoint == Endpoint.EVENTS || endpoint.transfersPieces())) {
@@ -94,22 +89,15 @@ public final class ApiCommand extends Command implements Callable<Integer> {
     ClientOptions options = options();
     try (BlockingClient link = BlockingClient.blocking(options)) {
       NodeId peerId = link.await(link.client().node()).peerId();
-      Signed unsigned =
-          new Signed(
-              options.key().address(),
-              System.currentTimeMillis(),
-              peerId,
-              SigningString.PLAIN,
-              UNSIGNED,
-              0);
-      if (endpoint == Endpoint.OPS && !printsHeaders.get()) {
-        request = withSignedOps(request, unsigned, options.key());
-      }
-      Signature signature =
-          sign(request.signingString(unsigned, chat -> kindOf(link, chat)), options.key());
+      RequestSigner signer = new RequestSigner(options.key(), SigningString.PLAIN, peerId);
+      long now = System.currentTimeMillis();
+      UnsignedRequest request =
+          endpoint == Endpoint.OPS && !printsHeaders.get()
+              ? withSignedOps(given, signer, now)
+              : given;
       Signed signed =
-          new Signed(
-              unsigned.author(), unsigned.originTs(), peerId, SigningString.PLAIN, signature, 0);
+          signer.sign(
+              now, unsigned -> traced(request.signingString(unsigned, chat -> kindOf(link, chat))));
       Map<String, String> headers = HttpTransport.signatureHeaders(signed);
       if (request.body().length > 0) {
         boolean isBinary = endpoint != null && endpoint.acceptsBytes();
@@ -180,28 +168,36 @@ public final class ApiCommand extends Command implements Callable<Integer> {
         link.client().requests().get("/groups/" + chat + "/members?limit=1", RecordJson::kind));
   }
 
-  private UnsignedRequest withSignedOps(UnsignedRequest request, Signed unsigned, SigningKey key) {
+  private UnsignedRequest withSignedOps(UnsignedRequest request, RequestSigner signer, long now) {
     JsonObject all = new JsonObject(new String(request.body(), UTF_8));
     List<JsonObject> ops = JsonFields.objects(all, "ops");
     for (JsonObject op : ops) {
       if (!op.containsKey("sig")) {
-        op.put("ts", op.getValue("ts", unsigned.originTs())).put("sig", UNSIGNED.toHex());
-        byte[] alone = JsonObject.of("ops", List.of(op)).toBuffer().getBytes();
-        MemberOp parsed =
-            OpsBody.read(alone, request.chat(), unsigned.author(), unsigned.origin()).ops().get(0);
-        op.put("sig", sign(SigningString.ofRecord(parsed), key).toHex());
+        op.put("ts", op.getValue("ts", now));
+        Signed signed =
+            signer.sign(now, unsigned -> traced(signingString(op, request.chat(), unsigned)));
+        op.put("sig", signed.requireSignature().toHex());
       }
     }
     return new UnsignedRequest(
         request.method(), request.target(), all.put("ops", ops).toBuffer().getBytes());
   }
 
-  private Signature sign(byte[] text, SigningKey key) {
+  private static byte[] signingString(JsonObject op, Hash chat, Signed unsigned) {
+    // The node's parser requires a signature.
+    JsonObject complete = op.copy().put("sig", unsigned.requireSignature().toHex());
+    byte[] alone = JsonObject.of("ops", List.of(complete)).toBuffer().getBytes();
+    return SigningString.ofRecord(
+        OpsBody.read(alone, chat, unsigned.author(), unsigned.origin()).ops().get(0));
+  }
+
+  /** Returns a signing string, and prints it if {@code --signing-string} is given. */
+  private byte[] traced(byte[] text) {
     if (printsSigningString.get()) {
       err().println(new String(text, UTF_8));
       err().flush();
     }
-    return key.sign(SigningString.PLAIN, text);
+    return text;
   }
 
   private void print(Map<String, String> headers) {

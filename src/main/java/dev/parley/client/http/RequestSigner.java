@@ -17,11 +17,6 @@ import java.util.function.Function;
  */
 public final class RequestSigner {
 
-  /**
-   * A placeholder signature for computing a record's signing string, which does not depend on it.
-   */
-  private static final Signature UNSIGNED = Signature.of(new byte[Signature.LENGTH]);
-
   private final SigningKey key;
   private final int version;
   private final NodeId node;
@@ -49,14 +44,22 @@ public final class RequestSigner {
    * @param content creates the record from its author, time and signature
    */
   public <R extends SignedRecord> R record(long ts, Function<Signed, R> content) {
-    Signed unsigned = signed(ts, UNSIGNED);
-    byte[] text = SigningString.ofRecord(content.apply(unsigned));
-    return content.apply(signed(ts, key.sign(version, text)));
+    return content.apply(sign(ts, unsigned -> SigningString.ofRecord(content.apply(unsigned))));
   }
 
   /** Signs a typing signal; see {@link #record}. */
   Signed signal(long ts, Function<Signed, Signal> content) {
-    return signed(ts, key.sign(version, content.apply(signed(ts, UNSIGNED)).signingString()));
+    return sign(ts, unsigned -> content.apply(unsigned).signingString());
+  }
+
+  /**
+   * Signs any signing string.
+   *
+   * @param text computes the string from the author, the time and the node; the signature in its
+   *     argument is a placeholder
+   */
+  public Signed sign(long ts, Function<Signed, byte[]> text) {
+    return signed(ts, key.sign(version, text.apply(signed(ts, Signed.UNSIGNED))));
   }
 
   /** Signs a request that stores nothing. */

@@ -26,6 +26,11 @@ public record Signed(
     @Nullable Signature signature,
     long hlc) {
 
+  /**
+   * A placeholder signature for computing a record's signing string, which does not depend on it.
+   */
+  public static final Signature UNSIGNED = Signature.of(new byte[Signature.LENGTH]);
+
   public Signed {
     if (originTs < 0) {
       throw new MalformedException("ts", "must not be negative");

@@ -38,7 +38,6 @@ final class NodeIdentities {
   private static final int PAGE = 64;
 
   private static final int PAGE_BYTES = 1 << 20;
-  private static final Signature UNSIGNED = Signature.of(new byte[Signature.LENGTH]);
 
   /** An identity that a node has signed with its own key. Its URL is the last of the addresses. */
   record Published(Identity identity, PeerId peer, List<Multiaddr> addresses) {}
@@ -138,7 +137,7 @@ final class NodeIdentities {
         signature ->
             Identity.of(
                 blob, new Signed(key.address(), now, node, SigningString.PLAIN, signature, 0));
-    byte[] text = SigningString.ofRecord(signed.apply(UNSIGNED));
+    byte[] text = SigningString.ofRecord(signed.apply(Signed.UNSIGNED));
     return context.store().publish(signed.apply(key.sign(SigningString.PLAIN, text)));
   }
 }
