@@ -43,10 +43,11 @@ public record StoreInspection(
   /** Inspects a snapshot of the database, also while the node is running. */
   public static StoreInspection of(StoreOptions options) {
     try (Database database = Database.openReadOnly(options, Column.LAYOUT)) {
+      SyncIndex.ReadOnly index = SyncIndex.read(database);
       StoreStats stats =
           new StoreReads(
                   database,
-                  SyncIndex.readCounts(database),
+                  index.counts(),
                   new RecentMessagesCache(),
                   new AtomicInteger(),
                   new StoreHealth(),
@@ -55,7 +56,7 @@ public record StoreInspection(
                   System::currentTimeMillis,
                   new PurgeFilter(database))
               .stats();
-      return new StoreInspection(stats, roots(database), tableBytes(database));
+      return new StoreInspection(stats, roots(index), tableBytes(database));
     }
   }
 
@@ -72,11 +73,11 @@ public record StoreInspection(
     }
   }
 
-  private static Map<Domain, Bytes> roots(Database database) {
+  private static Map<Domain, Bytes> roots(SyncIndex.ReadOnly index) {
     Map<Domain, Bytes> roots = new EnumMap<>(Domain.class);
     for (Domain domain : Domain.values()) {
       try {
-        roots.put(domain, SyncIndex.readRoot(database, domain).hash());
+        roots.put(domain, index.root(domain).hash());
       } catch (StoreException e) {
         // The database has noted the damage, and the other domains may be intact.
         LOG.debug("cannot compute the root of {}: {}", domain.kind(), e.getMessage());

@@ -41,7 +41,7 @@ public final class RecordSnapshot implements AutoCloseable {
 
   /** The number of records, including purged ones that are not deleted yet. */
   public long count() {
-    return SyncIndex.readCounts(database).total();
+    return SyncIndex.read(database).counts().total();
   }
 
   /** Returns the arrival log's cursor after the newest record of this snapshot. */

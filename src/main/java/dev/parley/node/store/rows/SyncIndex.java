@@ -85,22 +85,34 @@ public final class SyncIndex {
     }
   }
 
-  /** The counts of a read-only database; from its records if the checkpoint cannot be used. */
-  public static RecordCounts readCounts(Database database) {
-    return tryLoad(database)
-        .map(SyncIndex::counts)
-        .orElseGet(() -> RecordCounts.scan(database, records -> {}));
+  /** Loads the index of a read-only database, without rebuilding it. */
+  public static ReadOnly read(Database database) {
+    return new ReadOnly(database, tryLoad(database).orElse(null));
   }
 
-  /**
-   * A Merkle root of a read-only database; from its records if the checkpoint cannot be used.
-   *
-   * @throws StoreException if records that are needed for it cannot be read
-   */
-  public static RangeDigest readRoot(Database database, Domain domain) {
-    return tryLoad(database)
-        .map(index -> index.tree(domain).root())
-        .orElseGet(() -> MerkleTree.computeRoot(database, domain));
+  /** The index of a read-only database. It scans the records if the checkpoint cannot be used. */
+  public static final class ReadOnly {
+
+    private final Database database;
+    private final @Nullable SyncIndex saved;
+
+    private ReadOnly(Database database, @Nullable SyncIndex saved) {
+      this.database = database;
+      this.saved = saved;
+    }
+
+    public RecordCounts counts() {
+      return saved == null ? RecordCounts.scan(database, records -> {}) : saved.counts();
+    }
+
+    /**
+     * Returns the Merkle root of a domain.
+     *
+     * @throws StoreException if records that are needed for it cannot be read
+     */
+    public RangeDigest root(Domain domain) {
+      return saved == null ? MerkleTree.computeRoot(database, domain) : saved.tree(domain).root();
+    }
   }
 
   private static Optional<SyncIndex> tryLoad(Database database) {

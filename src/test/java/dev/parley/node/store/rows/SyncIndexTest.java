@@ -98,9 +98,10 @@ class SyncIndexTest {
     byte[] key = DigestKeys.block(Domain.MESSAGES, Range.ALL.block());
     store.damage(Column.DIGESTS, key, new byte[store.database.get(Column.DIGESTS, key).length]);
 
-    assertThat(SyncIndex.readRoot(store.database, Domain.MESSAGES).hash())
+    SyncIndex.ReadOnly index = SyncIndex.read(store.database);
+    assertThat(index.root(Domain.MESSAGES).hash())
         .isEqualTo(before.roots().get(Domain.MESSAGES.ordinal()));
-    assertThat(SyncIndex.readCounts(store.database).total()).isEqualTo(2_000);
+    assertThat(index.counts().total()).isEqualTo(2_000);
     assertRebuilt(before, "another version");
   }
 
