@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.*;
+import java.util.function.Predicate;
 import java.util.stream.*;
 import org.bouncycastle.crypto.digests.*;
 import org.bouncycastle.crypto.ec.CustomNamedCurves;
@@ -88,6 +89,13 @@ String sign(BigInteger key, long ts, String second, String third, byte[] hashed)
 
 HttpClient http = HttpClient.newHttpClient();
 
+/** Each user's latest tokens. Behind a load balancer, the next node waits for these writes. */
+Map<String, List<String>> written = new HashMap<>();
+
+List<String> tokens(String user) {
+  return written.computeIfAbsent(user, first -> new ArrayList<>());
+}
+
 /** A request that stores nothing has no kind and no content. */
 HttpRequest request(
     BigInteger key, String method, String path, Object body, String kind, byte[] content)
@@ -100,7 +108,8 @@ HttpRequest request(
   return HttpRequest.newBuilder(URI.create(url + path))
       .method(method, HttpRequest.BodyPublishers.ofByteArray(data))
       .headers("X-User", addressOf(key), "X-Ts", "" + ts, "X-Node", node, "X-Sig", sig,
-          "X-Sig-Version", "1", "Content-Type", "application/json")
+          "X-Sig-Version", "1", "Content-Type", "application/json",
+          "X-Written", String.join(",", tokens(addressOf(key))))
       .build();
 }
 
@@ -120,6 +129,10 @@ InputStream open(HttpRequest request) throws Exception {
   if (answer.statusCode() >= 400) {
     throw new Refused(answer);
   }
+  List<String> tokens = tokens(request.headers().firstValue("X-User").get());
+  answer.headers().firstValue("X-Written")
+      .ifPresent(more -> tokens.addAll(List.of(more.split(","))));
+  tokens.subList(0, Math.max(0, tokens.size() - 8)).clear();
   return answer.body();
 }
 
@@ -200,10 +213,27 @@ boolean isValid(JsonNode m, byte[] chat) throws Exception {
   return m.get("msg_id").asText().equals(id) && isSigned(m, author, "message", data);
 }
 
+/** Polls for another user's write, which one's own tokens do not cover. */
+JsonNode waitFor(BigInteger key, String path, Predicate<JsonNode> isComplete) throws Exception {
+  while (true) {
+    try {
+      JsonNode answer = get(key, path);
+      if (isComplete.test(answer)) return answer;
+    } catch (Refused e) {
+      if (e.status != 403 && e.status != 404) throw e;       // an unknown link, or identity
+    }
+    Thread.sleep(100);
+  }
+}
+
+JsonNode poll(BigInteger key, String path, String field) throws Exception {
+  return waitFor(key, path, answer -> !answer.path(field).isEmpty()).get(field);
+}
+
 byte[] chat = dialog(addressOf(alice), addressOf(bob));
 List<String> users = List.of(addressOf(alice), addressOf(bob));
 String withAlice = "/dialogs/" + addressOf(alice) + "/messages";
-for (JsonNode message : get(bob, withAlice).get("messages")) {
+for (JsonNode message : poll(bob, withAlice, "messages")) {
   if (users.contains(message.get("author").asText()) && isValid(message, chat)) {
     System.out.println(message.get("author").asText() + " " + message.get("text").asText());
   }
@@ -211,7 +241,7 @@ for (JsonNode message : get(bob, withAlice).get("messages")) {
 
 // --- List conversations, and mark them as read ---
 
-JsonNode conversations = get(bob, "/conversations").get("conversations");
+JsonNode conversations = poll(bob, "/conversations", "conversations");
 for (JsonNode it : conversations) {
   String peer = it.get("peer").asText();
   JsonNode last = it.path("last");
@@ -264,7 +294,7 @@ String groupPath = "/groups/" + hex.formatHex(group);
 var ops = Map.of("ops", List.of(first, second));
 System.out.println(call(request(alice, "POST", groupPath + "/ops", ops, null, null)));
 
-for (JsonNode member : get(bob, groupPath + "/members").get("members")) {
+for (JsonNode member : get(alice, groupPath + "/members").get("members")) {
   System.out.println(member.get("address").asText() + " " + member.get("role").asText());
 }
 
@@ -283,17 +313,18 @@ JsonNode publish(BigInteger user, byte[] items) throws Exception {
 
 publish(alice, item(1, utf8("Alice")));
 
-byte[] identity = get(bob, "/identity/" + addressOf(alice)).get("blob").binaryValue();
+byte[] identity = get(alice, "/identity/" + addressOf(alice)).get("blob").binaryValue();
 System.out.println(new String(identity, 6, identity.length - 6, StandardCharsets.UTF_8));
 
 // --- Read long lists page by page ---
 
 send(alice, addressOf(bob), "second");
 send(alice, addressOf(bob), "third");
-JsonNode page = get(bob, withAlice + "?limit=2");
+String withBob = "/dialogs/" + addressOf(bob) + "/messages";
+JsonNode page = get(alice, withBob + "?limit=2");
 System.out.println(page.findValuesAsText("text"));
 while (!page.get("next").isNull()) {
-  page = get(bob, withAlice + "?limit=2&after=" + page.get("next").asText());
+  page = get(alice, withBob + "?limit=2&after=" + page.get("next").asText());
   System.out.println(page.findValuesAsText("text"));
 }
 
@@ -317,7 +348,6 @@ JsonNode deliver(HttpRequest request) throws Exception {
   }
 }
 
-String withBob = "/dialogs/" + addressOf(bob) + "/messages";
 byte[] once = content(chat, 0, unhex(addressOf(bob)), 0, "only once", new byte[0]);
 HttpRequest signed =
     request(alice, "POST", withBob, Map.of("text", "only once"), "message", once);
@@ -373,7 +403,10 @@ var events = new Events(bob);
 events.next(); // The state of the node comes first.
 System.out.println(events.next().get("event"));
 send(alice, addressOf(bob), "are you there?");
-System.out.println(json.readTree(events.next().get("data")).get("text").asText());
+for (String text = ""; !text.equals("are you there?"); ) {
+  text = json.readTree(events.next().get("data")).path("text").asText();
+  System.out.println(text);
+}
 
 // --- Encrypt a message ---
 
@@ -411,7 +444,7 @@ var bobsKeys = hpke.generatePrivateKey();
 publish(bob, item(128, hpke.serializePublicKey(bobsKeys.getPublic())));
 
 // Alice grants him a new key. Its state is zeros here, so he will not write with it.
-JsonNode published = get(alice, "/identity/" + addressOf(bob));
+JsonNode published = waitFor(alice, "/identity/" + addressOf(bob), answer -> true);
 byte[] blob = published.get("blob").binaryValue();
 if (!isSigned(published, addressOf(bob), "identity", sized(blob))) {
   throw new SecurityException("forged");
@@ -435,10 +468,16 @@ var body = Map.of("text", "", "control", control);
 call(request(alice, "POST", withBob, body, "message", content(chat, 0, to, 0, "", control)));
 
 // Bob opens the grant, and then the text.
-byte[] granted = get(bob, withAlice + "?to=" + addressOf(bob)).at("/messages/0/control").binaryValue();
+byte[] newest(String query, int type) throws Exception {
+  Predicate<JsonNode> isComplete = page ->
+      page.at("/messages/0/msg_type").asInt() == type && page.at("/messages/0").has("control");
+  return waitFor(bob, withAlice + query, isComplete).at("/messages/0/control").binaryValue();
+}
+
+byte[] granted = newest("?to=" + addressOf(bob), 17);
 var opener = hpke.setupBaseR(Arrays.copyOfRange(granted, 5, 1125), bobsKeys, info);
 byte[] bobsCopy = opener.open(none, Arrays.copyOfRange(granted, 1125, granted.length));
-byte[] received = get(bob, withAlice + "?limit=1").at("/messages/0/control").binaryValue();
+byte[] received = newest("?limit=1", 0);
 byte[] opened = cipher(false, bobsCopy, Arrays.copyOf(received, 52),
     Arrays.copyOfRange(received, 52, received.length));
 System.out.println(new String(opened, 5, ByteBuffer.wrap(opened).getInt(1), StandardCharsets.UTF_8));
@@ -462,9 +501,10 @@ System.out.println(url + "/#join=" + Base64.getUrlEncoder().withoutPadding().enc
 // Carol has the code from the link, and so its key.
 BigInteger carol = newKey();
 String lead = hex.formatHex(code, 17, 33);
-JsonNode offer = get(linkKey, "/invitation?group=" + lead).get("group");
+JsonNode offer = poll(linkKey, "/invitation?group=" + lead, "group");
 if (!offer.get("chat_id").asText().startsWith(lead)) throw new Exception("this is another group");
 List<String> linkAdd = List.of(offer.get("op_id").asText());
+tokens(addressOf(carol)).add("member." + linkAdd.get(0));    // a token may name anybody's op
 byte[] enter = change(addressOf(carol), 1, 0, new byte[16], "", linkAdd);
 long entered = System.currentTimeMillis();
 Map<String, Object> enterOp = Map.of("chat_id", offer.get("chat_id"), "kind", "group",

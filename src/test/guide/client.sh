@@ -35,8 +35,21 @@ print(f'X-User: {user}\nX-Ts: {ts}\nX-Node: {node}\nX-Sig: {sig}\nX-Sig-Version:
 END
 
 sign() { python3 sign.py "$1" $NODE "$2" "$3" "$4"; }
-get() { sign "$1" GET "$2" '' | curl -s -H @- "$URL$2"; echo; }
-post() { curl -s -H @- -H 'Content-Type: application/json' -d "$2" "$URL$1"; echo; }
+header() { echo "$HEADERS" | sed -n "s/^$1: //p"; }
+
+# Sends the signed headers from standard input, and the user's latest tokens.
+# Behind a load balancer, the next node waits for the writes that these name.
+call() { # PATH CURL_OPTIONS...
+  HEADERS=$(cat)
+  TOKENS=written.$(header X-User)
+  touch $TOKENS
+  curl -s -D response -H @<(echo "$HEADERS") -H "X-Written: $(tail -n 8 $TOKENS | paste -sd , -)" \
+    -H 'Content-Type: application/json' "$URL$1" "${@:2}"
+  echo
+  grep -i '^X-Written:' response | cut -d ' ' -f 2 | tr -d '\r' | tr , '\n' >> $TOKENS
+}
+get() { sign "$1" GET "$2" '' | call "$2"; }
+post() { call "$1" -d "$2"; }
 
 ALICE=$(sign $ALICE_KEY GET / '' | sed -n 's/X-User: //p')
 BOB=$(sign $BOB_KEY GET / '' | sed -n 's/X-User: //p')
@@ -62,11 +75,14 @@ send_to_bob 'hello, Bob'
 
 # --- Read messages, and check who wrote them ---
 
-get $BOB_KEY /dialogs/$ALICE/messages
+# Tokens cover only a user's own writes, so Bob polls until the response has a field.
+poll() { until get "$1" "$2" | grep "\"$3\":"; do sleep 0.1; done; }
+
+poll $BOB_KEY /dialogs/$ALICE/messages msg_id
 
 # --- List conversations, and mark them as read ---
 
-CONVERSATIONS=$(get $BOB_KEY /conversations)
+CONVERSATIONS=$(poll $BOB_KEY /conversations last_hlc)
 echo "$CONVERSATIONS"
 
 POSITION=$(echo "$CONVERSATIONS" | text_of last_hlc)
@@ -78,7 +94,6 @@ sign $BOB_KEY RECORD read $CHAT$(printf %016x $POSITION) |
 NONCE=$(openssl rand -hex 16)
 GROUP=$(blake3 $(hex p2p-mes/group/1)00${ALICE#0x}01$NONCE)
 
-header() { echo "$HEADERS" | sed -n "s/^$1: //p"; }
 op() { # CONTENT FIELDS
   HEADERS=$(sign $ALICE_KEY RECORD member $1)
   printf '{%s,"kind":"group","ts":%s,"sig":"%s"}' "$2" $(header X-Ts) $(header X-Sig)
@@ -96,17 +111,15 @@ SECOND=$(op $ADD "$(printf '"op":"add","target":"%s","role":"member","prev":["%s
 
 OPS="{\"ops\":[$FIRST,$SECOND]}"
 sign $ALICE_KEY POST /groups/$GROUP/ops "$OPS" | post /groups/$GROUP/ops "$OPS"
-get $BOB_KEY /groups/$GROUP/members
+get $ALICE_KEY /groups/$GROUP/members
 
 # --- Publish a name ---
 
 printf '\342\341\003\001\000\005Alice' > identity
 BLOB=$(od -An -v -tx1 identity | tr -d ' \n')
 sign $ALICE_KEY RECORD identity $(sized $BLOB) |
-  curl -s -X PUT -H @- -H 'Content-Type: application/json' \
-    -d "{\"blob\":\"$(base64 < identity | tr -d '\n')\"}" $URL/identity
-echo
-get $BOB_KEY /identity/$ALICE | text_of blob | base64 --decode | tail -c +7
+  call /identity -X PUT -d "{\"blob\":\"$(base64 < identity | tr -d '\n')\"}"
+get $ALICE_KEY /identity/$ALICE | text_of blob | base64 --decode | tail -c +7
 
 # --- Read long lists page by page ---
 
@@ -114,7 +127,7 @@ send_to_bob 'second'
 send_to_bob 'third'
 AFTER=
 while
-  PAGE=$(get $BOB_KEY "/dialogs/$ALICE/messages?limit=2$AFTER")
+  PAGE=$(get $ALICE_KEY "/dialogs/$BOB/messages?limit=2$AFTER")
   echo "$PAGE"
   NEXT=$(echo "$PAGE" | text_of next)
   [ "$NEXT" ]
@@ -125,9 +138,7 @@ do AFTER="&after=$NEXT"; done
 TEXT=$(sized $(hex 'only once'))
 ONCE=$(sign $ALICE_KEY RECORD message "${CHAT}00${BOB#0x}00${TEXT}00000000")
 for attempt in 1 2; do
-  echo "$ONCE" | curl -s --retry 5 --retry-all-errors -H @- \
-    -H 'Content-Type: application/json' -d '{"text":"only once"}' $URL/dialogs/$BOB/messages
-  echo
+  echo "$ONCE" | call /dialogs/$BOB/messages --retry 5 --retry-all-errors -d '{"text":"only once"}'
 done
 
 # --- Get live events ---

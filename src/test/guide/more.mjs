@@ -11,7 +11,7 @@ async function* pages(key, path) {
 }
 
 for (const text of ['second', 'third']) await send(alice, addressOf(bob), text);
-for await (const page of pages(bob, `/dialogs/${addressOf(alice)}/messages?limit=2`)) {
+for await (const page of pages(alice, `/dialogs/${addressOf(bob)}/messages?limit=2`)) {
   console.log(page.messages.map(message => message.text));
 }
 
@@ -65,7 +65,7 @@ async function* events(key, after = '') {
 for await (const { event, data } of events(bob)) {
   console.log(event, data.text ?? '');
   if (event === 'ready') await send(alice, addressOf(bob), 'are you there?');
-  if (event === 'message') break;
+  if (data.text === 'are you there?') break;
 }
 
 // --- Encrypt a message ---
@@ -94,12 +94,23 @@ function cipher(key, head) {
   return chacha20poly1305(once.slice(0, 32), once.slice(32), head);
 }
 
+/** Polls for another user's write, which one's own tokens do not cover. */
+async function waitFor(key, path, isComplete = () => true) {
+  for (;;) {
+    const answer = await call(key, 'GET', path).catch(error => {
+      if (![403, 404].includes(error.status)) throw error;   // an unknown link, or identity
+    });
+    if (answer && isComplete(answer)) return answer;
+    await new Promise(passed => setTimeout(passed, 100));
+  }
+}
+
 // Bob publishes a public key. A real client derives it from the recovery words.
 const bobsKeys = await hpke.GenerateKeyPair();
 await publish(bob, item(128, await hpke.SerializePublicKey(bobsKeys.publicKey)));
 
 // Alice grants him a new key. Its state is zeros here, so he will not write with it.
-const published = await call(alice, 'GET', `/identity/${to}`);
+const published = await waitFor(alice, `/identity/${to}`);
 const blob = base64(published.blob);
 if (!isSigned(published, to, 'identity', sized(blob))) throw new Error('forged');
 const chatKey = join(new Uint8Array(32), uint(Date.now(), 8), uint(0, 1), randomBytes(32));
@@ -115,9 +126,12 @@ const inner = join(uint(0, 1), sized(utf8('for your eyes only')), new Uint8Array
 await sendControl(0, join(head, cipher(chatKey, head).encrypt(inner)));
 
 // Bob opens the grant, and then the text.
-const newest = async query =>
-  base64((await call(bob, 'GET', `/dialogs/${from}/messages?${query}`)).messages[0].control);
-const [granted, received] = [await newest(`to=${to}`), await newest('limit=1')];
+async function newest(query, type) {
+  const isComplete = ({ messages: [m] }) => m?.msg_type === type && m.control;
+  const { messages } = await waitFor(bob, `/dialogs/${from}/messages?${query}`, isComplete);
+  return base64(messages[0].control);
+}
+const [granted, received] = [await newest(`to=${to}`, 17), await newest('limit=1', 0)];
 const bobsCopy = await hpke.Open(bobsKeys, granted.slice(5, 1125), granted.slice(1125), { info });
 const opened = cipher(bobsCopy, received.slice(0, 52)).decrypt(received.slice(52));
 console.log(new TextDecoder().decode(opened.slice(5, 5 + Number('0x' + hex(opened.slice(1, 5))))));
@@ -141,8 +155,9 @@ console.log(url + '/#join=' + Buffer.from(code).toString('base64url'));
 // Carol has the code from the link, and so its key.
 const carol = randomBytes(32);
 const lead = hex(code.slice(17));
-const { group: offer } = await call(linkKey, 'GET', '/invitation?group=' + lead);
+const { group: offer } = await waitFor(linkKey, '/invitation?group=' + lead);
 if (!offer.chat_id.startsWith(lead)) throw new Error('this is another group');
+written.set(carol, ['member.' + offer.op_id]);               // a token may name anybody's op
 const enter = change({ target: addressOf(carol), op: 1, role: 0, prev: [offer.op_id] });
 await call(carol, 'POST', '/join', { invitation: addressOf(linkKey), ops: [
   { chat_id: offer.chat_id, role: 'member', prev: [offer.op_id],

@@ -12,7 +12,7 @@ def pages(key, path):
 
 for text in ('second', 'third'):
     send(alice, address_of(bob), text)
-for page in pages(bob, f'/dialogs/{address_of(alice)}/messages?limit=2'):
+for page in pages(alice, f'/dialogs/{address_of(bob)}/messages?limit=2'):
     print([message['text'] for message in page['messages']])
 
 # --- Send again after a failure ---
@@ -59,7 +59,7 @@ for after, event, data in events(bob):
     print(event, data.get('text', ''))
     if event == 'ready':
         send(alice, address_of(bob), 'are you there?')
-    if event == 'message':
+    if data.get('text') == 'are you there?':
         break
 
 # --- Encrypt a message ---
@@ -87,12 +87,23 @@ def cipher(key, head):
     once = derive(head[36:], key, b'message', chat + unhex(sender), 44)
     return ChaCha20Poly1305(once[:32]), once[32:]
 
+def wait_for(key, path, is_complete=lambda answer: True):
+    """Polls for another user's write, which one's own tokens do not cover."""
+    while True:
+        try:
+            if is_complete(answer := call(key, 'GET', path)):
+                return answer
+        except Refused as error:
+            if error.status not in (403, 404):               # an unknown link, or identity
+                raise
+        time.sleep(0.1)
+
 # Bob publishes a public key. A real client derives it from the recovery words.
 halves = mlkem.MLKEM768PrivateKey.generate(), x25519.X25519PrivateKey.generate()
 publish(bob, item(128, b''.join(half.public_key().public_bytes_raw() for half in halves)))
 
 # Alice grants him a new key. Its state is zeros here, so he will not write with it.
-identity = call(alice, 'GET', f'/identity/{to}')
+identity = wait_for(alice, f'/identity/{to}')
 blob = base64.b64decode(identity['blob'])
 if not is_signed(identity, to, 'identity', sized(blob)):
     raise ValueError('forged')
@@ -111,12 +122,13 @@ aead, nonce = cipher(chat_key, head)
 send_control(0, head + aead.encrypt(nonce, inner, head))
 
 # Bob opens the grant, and then the text.
-def newest(query):
-    page = call(bob, 'GET', f'/dialogs/{sender}/messages?{query}')
+def newest(query, type):
+    page = wait_for(bob, f'/dialogs/{sender}/messages?{query}', lambda page: any(
+        m['msg_type'] == type and m.get('control') for m in page['messages']))
     return base64.b64decode(page['messages'][0]['control'])
 
-bobs_copy = suite.decrypt(newest(f'to={to}')[5:], hpke.MLKEM768X25519PrivateKey(*halves), info)
-received = newest('limit=1')
+granted, received = newest(f'to={to}', 17), newest('limit=1', 0)
+bobs_copy = suite.decrypt(granted[5:], hpke.MLKEM768X25519PrivateKey(*halves), info)
 aead, nonce = cipher(bobs_copy, received[:52])
 opened = aead.decrypt(nonce, received[52:], received[:52])
 print(opened[5:5 + int.from_bytes(opened[1:5], 'big')].decode())
@@ -143,9 +155,10 @@ print(url + '/#join=' + base64.urlsafe_b64encode(code).decode().rstrip('='))
 # Carol has the code from the link, and so its key.
 carol = os.urandom(32)
 lead = code[17:].hex()
-offer = call(link_key, 'GET', '/invitation?group=' + lead)['group']
+offer = wait_for(link_key, '/invitation?group=' + lead)['group']
 if not offer['chat_id'].startswith(lead):
     raise ValueError('this is another group')
+written[carol] = ['member.' + offer['op_id']]                # a token may name anybody's op
 enter = change(address_of(carol), 1, 0, prev=[offer['op_id']])
 call(carol, 'POST', '/join', {'invitation': address_of(link_key), 'ops': [
     {'chat_id': offer['chat_id'], 'role': 'member', 'prev': [offer['op_id']],

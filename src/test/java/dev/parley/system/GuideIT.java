@@ -1,44 +1,37 @@
 package dev.parley.system;
 
-import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Named.named;
 
-import dev.parley.OptionsEditor;
 import dev.parley.Programs;
 import dev.parley.client.ClientTestNode;
-import dev.parley.node.Parley;
-import dev.parley.node.RoundRobinProxy;
-import dev.parley.node.TestNetwork;
-import dev.parley.node.config.NodeOptions;
 import dev.parley.node.export.SampleRecords;
-import dev.parley.node.http.api.OtherNode;
-import dev.parley.node.http.server.RateLimit;
 import dev.parley.npm.NodePrograms;
-import dev.parley.protocol.Access;
+import dev.parley.system.fixtures.BalancedSiblings;
 import dev.parley.system.fixtures.Jar;
-import io.vertx.core.Vertx;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.ProcessBuilder.Redirect;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The client that the documentation builds works as it is printed, and so do its example files. */
 @Order(2)
@@ -59,107 +52,67 @@ class GuideIT {
 
   @TempDir private static Path directory;
   private static ClientTestNode node;
+  private static BalancedSiblings siblings;
 
   @BeforeAll
   static void start() {
     node = ClientTestNode.start(directory.resolve("data"));
+    siblings = new BalancedSiblings(directory.resolve("siblings"));
   }
 
   @AfterAll
   static void stop() {
     node.close();
+    siblings.close();
   }
 
-  @Test
-  void the_guide_works_in_javascript() throws Exception {
+  static Stream<Named<URI>> servers() {
+    return Stream.of(named("one node", node.url()), named("a load balancer", siblings.url()));
+  }
+
+  @ParameterizedTest
+  @MethodSource("servers")
+  void the_guide_works_in_javascript(URI url) throws Exception {
     Path programs = NodePrograms.install("api", "clients of the API").resolve("api");
     Path program =
         write(
             blocks(PAGE, "js") + example("more.mjs"),
+            url,
             programs.toAbsolutePath().resolve("guide.mjs"));
-    assertThat(run("node", program.toString())).contains("known", SEALED);
+    assertThat(run("node", program.toString())).contains("1 unread", retryStatus(url), SEALED);
   }
 
-  @Test
-  void the_guide_works_in_python() throws Exception {
+  @ParameterizedTest
+  @MethodSource("servers")
+  void the_guide_works_in_python(URI url) throws Exception {
     Path program =
-        write(blocks(PAGE, "python") + example("more.py"), directory.resolve("client.py"));
-    assertThat(run(python(), program.toString())).contains("known", SEALED);
+        write(blocks(PAGE, "python") + example("more.py"), url, directory.resolve("client.py"));
+    assertThat(run(python(), program.toString())).contains("1 unread", retryStatus(url), SEALED);
   }
 
-  @Test
-  void the_page_works_behind_a_load_balancer() throws Exception {
-    Path programs =
-        NodePrograms.install("api", "clients of the API").resolve("api").toAbsolutePath();
-    Vertx vertx = Vertx.vertx();
-    try (TestNetwork network = TestNetwork.empty(vertx, directory.resolve("siblings"));
-        RoundRobinProxy proxy = new RoundRobinProxy(vertx, startSiblings(network))) {
-      String url = proxy.url().toString();
-      Path js =
-          Files.writeString(
-              programs.resolve("balanced.mjs"), blocks(PAGE, "js").replace(DEFAULT_URL, url));
-      Path py =
-          Files.writeString(
-              directory.resolve("balanced.py"), blocks(PAGE, "python").replace(DEFAULT_URL, url));
-
-      // Without the tokens, a run fails if a request overtakes gossip, which most do.
-      for (int run = 0; run < 5; run++) {
-        assertThat(
-                List.of(
-                    Programs.run(new ProcessBuilder("node", js.toString())),
-                    Programs.run(new ProcessBuilder(python(), py.toString()))))
-            .allSatisfy(
-                told ->
-                    assertThat(told)
-                        .containsSubsequence("hello, Bob", "1 unread", "admin", "Alice"));
-      }
-    } finally {
-      await(vertx.close());
-    }
-  }
-
-  /** Starts three open nodes twice, since each must list the ids of the others. */
-  private static Parley[] startSiblings(TestNetwork network) {
-    Map<String, OtherNode> listed = new LinkedHashMap<>();
-    for (String name : List.of("a", "b", "c")) {
-      Parley started = network.start(name, options -> options.withAccess(Access.OPEN));
-      listed.put(name, new OtherNode(TestNetwork.url(started).toString(), started.peerId()));
-      network.stop(name);
-    }
-    List<OtherNode> all = List.copyOf(listed.values());
-    UnaryOperator<NodeOptions> listing =
-        options ->
-            options
-                .withAccess(Access.OPEN)
-                .withHttp(
-                    OptionsEditor.with(
-                        options.http().withRates(RateLimit.OFF, RateLimit.OFF), "otherNodes", all));
-    Parley[] nodes =
-        listed.keySet().stream().map(name -> network.addNode(name, listing)).toArray(Parley[]::new);
-    await().until(() -> Stream.of(nodes).allMatch(one -> network.state(one).peers().size() == 2));
-    return nodes;
-  }
-
-  @Test
-  void the_guide_works_in_a_shell() throws Exception {
+  @ParameterizedTest
+  @MethodSource("servers")
+  void the_guide_works_in_a_shell(URI url) throws Exception {
     Programs.assumeInstalled("curl", "openssl");
     python();
-    Path program = write(example("client.sh"), directory.resolve("client.sh"));
-    assertThat(run("bash", "-e", program.toString())).contains("known");
+    Path program = write(example("client.sh"), url, directory.resolve("client.sh"));
+    assertThat(run("bash", "-e", program.toString())).contains(retryStatus(url));
   }
 
   @Test
   void the_guide_works_in_java() throws Exception {
-    assertThat(jshell("library.jsh", Jar.FILE.toAbsolutePath().toString())).contains(SEALED);
+    assertThat(jshell("library.jsh", node.url(), Jar.FILE.toAbsolutePath().toString()))
+        .contains(SEALED);
   }
 
-  @Test
-  void the_guide_works_in_java_without_the_parley_client() throws Exception {
+  @ParameterizedTest
+  @MethodSource("servers")
+  void the_guide_works_in_java_without_the_parley_client(URI url) throws Exception {
     String libraries =
         Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
             .filter(jar -> jar.matches(".*(bcprov|jackson-(core|databind|annotations))-[^/]*"))
             .collect(Collectors.joining(File.pathSeparator));
-    assertThat(jshell("client.jsh", libraries)).contains("known", SEALED);
+    assertThat(jshell("client.jsh", url, libraries)).contains(retryStatus(url), SEALED);
   }
 
   @Test
@@ -175,6 +128,11 @@ class GuideIT {
     assertThat(output(program, all.replace("to all", "to you"))).startsWith("line 10 is forged");
   }
 
+  /** A message does not wait for tokens, so a retry may reach a sibling before the original. */
+  private static String retryStatus(URI url) {
+    return url.equals(node.url()) ? "known" : "accepted";
+  }
+
   private static String output(String python, String input) throws Exception {
     Path file = Files.writeString(directory.resolve("input"), input);
     ProcessBuilder program = new ProcessBuilder(python(), "-c", python).redirectErrorStream(true);
@@ -183,8 +141,8 @@ class GuideIT {
     }
   }
 
-  private static String jshell(String name, String classPath) throws Exception {
-    Path program = write(example(name) + "/exit\n", directory.resolve(name));
+  private static String jshell(String name, URI url, String classPath) throws Exception {
+    Path program = write(example(name) + "/exit\n", url, directory.resolve(name));
     List<String> command = new ArrayList<>(List.of(JSHELL.toString(), "-s"));
     command.addAll(List.of(LIGHT.split(" ")));
     command.addAll(List.of("--class-path", classPath));
@@ -196,9 +154,8 @@ class GuideIT {
     return Files.readString(EXAMPLES.resolve(name));
   }
 
-  private static Path write(String program, Path file) throws IOException {
-
-    return Files.writeString(file, program.replace(DEFAULT_URL, node.url().toString()));
+  private static Path write(String program, URI url, Path file) throws IOException {
+    return Files.writeString(file, program.replace(DEFAULT_URL, url.toString()));
   }
 
   /** One behind the other, the blocks of a language are a program. */
