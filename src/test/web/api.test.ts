@@ -7,7 +7,7 @@ import { runInNewContext } from 'node:vm';
 import { Api, Unreachable } from 'engine/sync/node/api';
 import { NodeOperator } from 'engine/features/operator';
 import { keySigner, newPrivateKey } from 'engine/protocol/signing';
-import { env, random } from './environment';
+import { env, random, TestEnvironment } from './environment';
 import { startProxy } from './proxy';
 
 const HOUR = 3_600_000;
@@ -23,7 +23,7 @@ async function signedAhead(nodeAhead: number): Promise<number> {
   await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve));
   try {
     await new Api(
-      env,
+      new TestEnvironment(),
       `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
       keySigner(newPrivateKey(random)),
     ).get('/conversations');
@@ -38,8 +38,8 @@ test('requests are signed with the node’s time, but never far in the future', 
   const near = (time: number, hours: number) =>
     assert.ok(Math.abs(time - hours * HOUR) < HOUR / 2, `${time / HOUR} hours`);
   near(await signedAhead(HOUR), 1);
-  near(await signedAhead(24 * HOUR), 2);
-  near(await signedAhead(-24 * HOUR), -2);
+  near(await signedAhead(24 * HOUR), 0);
+  near(await signedAhead(-24 * HOUR), 0);
 });
 
 test('an operator learns that the clock is why a node refuses every request', async context => {
@@ -49,12 +49,45 @@ test('an operator learns that the clock is why a node refuses every request', as
       ? Response.json({ peer_id: '16Uiu2' }, { headers })
       : Response.json({ code: 'stale_timestamp' }, { status: 401 }),
   );
-  const operator = new NodeOperator(new Api(env, '', keySigner(newPrivateKey(random))));
+  const operator = new NodeOperator(new Api(new TestEnvironment(), '', keySigner(newPrivateKey(random))));
 
   await operator.refresh();
 
   assert.equal(operator.view.value.silentSince, undefined);
   assert.equal(Math.round(operator.view.value.clockAheadMs! / HOUR), -3);
+});
+
+test('the node’s time counts, although a proxy has replaced the Date header', async context => {
+  const headers = { Date: new Date().toUTCString(), 'X-Date': new Date(Date.now() + HOUR).toUTCString() };
+  context.mock.method(globalThis, 'fetch', async () => Response.json({ peer_id: '16Uiu2' }, { headers }));
+  const own = new TestEnvironment();
+
+  await new Api(own, '', keySigner(newPrivateKey(random))).node();
+
+  assert.equal(Math.round((own.now() - Date.now()) / HOUR), 1);
+});
+
+test('a node that is not in use does not change the device’s time', async context => {
+  const headers = { Date: new Date(Date.now() + HOUR).toUTCString() };
+  context.mock.method(globalThis, 'fetch', async () => Response.json({ peer_id: '16Uiu2' }, { headers }));
+  const own = new TestEnvironment();
+
+  await new Api(own, '', keySigner(newPrivateKey(random))).forNode({ url: '', peer: '16Uiu2' }).node();
+
+  assert.equal(own.clock.skewMs.value, 0);
+});
+
+test('a response that arrives late, as at a suspended page, does not move the clock', async context => {
+  const own = new TestEnvironment();
+  context.mock.method(globalThis, 'fetch', async () => {
+    const headers = { Date: new Date().toUTCString() };
+    own.aheadMs = HOUR;
+    return Response.json({ peer_id: '16Uiu2' }, { headers });
+  });
+
+  await new Api(own, '', keySigner(newPrivateKey(random))).node();
+
+  assert.equal(own.clock.skewMs.value, 0);
 });
 
 test('a redirect is not followed', async context => {

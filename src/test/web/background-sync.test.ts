@@ -257,10 +257,10 @@ test('a frozen tab leaves the sending to the worker, and leads again when it res
   await messageWith(atAda, 'reply');
 });
 
-test('nothing is signed while the clock is wrong', async context => {
+test('nothing is signed while the clock is more than two hours off', async context => {
   const { ada, atAda, env, handler, writeOffline } = await scene(context);
   await writeOffline(atAda, { text: 'from the future' });
-  env.aheadMs = HOUR;
+  env.aheadMs = 3 * HOUR;
   const [deadline, channel] = [new AbortController(), new BroadcastChannel(databaseOf(ada))];
   context.after(() => channel.close());
   channel.onmessage = ({ data }) => data.status?.problems[0]?.code === 'clock' && deadline.abort();

@@ -1,6 +1,7 @@
 /** Clocks, timers and randomness for the engine in tests. */
 import { inspect } from 'node:util';
 import { randomBytes } from '@noble/hashes/utils.js';
+import { CorrectedClock } from 'engine/base/corrected-clock';
 import type { Cancel, Environment, Random } from 'engine/base/environment';
 
 /** Longer timers, such as the timeouts of finished requests, do not keep the process alive. */
@@ -15,9 +16,14 @@ export class TestEnvironment implements Environment {
   readonly random = random;
   private readonly intervals = new Set<{ ms: number; run: () => void }>();
 
-  constructor(private readonly clock = Date.now) {}
+  readonly clock = new CorrectedClock(
+    () => this.trueNow() + this.aheadMs,
+    () => this.monotonic(),
+  );
 
-  now = (): number => this.clock() + this.aheadMs;
+  constructor(protected trueNow = Date.now) {}
+
+  now = (): number => this.clock.now();
 
   monotonic = (): number => performance.now();
 
@@ -66,7 +72,7 @@ export class ManualEnvironment extends TestEnvironment {
   private time = 0;
   private readonly timers = new Set<{ due: number; run: () => void }>();
 
-  override now = (): number => this.time + this.aheadMs;
+  protected override trueNow = (): number => this.time;
 
   override monotonic = (): number => this.time;
 

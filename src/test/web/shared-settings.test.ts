@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { hex, unhex } from 'engine/base/bytes';
+import { HOUR } from 'engine/base/time';
 import { newChat } from 'engine/sync/chats';
 import { nameOfBrowser } from 'engine/features/devices/device-list';
 import {
@@ -26,6 +27,7 @@ import {
   databaseOf,
   dialog,
   editDocuments,
+  environmentOf,
   localNode,
   person,
   previewIn,
@@ -179,6 +181,20 @@ test('changes reach the other device, and a deleted chat is erased there', async
   await phone.open(chat.id);
   await eventually(() => assert.deepEqual(texts(phone.opened.value!), ['still there?']));
   await sent(ada, ({ kind, value }) => kind === Kind.deleted && value.slice(16, 18) === '01');
+});
+
+test('a block reaches a phone that is an hour slow, and its unblock wins', async () => {
+  const ada = await person('Ada');
+  const phone = await restored(ada);
+  const pest = addressOf(await person('Pest'));
+  environmentOf(phone).aheadMs = -HOUR;
+  await say(await dialog(phone, phone), 'a note');
+
+  await ada.people.block(pest);
+  await until(() => isBlocked(phone, pest), 'the block');
+  await phone.people.unblock(pest);
+
+  await until(() => !isBlocked(ada, pest), 'the unblock');
 });
 
 test('a chat is marked as unread on all devices, until one of them opens it or marks it as read', async () => {

@@ -1,12 +1,113 @@
-/** A wrong clock of a device or a node destroys nothing. */
+/** A wrong clock of a device or a node destroys nothing, and one that is up to two hours off stops no chat. */
 import assert from 'node:assert/strict';
 import { nameIn } from './histories/app';
-import { MINUTE } from './histories/clock';
+import { MINUTE, SECOND } from './histories/clock';
 import * as userActions from './histories/user-actions';
 import { type Device, type Kind, KINDS } from './histories/device';
 import { endRound, runOracle, runOracleAfterRestart } from './histories/oracle';
 import type { Room } from './histories/record';
-import { type Cast, say, shown, story, storyOfBoth } from './histories/story';
+import { type Cast, linesOn, say, setRole, shown, story, storyOfBoth } from './histories/story';
+
+storyOfBoth('a fast phone, a slow phone and a server that is off chat in the right order', 1, async cast => {
+  const { world, a, ada, ben, cem, club } = cast;
+  await world.servers.setClockError(a, 45 * SECOND);
+  ada.setClockError(5 * MINUTE);
+  ben.setClockError(-60 * MINUTE);
+
+  const written: string[] = [];
+  for (const device of [ada, ben, cem, ben, ada]) {
+    written.push((await say(device, club)).name);
+    await world.settle(5 * SECOND);
+  }
+
+  for (const device of [ada, ben, cem]) assert.deepEqual(await linesOn(device, club), written, device.name);
+  await runOracle(world);
+});
+
+storyOfBoth('somebody joins and writes with a phone that is an hour slow', 1, async ({ world, a, kind, ada, club }) => {
+  await world.servers.setClockError(a, 60 * MINUTE);
+  const dora = (await userActions.newcomer(world, 'Dora', kind, a))!;
+  await world.settle();
+  assert.ok(await userActions.add(ada, club, dora.person));
+  await world.settle();
+
+  const { name } = await say(dora, club);
+
+  assert.deepEqual(await linesOn(ada, club), [name]);
+});
+
+storyOfBoth('a slow phone obeys the timer that was set in a dialog a moment ago', 1, async ({ world, ada, ben }) => {
+  const dialog = await userActions.dialogOf(ada.person, ben.person);
+  await say(ada, dialog);
+  ben.setClockError(-60 * MINUTE);
+  await userActions.switchTimer(ada, dialog);
+  await world.settle();
+
+  await say(ben, dialog);
+  await world.settle(5 * SECOND);
+  assert.equal((await linesOn(ben, dialog)).length, 2);
+  await world.clock.skip(userActions.TIMER_MS + MINUTE);
+  await world.settle();
+
+  for (const device of [ada, ben]) assert.equal((await linesOn(device, dialog)).length, 1, device.name);
+});
+
+story('the correction outlasts a start without a connection', 1, async cast => {
+  const { world, ada, ben, club } = cast;
+  await userActions.switchTimer(ada, club);
+  ben.setClockError(60 * MINUTE);
+  await world.settle();
+  const { name } = await say(ben, club);
+
+  await CIRCUMSTANCES['starts offline']!(cast);
+  await world.settle();
+
+  assert.deepEqual(
+    (await ben.app.open(club.id))!.messages.flatMap(message => nameIn(message) ?? []),
+    [name],
+  );
+});
+
+storyOfBoth('a node cannot date a removal, a demotion or a leave', 1, async cast => {
+  const { world, a, ada, ben, cem, club } = cast;
+  await setRole(cast, ben, 'admin');
+  await world.servers.setClockError(a, -60 * MINUTE);
+
+  assert.ok(!(await userActions.remove(ada, club, cem.person)));
+  assert.ok(!(await userActions.setRole(ada, club, ben.person, 'member')));
+  assert.ok(!(await userActions.leave(cem, club)));
+  await world.servers.setClockError(a, 0);
+
+  assert.ok(await userActions.remove(ada, club, cem.person));
+});
+
+storyOfBoth('a text waits while the clock is more than two hours off', 1, async ({ world, ada, ben, club }) => {
+  ben.setClockError(180 * MINUTE);
+  await say(ben, club);
+  assert.deepEqual(await linesOn(ada, club), []);
+
+  await runOracle(world);
+});
+
+storyOfBoth('nothing is lost if one of two servers is an hour fast, and then corrected', 2, async cast => {
+  const { world, a, ada, ben, cem, club } = cast;
+  const trip = (await userActions.createGroup(ada, 'Trip', [ben.person], false))!;
+  const chat = async () => {
+    for (const device of [ada, ben, cem]) for (const room of [club, trip]) await say(device, room);
+    await world.settle(5 * SECOND);
+  };
+  await world.settle();
+
+  await world.servers.setClockError(a, 60 * MINUTE);
+  assert.ok(await userActions.add(ada, trip, cem.person));
+  await world.settle();
+  await chat();
+  await world.servers.setClockError(a, 0);
+  await chat();
+
+  const verdict = await runOracle(world);
+  for (const device of [ada, ben, cem]) assert.equal(shown(verdict, device, club).length, 6, device.name);
+});
 
 const CIRCUMSTANCES: Record<string, (cast: Cast) => Promise<unknown>> = {
   'has compared it with the node’s': ({ ben, club }) => say(ben, club),

@@ -1,6 +1,7 @@
 import { openParley, OutdatedClient, OutdatedDatabase } from './engine';
 import { show, showFailure } from './ui/app';
-import { pageEnvironment, reportUnexpected, watchErrors } from './ui/shared/errors';
+import { pageEnvironment } from './ui/shared/environment';
+import { reportUnexpected, watchErrors } from './ui/shared/errors';
 
 const root = document.getElementById('parley')!;
 

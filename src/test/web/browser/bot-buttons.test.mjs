@@ -514,11 +514,11 @@ test('a new dialog with a bot offers to start it', async () => {
   await expect(button('Start')).toHaveCount(0);
 });
 
-test('a press names the clock, if that has jumped since the page was opened', async () => {
+test('a press names the clock, if that has jumped by more than two hours since the page was opened', async () => {
   await write(ada, '/book');
   const seats = button(/^Seats/);
   await seats.tap({ trial: true });
-  await ada.clock.setSystemTime(Date.now() + 120_000);
+  await ada.clock.setSystemTime(Date.now() + 3 * 3_600_000);
 
   await seats.tap();
 

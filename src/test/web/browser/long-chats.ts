@@ -10,7 +10,7 @@ import { Store, type WriteNotice } from 'engine/store/store';
 import { Tabs } from 'engine/store/tabs';
 import { newChat } from 'engine/sync/chats';
 import type { Session } from 'engine/sync/session';
-import { pageEnvironment as env } from 'ui/shared/errors';
+import { pageEnvironment as env } from 'ui/shared/environment';
 
 function message(author: string, ts: number, content: Content): Message {
   const { type, text, control } = encodeContent(content);

@@ -2,7 +2,7 @@
 import { openParley } from 'engine/index';
 import { Database } from 'engine/store/database';
 import type { Parley } from 'model';
-import { pageEnvironment as env } from 'ui/shared/errors';
+import { pageEnvironment as env } from 'ui/shared/environment';
 import { fillHistory } from '../long-history';
 
 let parley: Parley;

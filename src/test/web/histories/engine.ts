@@ -4,6 +4,7 @@ import { setMaxListeners } from 'node:events';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { compileFunction } from 'node:vm';
+import type { clocksOf } from 'engine/base/environment';
 import type { openParley } from 'engine/index';
 import type { Database } from 'engine/store/database';
 import { secp256k1 } from '../fast-signatures';
@@ -19,7 +20,10 @@ setMaxListeners(50);
 
 const require = createRequire(join(SOURCES, 'engine/index.ts'));
 const { outputFiles } = require('esbuild').buildSync({
-  stdin: { contents: `export * from './engine/index'; export * from './engine/store/database';`, resolveDir: SOURCES },
+  stdin: {
+    contents: ['index', 'store/database', 'base/environment'].map(name => `export * from './engine/${name}';`).join(''),
+    resolveDir: SOURCES,
+  },
   bundle: true,
   write: false,
   platform: 'node',
@@ -38,9 +42,10 @@ const run = compileFunction(ENGINE, ['module', 'require', 'globalThis', ...NAMES
 
 const libraries = (name: string) => (name === '@noble/curves/secp256k1.js' ? { secp256k1 } : require(name));
 
-interface Engine {
+export interface Engine {
   readonly openParley: typeof openParley;
   readonly Database: typeof Database;
+  readonly clocksOf: typeof clocksOf;
 }
 
 export function engineWith(globals: Partial<Globals>): Engine {

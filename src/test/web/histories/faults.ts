@@ -6,8 +6,8 @@ import { isColleague } from './record';
 import type { SeededRandom, Table } from './seeded-random';
 import type { Step } from './steps';
 
-const CLOCK_ERROR_SECONDS = [-24 * 3_600, -300, -15, 15, 300, 3_600];
-const NODE_CLOCK_ERROR_SECONDS = [-300, -4, 4, 300];
+const CLOCK_ERROR_SECONDS = [-24 * 3_600, -3_600, -300, -15, 15, 300, 3_600];
+const NODE_CLOCK_ERROR_SECONDS = [-300, -45, -4, 4, 45, 300];
 
 /** Chooses a fault of a running device. */
 const ofDevice =

@@ -7,7 +7,7 @@ import { random } from '../environment';
 import { votesIn } from '../votes';
 import { until } from '../wait.mjs';
 import { App, type OpenChat, type Shown, type WholeChat } from './app';
-import { engineWith } from './engine';
+import { type Engine, engineWith } from './engine';
 import { type Device } from './device';
 
 const MAX_PAGES = 200;
@@ -42,14 +42,16 @@ export class Tab extends App {
   }
 
   async start(): Promise<void> {
-    const { openParley } = engineWith({
+    const engine = engineWith({
       fetch: (url: string, init: RequestInit = {}) => this.whileAlive(() => this.device.fetch(this, url, init)),
       indexedDB: { open: (name: string, version?: number) => this.openDatabase(name, version) },
       BroadcastChannel: this.broadcastChannel(),
       navigator: { locks: { request: (name: string, ...more: unknown[]) => this.lock(name, more.at(-1) as never) } },
       addEventListener: (type: string, listener: () => void) => type === 'online' && this.onOnline.push(listener),
     });
-    this.parley = (await this.finish(openParley(this.environment(), new URL(this.device.home.url), 'parley')))!;
+    this.parley = (await this.finish(
+      engine.openParley(this.environment(engine), new URL(this.device.home.url), 'parley'),
+    ))!;
   }
 
   wentOnline = () => this.onOnline.forEach(listener => listener());
@@ -195,24 +197,22 @@ export class Tab extends App {
   }
 
   async storedOps() {
-    this.database ??= await engineWith({ indexedDB: this.device.disk }).Database.open(
-      this.environment(),
-      'parley',
-      () => undefined,
-    );
+    if (!this.database) {
+      const engine = engineWith({ indexedDB: this.device.disk });
+      this.database = await engine.Database.open(this.environment(engine), 'parley', () => undefined);
+    }
     const groups = await this.database.all('group');
     return Object.fromEntries(
       groups.map(({ id, value: { ops } }) => [ops[0]?.kind === 'network' ? 'roster' : id, ops]),
     );
   }
 
-  private environment(): Environment {
+  private environment({ clocksOf }: Engine): Environment {
     const { device } = this;
     const { clock } = device.world;
     const after = (ms: number, run: () => void) => clock.after(ms, () => this.isDead || run());
     return {
-      now: () => clock.now() + device.clockErrorMs,
-      monotonic: clock.monotonic,
+      ...clocksOf(() => clock.now() + device.clockErrorMs, clock.monotonic),
       after,
       every(ms, run) {
         let cancel = after(ms, function again() {

@@ -8,6 +8,7 @@ import { Files } from './features/files/files';
 import { keySigner } from './protocol/signing';
 import type { WireSignal } from './protocol/wire';
 import { isPending } from './store/chat-state';
+import { shareClockSkew } from './store/clock-skew';
 import type { Account, Message } from './store/documents';
 import { Messages } from './store/messages/messages';
 import { StorageMonitor } from './store/storage-monitor';
@@ -85,6 +86,7 @@ export abstract class Replica {
       loop,
       activity,
     });
+    shareClockSkew(store, background, end);
     this.room = new StorageMonitor(session.store, end);
     const board = (this.board = new StatusBoard(session.store.tabs, this.room));
     this.status = board.status;

@@ -11,7 +11,7 @@ import { fetchShare } from './incoming/incoming';
 import { followLink } from './links/address';
 import { listenForTaps } from './notifications/tapped';
 import { ParleyContext } from './shared/context';
-import { pageEnvironment } from './shared/errors';
+import { pageEnvironment } from './shared/environment';
 import { lazy } from './shared/lazy';
 import { replace, route } from './shared/route';
 import { preferred, setLanguage } from './shared/texts';

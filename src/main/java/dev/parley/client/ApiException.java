@@ -98,8 +98,9 @@ public final class ApiException extends ParleyException {
 
   /**
    * Returns how far the node's clock is ahead of the local one, if the code is {@code
-   * stale_timestamp}. The skew exceeds {@link ClientOptions#maxClockCorrection}, so a clock must be
-   * corrected.
+   * stale_timestamp}. A clock must be set: the skew exceeds {@link
+   * ClientOptions#maxClockCorrection}, or the request is a removal or a purge, for which the client
+   * does not correct it.
    */
   public @Nullable Duration clockSkew() {
     return clockSkew;

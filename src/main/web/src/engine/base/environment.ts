@@ -2,6 +2,7 @@
  * The engine's injected dependencies: clocks, timers, randomness and error reporting. Tests give each device its own.
  */
 import type { Time } from '../../model';
+import { CorrectedClock } from './corrected-clock';
 
 /** Stops a timer. Does nothing if the timer has ended. */
 export type Cancel = () => void;
@@ -19,7 +20,8 @@ export interface BoxToSeal {
 export interface Environment {
   /** Whether `parley web` serves the web client. If so, the keys are never moved to a client that a node serves. */
   readonly isSelfHosted?: boolean;
-  /** The wall clock. It may be wrong, and may jump. */
+  readonly clock: CorrectedClock;
+  /** The corrected time of `clock`. It may still be wrong, and may jump. */
   readonly now: () => Time;
   /** Milliseconds on a clock that never jumps, for measuring durations. */
   readonly monotonic: () => number;
@@ -30,6 +32,15 @@ export interface Environment {
   readonly sealInWorker: (batches: readonly (readonly BoxToSeal[])[]) => Promise<Uint8Array[] | undefined>[];
   /** Reports an unexpected error, as defined in `errors.ts`. */
   readonly report: (error: unknown) => void;
+}
+
+/** Returns the clocks of an environment. */
+export function clocksOf(
+  deviceNow: () => Time,
+  monotonic: () => number,
+): Pick<Environment, 'clock' | 'now' | 'monotonic'> {
+  const clock = new CorrectedClock(deviceNow, monotonic);
+  return { clock, now: () => clock.now(), monotonic };
 }
 
 /** Resolves after `ms`, or early if the signal aborts. */

@@ -1,14 +1,16 @@
 /** The only part of the engine that uses the browser's clocks, timers, randomness and threads. */
 import { randomBytes } from '@noble/hashes/utils.js';
 import { type ErrorSummary, summaryOf } from '../../diagnostics';
-import type { Environment } from '../base/environment';
+import { clocksOf, type Environment } from '../base/environment';
 import { scriptUrl } from './script-urls';
 
 /** @param keep receives the redacted summary of each reported error, for the diagnostics */
 export const browserEnvironment = (keep: (summary: ErrorSummary) => void): Environment => ({
   isSelfHosted: globalThis.document?.documentElement.hasAttribute('data-self-hosted'),
-  now: () => Date.now(),
-  monotonic: () => performance.now(),
+  ...clocksOf(
+    () => Date.now(),
+    () => performance.now(),
+  ),
   after(ms, run) {
     const timer = setTimeout(run, ms);
     return () => clearTimeout(timer);

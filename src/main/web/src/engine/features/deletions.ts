@@ -106,9 +106,9 @@ export class Deletions {
 
   /** Returns a deletion marker that covers the chat's current messages. */
   private async snapshotMessages(id: ChatId): Promise<Deleted> {
-    const { store, api } = this.session;
+    const { store, env } = this.session;
     const [chat, number] = [this.chats.peekRequired(id), this.chats.requiredNumber(id)];
-    const now = api.nodeNow();
+    const now = env.clock.earliestNow();
     const settled = orderAfter(hlcAt(now - IN_TRANSIT_MS));
     const newest = await Promise.all([
       store.db.messagesBefore(number, settled, 1),

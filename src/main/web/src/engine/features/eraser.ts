@@ -41,22 +41,23 @@ export class Eraser {
     if (time >= this.next || this.end.aborted) return;
     this.next = time;
     this.cancelTimer?.();
-    this.cancelTimer = this.session.env.after(Math.max(0, time - this.session.env.now()), () =>
+    this.cancelTimer = this.session.env.after(Math.max(0, time - this.session.env.clock.deviceNow()), () =>
       this.session.background(this.sweep()),
     );
   }
 
   private async sweep(): Promise<void> {
     const { api, env, store } = this.session;
+    const { clock } = env;
     const { db, tables } = store;
     this.next = Infinity;
     // Schedule the next sweep first, in case this one fails.
-    this.wakeAt(env.now() + LONGEST_WAIT_MS);
+    this.wakeAt(clock.deviceNow() + LONGEST_WAIT_MS);
     // Only the node can tell whether the device has slept, or its clock has jumped.
-    if (api.unconfirmedMs > 0 && ((await db.nextDue()) ?? Infinity) <= env.now())
+    if (clock.unconfirmedMs > 0 && ((await db.nextDue()) ?? Infinity) <= clock.deviceNow())
       await api.node(true).catch(tolerate(env));
-    const now = env.now();
-    for (const [number, ids] of await db.due(api.confirmedNow())) {
+    const now = clock.deviceNow();
+    for (const [number, ids] of await db.due(clock.confirmedNow())) {
       const chat = tables.chat.ids.peek().find(id => tables.chat.numberOf(id) === number);
       // Another tab has just created the chat, and this tab does not know it yet.
       if (!chat) return;
@@ -64,7 +65,7 @@ export class Eraser {
       if (unconfirmed.length > 0) this.session.background(this.eraseForAdmins(chat, unconfirmed));
     }
     const due = (await db.nextDue()) ?? Infinity;
-    this.wakeAt(due > now ? due : due + api.unconfirmedMs);
+    this.wakeAt(due > now ? due : due + clock.unconfirmedMs);
   }
 
   /**
@@ -85,11 +86,11 @@ export class Eraser {
   }
 
   private async unrestorableAmong(chat: ChatId, ids: readonly MessageId[]): Promise<MessageId[]> {
-    const { api, store } = this.session;
+    const { env, store } = this.session;
     const facts = await this.messages.loadFacts(chat);
     const texts = await Promise.all(ids.map(id => store.db.message(store.tables.chat.requiredNumber(chat), id)));
     return texts.flatMap(text =>
-      text && (isPurged(facts, text) || !viewOf(text, facts, api.confirmedNow()).admin) ? text.id : [],
+      text && (isPurged(facts, text) || !viewOf(text, facts, env.clock.confirmedNow()).admin) ? text.id : [],
     );
   }
 }

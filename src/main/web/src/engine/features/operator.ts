@@ -9,7 +9,7 @@ import { problemOf } from '../sync/node/problems';
 const LARGEST_AUTHORS = 10;
 
 /** Operator requests always go to the node that served the web client, even after a failover. */
-export const operatorOf = ({ env, base, signer }: Api): Operator => new NodeOperator(new Api(env, base, signer));
+export const operatorOf = (api: Api): Operator => new NodeOperator(api.forNode(undefined));
 
 export class NodeOperator implements Operator {
   readonly view: Signal<View> = signal({ access: 'unknown' });

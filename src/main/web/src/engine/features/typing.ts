@@ -73,7 +73,7 @@ export class Typing {
   /** Handles a typing indicator from the node, and forwards it to the other tabs. Throws if it is forged. */
   take(wire: WireSignal): void {
     const { chat_id: chat, author, ts } = wire;
-    const isFresh = Math.abs(ts - this.session.api.nodeNow()) <= FRESH_MS;
+    const isFresh = Math.abs(ts - this.session.env.now()) <= FRESH_MS;
     if (!this.isOn || !isFresh || !this.isNewSignal(author, ts) || !this.mayType(author, chat)) return;
     checkSignal(wire);
     this.show({ chat, author, ts });

@@ -33,7 +33,7 @@ export function withCovered(old: Coverage | undefined, periods: readonly Period[
 
 /** Records that this device is in sync now, and has all messages from a time on. */
 export async function noteInSync({ env, tables }: Store, from: Time): Promise<void> {
-  const to = env.now();
+  const to = env.clock.earliestNow();
   await tables.coverage.change(CURRENT, old => {
     const last = old?.periods.at(-1)?.to ?? 0;
     return {
@@ -46,7 +46,7 @@ export async function noteInSync({ env, tables }: Store, from: Time): Promise<vo
 /** When this device last had all messages. Right after an absence, it may still be storing those that it has missed. */
 export function syncedAt({ env, tables }: Store): Time {
   const { periods, absence } = tables.coverage.at(CURRENT).peek() ?? {};
-  return absence && env.now() - absence.to < CATCH_UP_MS ? absence.from : (periods?.at(-1)?.to ?? 0);
+  return absence && env.clock.earliestNow() - absence.to < CATCH_UP_MS ? absence.from : (periods?.at(-1)?.to ?? 0);
 }
 
 /** The newest missing period, until the user has dismissed it. It is reactive. */

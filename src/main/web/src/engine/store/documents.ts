@@ -47,6 +47,8 @@ export interface Documents {
   node: NodeState;
   /** A singleton with the id `current`. */
   nodes: NodeList;
+  /** A singleton with the id `current`: how far the device's clock was behind the node's. */
+  clockSkew: { readonly ms: number };
   /** The verified roster ops that determine a network's nodes, by network id. */
   rosterOps: readonly Op[];
   /** A singleton with the id `current`. */

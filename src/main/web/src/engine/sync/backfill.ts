@@ -144,10 +144,10 @@ export class Backfill {
 
   /** Records the covered period for as long as the device has all messages that the node stores. */
   private noteCoverage(hasEverything: ReadonlySignal<boolean>): () => void {
-    const { api, env, store, background } = this.session;
+    const { env, store, background } = this.session;
     const note = (): void => {
       const [now, days] = [env.now(), store.messageDays.peek()];
-      if (!api.isClockWrong) background(noteInSync(store, days ? Math.max(0, now - days * DAY) : 0));
+      if (env.clock.isCorrectable) background(noteInSync(store, days ? Math.max(0, now - days * DAY) : 0));
     };
     return effect(() => {
       if (!hasEverything.value) return undefined;

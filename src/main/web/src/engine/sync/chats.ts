@@ -194,7 +194,7 @@ export class Chats {
     const { access = 'private' } = store.tables.network.at('current').peek() ?? {};
     // A listed group is never a chat request. Ignore it outside a private network, where a stranger could abuse that.
     if (kind === 'network' || (state.listed && access !== 'private')) return undefined;
-    const derive = (old: Chat): Chat => withOps(old, state, ops, self, env.now());
+    const derive = (old: Chat): Chat => withOps(old, state, ops, self, env.clock.earliestNow());
     const known = this.table.at(id).peek();
     if (!known) await this.table.change(id, old => derive(old ?? newChat(id, { kind }, env.now())));
     // A concurrent run may have derived the chat from more ops meanwhile.
@@ -322,7 +322,7 @@ export class Chats {
       const chat = this.table.at(id).peek();
       if (!chat?.untold || !chat.accepted || this.paused.has(id) || isFormerDialog(chat, this.session)) continue;
       if (!chat.peer && (!chat.role || chat.joinLost)) continue;
-      const position = publishablePosition(chat, api.confirmedNow());
+      const position = publishablePosition(chat, api.env.clock.confirmedNow());
       if (position !== chat.position) this.retryHeldReceipts();
       if (position !== chat.position && compareHlc(position, chat.told ?? '0') <= 0) continue;
       const path = `${pathOf(chat)}/messages/read`;

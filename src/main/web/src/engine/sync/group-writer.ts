@@ -61,7 +61,8 @@ export class GroupWriter {
     const removed = new Set(changes.filter(endsRole).map(({ target }) => target));
     const number = store.tables.chat.numberOf(chat);
     if (removed.size === 0 || number === undefined) return;
-    const now = api.nodeNow();
+    await api.ownSigningTime();
+    const now = env.now();
     const records: Pick<Message, 'author' | 'hlc'>[] = await store.db.messagesAfter(
       number,
       orderAfter(hlcAt(now)),

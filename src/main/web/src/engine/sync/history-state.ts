@@ -24,10 +24,10 @@ export function syncedFrom(session: Session, chat: Chat): string | undefined {
 }
 
 /** The retention cutoff: the time before which the node has deleted all messages. */
-export function cutoffOf({ api, store }: Session): Time {
+export function cutoffOf({ env, store }: Session): Time {
   const days = store.messageDays.value;
   // Nodes delete by whole days.
-  return days ? Math.max(0, Math.floor(api.nodeNow() / DAY - days) * DAY) : 0;
+  return days ? Math.max(0, Math.floor(env.now() / DAY - days) * DAY) : 0;
 }
 
 /** The time before which nothing is compared or fetched. */

@@ -66,9 +66,9 @@ export async function sendAndStoreOps(
 }
 
 export async function signOp(api: Api, chat: ChatId, op: OpFields, idBelow?: string): Promise<Signing> {
+  const now = await (op.op === 'remove' || op.op === 'purge' ? api.ownSigningTime() : api.signingTime());
   const { peer_id: node } = await api.node();
   const content = opContent(chat, op);
-  const now = api.env.now();
   const times = idBelow ? Array.from({ length: MAX_ID_TRIALS }, (_, earlier) => now - earlier) : [];
   const ts = times.find(time => idBelow && opId(api.signer.address, time, content) < idBelow) ?? now;
   const signature = await api.sign({ record: 'member', content }, ts, node);

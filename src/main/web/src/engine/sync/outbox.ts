@@ -140,8 +140,7 @@ export class Outbox {
   async prepare(chat: Chat): Promise<void> {
     // Grants reveal that the user types, and the first one in a dialog would create that dialog for the other user.
     if (!chat.accepted || !this.chats.sendsReadReceipts || !(chat.peer ? chat.last : chat.role)) return;
-    if (!this.session.api.isClockWrong)
-      await this.sealer.prepare(chat, this.sharingOf(chat, { content: { type: TEXT, text: '' } }, []));
+    await this.sealer.prepare(chat, this.sharingOf(chat, { content: { type: TEXT, text: '' } }, []));
   }
 
   /**
@@ -333,8 +332,8 @@ export class Outbox {
 
   private async sign(chat: Chat, unsent: Outgoing): Promise<Signed> {
     const { api, env, self } = this.session;
-    await api.node(api.isClockWrong);
-    if (api.isClockWrong) throw new Refusal({ code: 'clock', ms: api.clockErrorMs });
+    // The clock must be corrected before a key or the end of a timer is dated.
+    await api.signingTime();
     const outgoing = this.withSentIds(unsent);
     const { type } = outgoing.content;
     const targets = await this.targetsOf(outgoing);

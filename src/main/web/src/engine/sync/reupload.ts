@@ -134,8 +134,7 @@ export class Reupload {
     // Skip the run when offline, since the next connection starts one anyway.
     if (!node || (waiting.length === 0 && !this.board.isLive.peek())) return undefined;
     this.lastRun = env.now();
-    // Cap the start time by the node's clock, since this device's may be far ahead.
-    const began = Math.min(env.now(), this.session.api.nodeNow());
+    const began = env.clock.earliestNow();
     const rejoined = this.rejoined.peek();
     const scope = { since: node.checkedUpTo ?? 0, chats: new Set([...(node.unreturned ?? []), ...rejoined]) };
     try {

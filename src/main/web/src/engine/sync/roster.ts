@@ -215,7 +215,7 @@ export class Roster {
     const scopes = new Set(purges.map(scopeOf));
     const stored = this.session.store.purges.peek().all;
     if (stored.length === scopes.size && stored.every(one => scopes.has(scopeOf(one)))) return;
-    const receivedAt = this.session.api.confirmedNow();
+    const receivedAt = this.session.env.clock.confirmedNow();
     await this.tables.purges.change('current', (old = { active: [], unswept: [] }) => {
       const known = new Map(old.active.map(one => [scopeOf(one), one]));
       const active = purges.map(one => known.get(scopeOf(one)) ?? { ...one, receivedAt });

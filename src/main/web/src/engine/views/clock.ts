@@ -28,6 +28,7 @@ export class Clock {
   watch(time: Time): void {
     if (this.end.aborted) return;
     void this.ticks.value;
+    void this.env.clock.skewMs.value;
     const now = this.env.now();
     const next = Math.min(time >= now ? time : Infinity, now + LONGEST_WAIT_MS);
     if (next < this.next) {

@@ -10,6 +10,7 @@ import { BoardCard } from '../operator/board';
 import { ago, bytes } from '../operator/figures';
 import { StatusLabel } from '../operator/peer-details';
 import { t } from '../operator/texts';
+import { currentTime } from '../shared/environment';
 import { columns } from '../shared/viewport';
 import { AddNode } from './add-node';
 import { bringsStrangers, FlagOfNode, hostOfNode, isSuspect, nameOfNode, statusOfNode } from './node-facts';
@@ -51,7 +52,7 @@ function detailOf(node: NetworkNode): string {
     return t(isSuspect(node) ? 'node.strangers' : 'node.relayed', { size: bytes(node.broughtOfStrangers) });
   if (node.connected)
     return [hostOfNode(node), t('node.brought', { size: bytes(node.brought) })].filter(Boolean).join(' · ');
-  return node.lastSeen ? t('detail.last_seen', { time: ago(Date.now() - node.lastSeen) }) : t('node.notConnected');
+  return node.lastSeen ? t('detail.last_seen', { time: ago(currentTime() - node.lastSeen) }) : t('node.notConnected');
 }
 
 function NodeRow({ node, state, onClick }: { node: NetworkNode; state?: NodeState; onClick: () => void }): JSX.Element {

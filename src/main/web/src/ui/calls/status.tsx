@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { CallSession } from '../../engine/features/calls/api';
 import { playTime } from '../media/clock';
+import { currentTime } from '../shared/environment';
 import { t } from '../shared/texts';
 
 /** Whether the user waits for the other person of a dialog to answer. */
@@ -16,9 +17,9 @@ function describePhase(session: CallSession): string | undefined {
 }
 
 function Timer({ since }: { since: number }): JSX.Element {
-  const [now, setNow] = useState(Date.now);
+  const [now, setNow] = useState(currentTime);
   useEffect(() => {
-    const timer = setInterval(() => setNow(Date.now()), 1000);
+    const timer = setInterval(() => setNow(currentTime()), 1000);
     return () => clearInterval(timer);
   }, []);
   return <span role="timer">{playTime(Math.max(0, now - since) / 1000)}</span>;

@@ -9,7 +9,7 @@ import { present } from '../components/modal';
 import { Sheet } from '../components/sheet';
 import { useParley } from '../shared/context';
 import { event, someNames } from '../shared/descriptions';
-import { pageEnvironment } from '../shared/errors';
+import { pageEnvironment } from '../shared/environment';
 import { lazy } from '../shared/lazy';
 import { nameOf } from '../shared/person';
 import { go } from '../shared/route';

@@ -9,6 +9,7 @@ import type { BodyProps } from '../chat/feature';
 import { canReact } from '../chat/read-only';
 import { Button } from '../components/button';
 import { Icon } from '../components/icon';
+import { currentTime } from '../shared/environment';
 import { t } from '../shared/texts';
 import { isInOtherZone, localTime, weeklyUntil } from './describe';
 import { showDetails } from './details';
@@ -30,7 +31,7 @@ interface ContinuedProps {
 function UnlessContinued({ chat, event, isTabbable, children }: ContinuedProps): JSX.Element {
   const { result: copy } = useEvents(all => all.continuationOf(chat, event));
   if (!copy) return children;
-  const show = (): void => showDetails(copy.chat.id, copy.id, nextOf(copy.occurrences, Date.now()).index);
+  const show = (): void => showDetails(copy.chat.id, copy.id, nextOf(copy.occurrences, currentTime()).index);
   return (
     <div class="event-card" role="group" aria-label={copy.event.title}>
       <small>{t('event.continued')}</small>
@@ -52,8 +53,8 @@ function NextOccurrence({ context, message, event, isTabbable }: Props): JSX.Ele
   const { chat } = context;
   const { responses = [] } = message;
   const occurrences = useMemo(() => occurrencesOf(event, responses).sort(byStart), [message]);
-  const first = nextOf(occurrences, Date.now());
-  const next = occurrences.find(one => isOpen(one, Date.now())) ?? first;
+  const first = nextOf(occurrences, currentTime());
+  const next = occurrences.find(one => isOpen(one, currentTime())) ?? first;
   const last = occurrences.findLast(({ isCancelled }) => !isCancelled);
   const tabIndex = isTabbable ? 0 : -1;
   return (

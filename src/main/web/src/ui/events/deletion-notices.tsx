@@ -8,11 +8,12 @@ import { Confirm } from '../components/confirm';
 import { present } from '../components/modal';
 import { Card, Row } from '../components/row';
 import { ErrorMessage } from '../shared/action';
+import { currentTime } from '../shared/environment';
 import { titleOf } from '../shared/person';
 import { t } from '../shared/texts';
 import { useEvents } from './use-events';
 
-const isUnfinished = ({ occurrences }: EventView): boolean => occurrences.some(one => isOpen(one, Date.now()));
+const isUnfinished = ({ occurrences }: EventView): boolean => occurrences.some(one => isOpen(one, currentTime()));
 
 /** The unfinished events that groups would lose with the user's account. */
 export function OwnEvents(): JSX.Element | null {

@@ -3,6 +3,7 @@ import { DAY, MINUTE } from '../../engine/base/time';
 import type { CalendarEvent, NewEvent, Party, Schedule } from '../../engine/features/events/format';
 import { addWeeks } from '../../engine/features/events/occurrences';
 import { clean } from '../../engine/protocol/names';
+import { currentTime } from '../shared/environment';
 import { language, locale, t } from '../shared/texts';
 import { clock, date, isSameDay, midnight } from '../shared/time';
 
@@ -33,8 +34,8 @@ export const timeToSend = (event: CalendarEvent, schedule: Schedule): string =>
 
 /** A time in the coming week, such as "Tomorrow, 18:00". */
 export function nearTime(start: number): string {
-  if (isSameDay(start, Date.now())) return t('event.today', { time: clock(start) });
-  const isTomorrow = Math.round((midnight(start) - midnight(Date.now())) / DAY) === 1;
+  if (isSameDay(start, currentTime())) return t('event.today', { time: clock(start) });
+  const isTomorrow = Math.round((midnight(start) - midnight(currentTime())) / DAY) === 1;
   return isTomorrow ? t('event.tomorrow', { time: clock(start) }) : localTime({ start, minutes: 0, place: '' });
 }
 

@@ -14,6 +14,7 @@ import { Sheet } from '../components/sheet';
 import { ErrorMessage } from '../shared/action';
 import { useParley } from '../shared/context';
 import { download } from '../shared/download';
+import { currentTime } from '../shared/environment';
 import { Name, nameOf, titleOf } from '../shared/person';
 import { locale, t } from '../shared/texts';
 import { brief } from '../shared/time';
@@ -67,12 +68,12 @@ function Details({
   initialIndex: number;
 }): JSX.Element {
   const [index, setIndex] = useState(initialIndex);
-  const occurrence = view.occurrences[index] ?? nextOf(view.occurrences, Date.now());
+  const occurrence = view.occurrences[index] ?? nextOf(view.occurrences, currentTime());
   const sorted = [...view.occurrences].sort(byStart);
   const [previous, next] = [-1, 1].map(step => sorted[sorted.indexOf(occurrence) + step]);
   const attendance = events.attendance(view, occurrence);
   const selection = { events, view, occurrence };
-  const takesPlace = isOpen(occurrence, Date.now());
+  const takesPlace = isOpen(occurrence, currentTime());
   return (
     <>
       <div class="event-dates" aria-live="polite">
@@ -138,7 +139,7 @@ const showForm = (Form: ComponentType<ChangeProps>, selection: Selection): void 
 function OrganizerActions({ remindable, ...selection }: Selection & { remindable: number }): JSX.Element {
   const { isCancelled, remindedAt } = selection.occurrence;
   return (
-    <Card hint={remindedAt && t('event.remindedAt', { time: brief(Math.min(remindedAt, Date.now())) })}>
+    <Card hint={remindedAt && t('event.remindedAt', { time: brief(Math.min(remindedAt, currentTime())) })}>
       {remindable > 0 && (
         <Row icon="bell" label={t('event.remind')} onClick={() => showForm(RemindForm, selection)}>
           {remindable.toLocaleString(locale.value)}

@@ -25,6 +25,7 @@ import { Sheet } from '../components/sheet';
 import { SwitchRow } from '../components/switch';
 import { showToast } from '../components/toast';
 import { useParley } from '../shared/context';
+import { currentTime } from '../shared/environment';
 import { t } from '../shared/texts';
 import { date, dateValue } from '../shared/time';
 import { describeNew, joinLines, localTime, timeToSend } from './describe';
@@ -58,7 +59,7 @@ function whyNotForNewcomers({ opened, connection, network }: Parley, lastDate: T
   if (!history) return t('event.new.hidden.history');
   // A shorter retention that an admin has set comes into force later, but then for today's messages too.
   const days = Math.min(connection.value.messageDays || Infinity, network.value?.settings.messageDays || Infinity);
-  const expiry = Date.now() + days * DAY;
+  const expiry = currentTime() + days * DAY;
   return lastDate > expiry ? t('event.new.hidden.retention', { date: date(expiry) }) : undefined;
 }
 

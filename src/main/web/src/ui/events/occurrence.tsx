@@ -7,6 +7,7 @@ import { headcountOf, isOver, type Occurrence } from '../../engine/features/even
 import { clean } from '../../engine/protocol/names';
 import { showToast } from '../components/toast';
 import { describeProblem } from '../shared/descriptions';
+import { currentTime } from '../shared/environment';
 import { problemOf } from '../shared/errors';
 import { nameOf } from '../shared/person';
 import { SendingStrip } from '../shared/sending-strip';
@@ -85,7 +86,7 @@ export function RsvpButtons({ occurrence, mayAnswer, tabIndex, onAnswer }: RsvpP
         <button
           type="button"
           tabIndex={tabIndex}
-          disabled={!mayAnswer || isOver(occurrence, Date.now())}
+          disabled={!mayAnswer || isOver(occurrence, currentTime())}
           aria-pressed={choice === ownChoice}
           onClick={() => toggle(choice)}
         >

@@ -6,6 +6,7 @@ import { isOver } from '../../engine/features/events/occurrences';
 import { clean } from '../../engine/protocol/names';
 import { LATEST } from '../../engine/protocol/records';
 import { Field } from '../components/field';
+import { currentTime } from '../shared/environment';
 import { t } from '../shared/texts';
 import { dateTimeValue } from '../shared/time';
 
@@ -27,7 +28,7 @@ export function useScheduleFields(initial?: Schedule): [JSX.Element, Schedule | 
   const minutes = to ? Math.round((timeIn(to) - start) / MINUTE) : 0;
   const schedule = { start, minutes, place: clean(place) };
   const hasWrongEnd = minutes < 0 || minutes > MAX_MINUTES;
-  const error = hasWrongEnd ? t('event.wrongEnd') : isOver(schedule, Date.now()) && t('event.inThePast');
+  const error = hasWrongEnd ? t('event.wrongEnd') : isOver(schedule, currentTime()) && t('event.inThePast');
   // A new start keeps the duration.
   const moveStart = (value: string): void => {
     setFrom(value);

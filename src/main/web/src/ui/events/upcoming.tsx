@@ -5,6 +5,7 @@ import { clean } from '../../engine/protocol/names';
 import { Card, Row } from '../components/row';
 import { Sheet } from '../components/sheet';
 import { ErrorMessage } from '../shared/action';
+import { currentTime } from '../shared/environment';
 import { titleOf } from '../shared/person';
 import { t } from '../shared/texts';
 import { usePaging } from '../shared/use-paging';
@@ -27,7 +28,7 @@ export function Upcoming({ onClose }: { onClose: () => void }): JSX.Element {
 /** Of the cancelled rest of a series, only the first occurrence is listed. */
 function listedOf({ occurrences }: EventView): Occurrence[] {
   const last = occurrences.findLastIndex(({ isCancelled }) => !isCancelled);
-  return occurrences.slice(0, last + 2).filter(one => !isOver(one, Date.now()));
+  return occurrences.slice(0, last + 2).filter(one => !isOver(one, currentTime()));
 }
 
 function Entries({ events, views }: { events: Events; views: readonly EventView[] }): JSX.Element {

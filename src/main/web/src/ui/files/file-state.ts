@@ -3,6 +3,7 @@ import { DAY } from '../../engine/base/time';
 import { hasExpired } from '../../file-format';
 import type { Attachment, Chat, FileState, Format, Message, Time } from '../../model';
 import { useParley } from '../shared/context';
+import { currentTime } from '../shared/environment';
 import { nameOf } from '../shared/person';
 import { fill, t } from '../shared/texts';
 import { date } from '../shared/time';
@@ -47,7 +48,7 @@ export function useIsExpired({ chat, message, index }: FileProps): boolean {
   const days = useParley().files.days.value;
   const state = chat.file(message.id, index).state.value;
   if (state.state === 'failed') return state.reason === 'gone';
-  return state.state === 'absent' && !state.stored && hasExpired(message.time, Date.now(), days);
+  return state.state === 'absent' && !state.stored && hasExpired(message.time, currentTime(), days);
 }
 
 /**
@@ -58,7 +59,9 @@ export function useEarlyExpiry(message: Message): Time | undefined {
   const [days, { messageDays }] = [files.days.value, connection.value];
   if (days === undefined || messageDays === undefined || days >= (messageDays || Infinity)) return undefined;
   const time = message.time + days * DAY;
-  return filesOf(message).length > 0 && time > Date.now() && time < (message.disappears ?? Infinity) ? time : undefined;
+  return filesOf(message).length > 0 && time > currentTime() && time < (message.disappears ?? Infinity)
+    ? time
+    : undefined;
 }
 
 /** Formats a file's expiry, such as "Available until 3 February". */

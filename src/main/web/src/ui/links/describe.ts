@@ -1,11 +1,12 @@
 import type { Link } from '../../network';
 import { someNames } from '../shared/descriptions';
+import { currentTime } from '../shared/environment';
 import { nameOf } from '../shared/person';
 import { t, locale } from '../shared/texts';
 
 /** Formats a future time relatively: "in 6 days", "in 3 hours". */
 function fromNow(time: number): string {
-  const hours = Math.max(1, Math.round((time - Date.now()) / 3_600_000));
+  const hours = Math.max(1, Math.round((time - currentTime()) / 3_600_000));
   const format = new Intl.RelativeTimeFormat(locale.value);
   return hours < 36 ? format.format(hours, 'hour') : format.format(Math.round(hours / 24), 'day');
 }

@@ -12,6 +12,7 @@ import { LockOutStrip, NetworkStrips } from '../network/strips';
 import { mustStayOpen } from '../shared/background-sync';
 import { useParley } from '../shared/context';
 import { describeProblem } from '../shared/descriptions';
+import { currentTime } from '../shared/environment';
 import { copyDiagnostics } from '../shared/errors';
 import { lazy } from '../shared/lazy';
 import { snoozeReminder } from '../shared/recovery-words';
@@ -59,7 +60,7 @@ export function Notices(): JSX.Element {
     parley.me.value?.copyDue &&
     !parley.me.value.lockOut &&
     !isOutside(parley) &&
-    parley.settings.value.remindAfter <= Date.now();
+    parley.settings.value.remindAfter <= currentTime();
   // After the user's own lock-out, the denied access is no problem.
   const isLockingOut = ['running', 'waiting'].includes(parley.me.value?.lockOut ?? '');
   const problems = parley.problems.value.filter(one => !(isLockingOut && one.code === 'not_invited' && one.replaced));

@@ -120,7 +120,7 @@ export class PushHandler {
     const pushed = await reader.read(wire);
     const isDeleted = pushed && 'message' in pushed && pushed.message.content.type === 'deleted';
     if (!pushed || (isDeleted && outcome.shown.size > 0)) return old?.close();
-    const { title, source, isSilent, ...about } = notificationText(pushed, reader.showsText, reader.nodeTime);
+    const { title, source, isSilent, ...about } = notificationText(pushed, reader.showsText, this.env.now());
     if (old?.body === about.body && outcome.shown.size > 0) return;
     // Do not alert twice: a background tab has already alerted for the notifications that it shows.
     const rings =

@@ -2,7 +2,7 @@ import { notificationIcons, pageBase } from '../../base-url';
 import type { JoinNotification, PushNotification } from '../../engine/views/push/push-reader';
 import type { ChatId, Parley } from '../../model';
 import { soundOptions } from '../../workarounds';
-import { pageEnvironment } from '../shared/errors';
+import { pageEnvironment } from '../shared/environment';
 import { go } from '../shared/route';
 import { mayRing } from './alert-limit';
 import { notificationText } from './notification-text';

@@ -6,7 +6,8 @@ import type { PushTest } from '../../model';
 import { Row } from '../components/row';
 import { useParley } from '../shared/context';
 import { describeProblem } from '../shared/descriptions';
-import { pageEnvironment, problemOf } from '../shared/errors';
+import { pageEnvironment } from '../shared/environment';
+import { problemOf } from '../shared/errors';
 import { t } from '../shared/texts';
 import { expectTestPush, takeTestMarker } from './test-push';
 

@@ -1,4 +1,5 @@
 import { DAY, HOUR, MINUTE } from '../../engine/base/time';
+import { currentTime } from '../shared/environment';
 import { locale } from '../shared/texts';
 import { clock, date, isSameDay } from '../shared/time';
 
@@ -42,4 +43,4 @@ export function bytes(size: number): string {
 }
 
 /** Formats a time as the time of day if it is today, and otherwise as the date. */
-export const moment = (time: number): string => (isSameDay(time, Date.now()) ? clock(time) : date(time));
+export const moment = (time: number): string => (isSameDay(time, currentTime()) ? clock(time) : date(time));

@@ -8,6 +8,7 @@ import { Page } from '../components/page';
 import { Card, Row } from '../components/row';
 import { Transfers } from '../list/transfers';
 import { useParley } from '../shared/context';
+import { currentTime } from '../shared/environment';
 import { go } from '../shared/route';
 import { t } from '../shared/texts';
 import { clock, date, isSameDay } from '../shared/time';
@@ -69,7 +70,7 @@ export function Devices(): JSX.Element {
 function describe({ name, added, seen, isThis }: OwnDevice) {
   const active = isThis ? (
     <span class="calm">{t('devices.activeNow')}</span>
-  ) : isSameDay(seen, Date.now()) ? (
+  ) : isSameDay(seen, currentTime()) ? (
     t('devices.activeToday')
   ) : (
     t('devices.lastActive', { date: date(seen) })

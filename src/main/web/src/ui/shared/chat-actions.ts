@@ -4,6 +4,7 @@ import { UI_FEATURES } from '../../registry/ui';
 import { type Anchor, type MenuItem, openMenu } from '../components/menu';
 import { showToast } from '../components/toast';
 import { closeNotification } from '../notifications/notify';
+import { currentTime } from './environment';
 import { startOver, route } from './route';
 import { t } from './texts';
 import { clock, date, isSameDay } from './time';
@@ -12,7 +13,7 @@ const HOUR = 3_600_000;
 
 export function describeMute(until: Time): string {
   if (until === Infinity) return t('mute.muted');
-  return t('mute.until', { time: isSameDay(until, Date.now()) ? clock(until) : `${date(until)}, ${clock(until)}` });
+  return t('mute.until', { time: isSameDay(until, currentTime()) ? clock(until) : `${date(until)}, ${clock(until)}` });
 }
 
 export const pinAction = ({ chats }: Parley, { id, pinned }: Conversation): MenuItem => ({
@@ -27,7 +28,7 @@ export function muteAction({ chats }: Parley, { id, muted }: Conversation, ancho
     icon: hours === Infinity ? 'mute' : 'clock',
     label,
     select: () => {
-      const until = Date.now() + hours * HOUR;
+      const until = currentTime() + hours * HOUR;
       chats.mute(id, until);
       showToast(describeMute(until), { undo: () => chats.mute(id, 0) });
     },

@@ -2,6 +2,7 @@ import { formatLabel, formatPreview } from '../../engine/protocol/extensions';
 import type { Address, Content, Delivery, Person, Problem } from '../../model';
 import { describeFiles } from '../files/describe-files';
 import { plainText } from '../text/plain-text';
+import { currentTime } from './environment';
 import { nameOf } from './person';
 import { language, t } from './texts';
 import { date } from './time';
@@ -123,7 +124,7 @@ export function describeProblem(problem: Problem): string {
     case 'texts_ahead':
       return t('problem.texts_ahead', { time: duration(problem.ms) });
     case 'busy':
-      return t('problem.busy', { count: Math.max(1, Math.ceil((problem.until - Date.now()) / 1000)) });
+      return t('problem.busy', { count: Math.max(1, Math.ceil((problem.until - currentTime()) / 1000)) });
     case 'too_long':
       return t('problem.too_long', { count: problem.bytes - problem.limit });
     case 'no_key':

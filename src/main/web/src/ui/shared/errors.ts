@@ -1,18 +1,13 @@
 /** The reporting of unexpected errors in the UI. */
 import { pageBase } from '../../base-url';
-import { ErrorLog, type ErrorSummary, summaryOf } from '../../diagnostics';
-import { browserEnvironment } from '../../engine/browser/environment';
+import { summaryOf } from '../../diagnostics';
 import { isAbort, isExpected, isStorageFull, NotLoaded, reportIfUnexpected, tolerate } from '../../engine/base/errors';
 import { type Parley, type Problem, Refusal } from '../../model';
 import { receiveErrors } from '../../worker-errors';
 import { showToast } from '../components/toast';
 import { copyText } from './clipboard';
 import { describeProblem } from './descriptions';
-
-const log = new ErrorLog();
-const keep = (summary: ErrorSummary): void => log.add(summary, Date.now());
-
-export const pageEnvironment = browserEnvironment(keep);
+import { errorLog, logError, pageEnvironment } from './environment';
 
 /** A `catch` handler that reports the error unless it is expected. */
 export const reportUnexpected = tolerate(pageEnvironment);
@@ -38,14 +33,14 @@ export function watchErrors(): void {
   // An event without an error is only a warning of the browser, for example about a ResizeObserver.
   addEventListener('error', event => event.error && take(event, event.error));
   addEventListener('unhandledrejection', event => take(event, event.reason));
-  receiveErrors(pageBase(), keep).catch(reportUnexpected);
+  receiveErrors(pageBase(), logError).catch(reportUnexpected);
 }
 
 /** @param parley null if the engine has not started */
 export function diagnosticsOf(parley: Parley | null): string {
   const script = document.querySelector<HTMLScriptElement>('script[src^="client/main"]');
   const build = /main-(\w+)\.js$/.exec(script?.src ?? '')?.[1];
-  const all = { build, browser: navigator.userAgent, ...parley?.diagnostics(), errors: log.list() };
+  const all = { build, browser: navigator.userAgent, ...parley?.diagnostics(), errors: errorLog.list() };
   return JSON.stringify(all, undefined, 2);
 }
 

@@ -1,5 +1,6 @@
 import { computed, signal } from '@preact/signals';
 import { DAY } from '../../engine/base/time';
+import { currentTime } from './environment';
 import { locale, t } from './texts';
 
 const STYLES = {
@@ -28,8 +29,8 @@ const format = (time: number, style: Style): string => formats.value(style).form
 export const midnight = (time: number): number => new Date(time).setHours(0, 0, 0, 0);
 
 /** The start of the current day. It is a signal, so that "Today" becomes "Yesterday" in a tab that stays open. */
-const today = signal(midnight(Date.now()));
-const updateToday = (): void => void (today.value = midnight(Date.now()));
+const today = signal(midnight(currentTime()));
+const updateToday = (): void => void (today.value = midnight(currentTime()));
 // The service worker has no document, and shows no dates.
 if (globalThis.document) {
   setInterval(updateToday, 60_000);
@@ -75,4 +76,4 @@ export const dateTimeValue = (time: number): string =>
 /** A time's day as the value of a date field. */
 export const dateValue = (time: number): string => dateTimeValue(time).slice(0, 10);
 
-export const todayValue = (): string => dateValue(Date.now());
+export const todayValue = (): string => dateValue(currentTime());

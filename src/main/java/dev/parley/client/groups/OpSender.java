@@ -99,8 +99,9 @@ public final class OpSender {
     if (store == null) {
       return Future.succeededFuture();
     }
-    return store
-        .newestText(chat, removed)
+    return requests
+        .requireOwnTime()
+        .compose(agrees -> store.newestText(chat, removed))
         .compose(
             hlc ->
                 hlc == 0 ? Future.succeededFuture(0L) : requests.aheadOfNodeMs(Hlc.physicalMs(hlc)))
@@ -275,7 +276,10 @@ public final class OpSender {
   }
 
   private Future<MemberOp> sign(Hash chat, ChatKind kind, Collection<Hash> prev, Change change) {
-    return requests.sign(signed -> change.toOp(chat, kind, prev, signed));
+    Function<Signed, MemberOp> op = signed -> change.toOp(chat, kind, prev, signed);
+    return change.type() == OpType.REMOVE || change.type() == OpType.PURGE
+        ? requests.signWithOwnTime(op)
+        : requests.sign(op);
   }
 
   /** Signs a chain of ops, each of which references its predecessor. */

@@ -67,7 +67,7 @@ final class UndoPlan {
     ChatKind kind = before.requireGroup().kind();
     List<Hash> prev = newestWithoutAdmin(before.authorized());
     return requests
-        .sign(signed -> Change.remove(admin, Role.MEMBER).toOp(chat, kind, prev, signed))
+        .signWithOwnTime(signed -> Change.remove(admin, Role.MEMBER).toOp(chat, kind, prev, signed))
         .compose(
             removal -> {
               GroupState after = with(removal);

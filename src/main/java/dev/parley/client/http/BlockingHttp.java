@@ -82,7 +82,7 @@ public final class BlockingHttp implements HttpTransport.Http {
       byte[] answer = in == null ? new byte[0] : read(in, deadline, maxBytes);
       return new Response(
           status,
-          request.getHeaderField("Date"),
+          HttpTransport.dateIn(request::getHeaderField),
           request.getHeaderField(HttpTransport.WRITTEN),
           answer);
     }

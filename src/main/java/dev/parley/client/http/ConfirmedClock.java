@@ -39,6 +39,12 @@ final class ConfirmedClock {
     return Math.abs(clock.millis() - last.deviceMs) > TOLERANCE_MS / 2;
   }
 
+  /** Returns how far the device's clock was behind the node's at the last response. */
+  Duration skew() {
+    Reading reading = last;
+    return Duration.ofMillis(reading.nodeMs - reading.deviceMs);
+  }
+
   /** Returns how far a time is ahead of the node's clock; 0 if that is within the tolerance. */
   long aheadOfNodeMs(long timeMs) {
     Reading reading = last;

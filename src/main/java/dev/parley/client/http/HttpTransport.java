@@ -34,6 +34,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -367,6 +368,15 @@ public final class HttpTransport {
     return parseDate(date)
         .map(nodeTime -> Duration.between(options.clock().instant(), nodeTime))
         .orElse(null);
+  }
+
+  /**
+   * Returns the header with the node's time. A proxy may have put its own into {@code Date}, which
+   * is all that older nodes send.
+   */
+  static @Nullable String dateIn(Function<String, @Nullable String> headers) {
+    String own = headers.apply("X-Date");
+    return own == null ? headers.apply("Date") : own;
   }
 
   private static Optional<Instant> parseDate(@Nullable String header) {

@@ -19,6 +19,7 @@ import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
@@ -53,6 +54,9 @@ public final class SignedRequests {
   /** The maximum number of immediate attempts at a URL that may be a load balancer. */
   private static final int BALANCER_ATTEMPTS = 3;
 
+  /** The largest skew at which nodes accept the device's own time, with a margin for transit. */
+  private static final Duration MAX_AGREEING_SKEW = Duration.ofSeconds(20);
+
   private record Outgoing(Signed signed, byte @Nullable [] body) {}
 
   private final ClientOptions options;
@@ -63,8 +67,8 @@ public final class SignedRequests {
   private final AtomicLong lastTs = new AtomicLong();
   private final AtomicLong lastSignalMs = new AtomicLong();
 
-  /** The offset that is added to this machine's clock after a node has refused its time. */
-  private final AtomicReference<Duration> correction;
+  /** The offset that is added to this machine's clock, for each node that has refused its time. */
+  private final Map<URI, Duration> corrections;
 
   public SignedRequests(Function<NodeList, HttpTransport.Http> http, ClientOptions options) {
     this.options = options;
@@ -73,7 +77,7 @@ public final class SignedRequests {
     this.nodes = new NodeList(options.nodes());
     this.transport = new HttpTransport(http.apply(nodes), options);
     this.descriptions = new ConcurrentHashMap<>();
-    this.correction = new AtomicReference<>(Duration.ZERO);
+    this.corrections = new ConcurrentHashMap<>();
   }
 
   private SignedRequests(SignedRequests shared, SigningKey key) {
@@ -82,7 +86,7 @@ public final class SignedRequests {
     this.transport = shared.transport;
     this.descriptions = shared.descriptions;
     this.nodes = shared.nodes;
-    this.correction = shared.correction;
+    this.corrections = shared.corrections;
   }
 
   /**
@@ -158,11 +162,9 @@ public final class SignedRequests {
   }
 
   private <T> Function<URI, Future<T>> getting(String path, Function<JsonObject, T> parser) {
-    return request(new Attempts(), "GET", path, author -> get(author, path), parser);
-  }
-
-  private Outgoing get(RequestSigner author, String path) {
-    return new Outgoing(author.request("GET", path, nowMs(), NO_BODY), null);
+    Function<RequestSigner, Outgoing> signing =
+        author -> new Outgoing(author.request("GET", path, nowMs(), NO_BODY), null);
+    return request(new Attempts(), "GET", path, signing, parser);
   }
 
   /** Sends a POST without records of the user, which is safe to repeat. */
@@ -225,8 +227,8 @@ public final class SignedRequests {
     return signed(
         node,
         author ->
-            compute(() -> get(author, path))
-                .compose(request -> transport.open(node, path, request.signed())));
+            compute(() -> author.request("GET", path, nowMsAt(node), NO_BODY))
+                .compose(signed -> transport.open(node, path, signed)));
   }
 
   /**
@@ -298,9 +300,19 @@ public final class SignedRequests {
 
   /** Signs a record that {@link #post} will send, with a time that no other record has. */
   public <R extends SignedRecord> Future<R> sign(Function<Signed, R> content) {
+    return sign(this::nextTs, content);
+  }
+
+  /** Signs a record with the device's own time; see {@link #requireOwnTime}. */
+  public <R extends SignedRecord> Future<R> signWithOwnTime(Function<Signed, R> content) {
+    return requireOwnTime().compose(agrees -> sign(options.clock()::millis, content));
+  }
+
+  private <R extends SignedRecord> Future<R> sign(LongSupplier time, Function<Signed, R> content) {
     return read(
         node ->
-            describe(node).compose(info -> compute(() -> author(info).record(nextTs(), content))));
+            describe(node)
+                .compose(info -> compute(() -> author(info).record(time.getAsLong(), content))));
   }
 
   /**
@@ -427,7 +439,7 @@ public final class SignedRequests {
     if (skew == null || skew.abs().compareTo(options.maxClockCorrection()) > 0) {
       return false;
     }
-    correction.set(skew);
+    corrections.put(node, skew);
     return true;
   }
 
@@ -461,8 +473,33 @@ public final class SignedRequests {
     return HttpTransport.JSON.toString(body).getBytes(StandardCharsets.UTF_8);
   }
 
+  /** Returns the corrected time, for all that is signed or compared with a signed time. */
   public long nowMs() {
-    return options.clock().instant().plus(correction.get()).toEpochMilli();
+    return nowMsAt(nodes.current());
+  }
+
+  private long nowMsAt(URI node) {
+    return options.clock().millis() + corrections.getOrDefault(node, Duration.ZERO).toMillis();
+  }
+
+  /**
+   * Fails unless the node accepts the device's own time. A node must not date a record that ends a
+   * role, or erases what came before it.
+   */
+  public Future<Void> requireOwnTime() {
+    // Asks again before it refuses, since a clock may have been set meanwhile.
+    Future<?> compared = clocksAgree() ? Future.succeededFuture() : status(nodes.current());
+    return compared.compose(
+        done -> clocksAgree() ? Future.succeededFuture() : Future.failedFuture(wrongClock()));
+  }
+
+  private boolean clocksAgree() {
+    return transport.confirmedClock().skew().abs().compareTo(MAX_AGREEING_SKEW) <= 0;
+  }
+
+  private ApiException wrongClock() {
+    Duration skew = transport.confirmedClock().skew();
+    return new ApiException(401, "stale_timestamp", "this needs a correct clock", List.of(), skew);
   }
 
   /** Returns the earlier of the device's own time and {@link #nowMs}, which follows the node. */

@@ -172,7 +172,7 @@ public final class VertxHttp implements HttpTransport.Http {
             answer.tryComplete(
                 new Response(
                     response.statusCode(),
-                    response.getHeader("Date"),
+                    HttpTransport.dateIn(response::getHeader),
                     response.getHeader(HttpTransport.WRITTEN),
                     body.getBytes())));
     response.resume();

@@ -151,6 +151,10 @@ final class Joining {
   }
 
   private MemberOp add(Destination to, Role role, @Nullable Address old) {
+    if (old != null) {
+      // A replacement retires the previous key.
+      await(asLink.requireOwnTime());
+    }
     Terms terms =
         old != null && to.kind() == ChatKind.NETWORK
             ? Consent.joinTerms(to.chat(), old, newcomer.key())

@@ -51,12 +51,13 @@ final class ApiProxy {
           .filter(name -> !name.equals("X-Page-Code"))
           .toList();
 
-  /** The response headers to forward. The web client needs Date to learn the node's time. */
+  /** The response headers to forward. The web client needs the dates to learn the node's time. */
   private static final List<String> RETURNED =
       List.of(
           "Content-Type",
           "Content-Encoding",
           "Date",
+          "X-Date",
           "Retry-After",
           "X-Request-Id",
           "RateLimit",

@@ -1,7 +1,6 @@
 /** Sends presses and reads their answers. Both are ephemeral messages that are encrypted for one addressee. */
 import { type Address, type ChatId, type MessageId, Refusal } from '../../../model';
 import { uint, unhex, utf8 } from '../../base/bytes';
-import { tolerate } from '../../base/errors';
 import { DAY } from '../../base/time';
 import { openBox, sealBox } from '../../protocol/e2ee/hpke';
 import { privateKeyOf } from '../../protocol/e2ee/keys';
@@ -9,7 +8,6 @@ import { contextBytes } from '../../protocol/e2ee/sealed';
 import { hash } from '../../protocol/records';
 import { checkMessage, controlOf, type WireMessage } from '../../protocol/wire';
 import { identitiesOf, isPreconditionFailure } from '../../sync/e2ee/audiences';
-import { hasCode } from '../../sync/node/api';
 import { problemOf } from '../../sync/node/problems';
 import { identityOf } from '../../sync/people';
 import { postMessage, signMessage } from '../../sync/post';
@@ -36,7 +34,7 @@ function encodePress(target: MessageId, data: string): Uint8Array {
 }
 
 export function botControls({ session, people, audiences, contents }: UserContext): BotControls {
-  const { api, store, self, env } = session;
+  const { store, self, env } = session;
 
   async function openAnswer(wire: WireMessage, press: MessageId): Promise<BotAnswer | undefined> {
     checkMessage(wire, self);
@@ -93,10 +91,8 @@ export function botControls({ session, people, audiences, contents }: UserContex
       return stored && contents.message(chat, stored);
     },
     press: (chat, { id, author }, data, onAnswer) =>
-      postWithCurrentKey(chat, author.address, encodePress(id, data), onAnswer).catch(async e => {
-        // The clock has jumped since it was last compared with the node's.
-        if (hasCode(e, 'stale_timestamp')) await api.node(true).catch(tolerate(env));
-        throw new Refusal(api.isClockWrong ? { code: 'clock', ms: api.clockErrorMs } : problemOf(env, e));
+      postWithCurrentKey(chat, author.address, encodePress(id, data), onAnswer).catch(e => {
+        throw new Refusal(problemOf(env, e));
       }),
   };
 }

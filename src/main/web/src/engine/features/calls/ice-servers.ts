@@ -29,6 +29,6 @@ export async function fetchIceServer(api: Api): Promise<IceServer | undefined> {
  */
 export async function iceServerOf({ api, env, store }: Session, peer: string): Promise<IceServer | undefined> {
   const node = store.tables.nodes.get('current')?.nodes.find(one => one.peer === peer && one.url !== api.url);
-  const other = node && new Api(env, api.base, api.signer, () => node, timeoutSignal(env, OTHER_NODE_TIMEOUT_MS));
+  const other = node && api.forNode(node, timeoutSignal(env, OTHER_NODE_TIMEOUT_MS));
   return (other && (await fetchIceServer(other).catch(tolerate(env)))) ?? fetchIceServer(api);
 }

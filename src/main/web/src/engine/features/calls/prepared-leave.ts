@@ -2,7 +2,7 @@ import type { Time } from '../../../model';
 import { tolerate } from '../../base/errors';
 import type { Session } from '../../sync/session';
 import { encodePresence } from './call-state';
-import type { CallHandle, StoredCalls } from './stored-calls';
+import type { CallHandle } from './stored-calls';
 
 /** Nodes accept a signature for 30 seconds, and browsers stop a service worker that is idle for as long. */
 const RENEW_MS = 10_000;
@@ -15,7 +15,6 @@ export class PreparedLeave {
 
   constructor(
     private readonly session: Session,
-    private readonly stored: StoredCalls,
     private readonly device: string,
   ) {}
 
@@ -29,7 +28,7 @@ export class PreparedLeave {
     // Every request passes the service worker, and a closing tab cannot wait for it to start.
     globalThis.navigator?.serviceWorker?.controller?.postMessage('keep alive');
     handle
-      .presign(encodePresence({ ...own, state: 'left', updatedAt: this.stored.now() }))
+      .presign(encodePresence({ ...own, state: 'left', updatedAt: env.now() }))
       .then(post => prepared === this.prepared && (this.post = post), tolerate(env));
   }
 

@@ -7,7 +7,7 @@ const KEY = 'parley-interrupted-call';
 
 export const noteInterruptedCall = (device: string): void => sessionStorage.setItem(KEY, device);
 
-export function leaveInterruptedCall({ self, background }: Session, stored: StoredCalls): void {
+export function leaveInterruptedCall({ self, env, background }: Session, stored: StoredCalls): void {
   let device = globalThis.sessionStorage?.getItem(KEY);
   if (!device) return;
   sessionStorage.removeItem(KEY);
@@ -16,7 +16,7 @@ export function leaveInterruptedCall({ self, background }: Session, stored: Stor
       const own = call.present.find(one => one.user === self && one.device === device);
       if (!own) continue;
       device = null;
-      background(stored.respondTo(call, encodePresence({ ...own, state: 'left', updatedAt: stored.now() })));
+      background(stored.respondTo(call, encodePresence({ ...own, state: 'left', updatedAt: env.now() })));
     }
   });
 }

@@ -90,7 +90,7 @@ export class MeshSession implements CallSession {
   ) {
     const { env } = context.session;
     this.mesh = new Mesh(context, request.chat, hex(env.random(DEVICE_BYTES)), this.media, this.end.signal);
-    this.preparedLeave = new PreparedLeave(context.session, stored, this.mesh.device);
+    this.preparedLeave = new PreparedLeave(context.session, this.mesh.device);
     this.lastHeartbeat = env.monotonic();
     this.lastTick = env.now();
     const stops = [
@@ -126,8 +126,8 @@ export class MeshSession implements CallSession {
     if (!globalThis.RTCPeerConnection || !navigator.mediaDevices) return this.finish({ reason: 'unsupported' });
     if (!announcedSecret(session)) throw new Refusal({ code: 'keys_unknown' });
     const captured = within(env, PROMPT_MS, this.media.start(request.withVideo));
-    const { peer_id: node } = await api.node(api.isClockWrong);
-    if (api.isClockWrong) throw new Refusal({ code: 'clock', ms: api.clockErrorMs });
+    await api.signingTime();
+    const { peer_id: node } = await api.node();
     if ('call' in request) return this.join(request.call, captured);
 
     const [iceServers] = await Promise.all([this.fetchIceServers(node), captured]);
@@ -138,7 +138,7 @@ export class MeshSession implements CallSession {
       text: request.text,
       isVideo: request.withVideo,
       device: this.mesh.device,
-      time: this.stored.now(),
+      time: this.context.session.env.now(),
       node,
     };
     const handle = await this.stored.invite(request.chat, invitation, this.end.signal);
@@ -165,7 +165,7 @@ export class MeshSession implements CallSession {
     if (earlier?.state === 'joined' && earlier.device !== this.mesh.device) await fetching;
     if (this.end.signal.aborted) return;
     // The join must supersede that of the user's other device, even if this clock is behind.
-    this.joined.value = { handle, joinedAt: Math.max(this.stored.now(), (earlier?.joinedAt ?? 0) + 1) };
+    this.joined.value = { handle, joinedAt: Math.max(this.context.session.env.now(), (earlier?.joinedAt ?? 0) + 1) };
     this.announce('joined');
     [this.iceServers.value] = await Promise.all([fetching, captured]);
   }
@@ -212,7 +212,12 @@ export class MeshSession implements CallSession {
     if (!joined || !this.stored.mayCall(this.chat.peek())) return;
     const { handle, joinedAt } = joined;
     if (!handle.call.peek() && (!handle.unsent.peek() || handle.unsent.peek()?.problem)) return;
-    const presence = encodePresence({ device: this.mesh.device, state, joinedAt, updatedAt: this.stored.now() });
+    const presence = encodePresence({
+      device: this.mesh.device,
+      state,
+      joinedAt,
+      updatedAt: this.context.session.env.now(),
+    });
     this.context.session.background(handle.respond(presence, heartbeatUntil));
   }
 

@@ -63,11 +63,6 @@ export class StoredCalls {
     for (const chat of store.tables.chat.ids.peek()) background(this.load(chat, PRESENCE_MS));
   }
 
-  /** The node's time, so that a device with a wrong clock rings too. */
-  now(): Time {
-    return this.context.session.api.nodeNow();
-  }
-
   mayCall({ id, kind, peer, role, purged, newAccount, encryption }: Conversation): boolean {
     if (!this.context.isAccepted(id) || this.context.isOutside.value) return false;
     if (!peer) return kind === 'group' && role !== undefined && !purged;
@@ -88,8 +83,8 @@ export class StoredCalls {
     const { session, clock, people, conversationOf } = this.context;
     const chat = conversationOf(chatId);
     const records = { invitation, caller: author.address, time, responses, isDialog: chat.kind === 'dialog' };
-    const state = callStateOf(records, this.now(), user => this.mayTakePart(chatId, user));
-    if (state.expiresAt < Infinity) clock.watch(state.expiresAt - session.api.clockErrorMs);
+    const state = callStateOf(records, session.env.now(), user => this.mayTakePart(chatId, user));
+    if (state.expiresAt < Infinity) clock.watch(state.expiresAt);
     return { ...state, chat, message, invitation, people: state.present.map(({ user }) => people.at(user).value) };
   }
 
@@ -102,7 +97,7 @@ export class StoredCalls {
     const { db, tables } = this.context.session.store;
     const [last, number] = [tables.chat.at(chat).peek()?.last, tables.chat.numberOf(chat)];
     if (number === undefined) return;
-    if (last && this.now() - timeOf(last.hlc) < maxAgeMs)
+    if (last && this.context.session.env.now() - timeOf(last.hlc) < maxAgeMs)
       return this.track(chat, await db.messagesBefore(number, LAST, SEARCHED_MESSAGES));
     const message = last?.extensions && (await db.message(number, last.id));
     if (message) this.track(chat, [message]);
@@ -120,7 +115,8 @@ export class StoredCalls {
 
   private isRecentInvitation(chat: ChatId, message: Stored): boolean {
     const isLast = this.context.session.store.tables.chat.at(chat).peek()?.last?.id === message.id;
-    if (message.closed || (!isLast && this.now() - lastActivityOf(message) > 2 * PRESENCE_MS)) return false;
+    if (message.closed || (!isLast && this.context.session.env.now() - lastActivityOf(message) > 2 * PRESENCE_MS))
+      return false;
     const content = contentIn(message);
     return content?.type === TEXT && callFormat.decode(content) !== undefined;
   }

@@ -144,7 +144,7 @@ export class Uploads {
     if (!chat) throw new Refusal({ code: 'not_member' });
     // The node may have been replaced, and records are signed for it.
     await api.node(true);
-    if (api.isClockWrong) throw new Refusal({ code: 'clock', ms: api.clockErrorMs });
+    await api.signingTime();
     await this.parts.sealer.audienceOf(chat);
     return chat;
   }

@@ -25,7 +25,8 @@ export class Housekeeping {
   constructor(
     private readonly parts: HousekeepingParts,
     private readonly id: ChatId,
-    private readonly now: Time = parts.session.env.now(),
+    // The device's own time, so that a node cannot make a link expire early.
+    private readonly now: Time = parts.session.env.clock.deviceNow(),
   ) {}
 
   /** Runs the due tasks, if any. Nothing is signed while the node is catching up, since it may be missing joins. */
@@ -34,7 +35,7 @@ export class Housekeeping {
     let plan = await this.plan();
     if (plan?.tasks.length) {
       const { network } = await api.node(true);
-      if (!network.catching_up && !api.isClockWrong) await this.sign(false).catch(e => reportIfUnexpected(env, e));
+      if (!network.catching_up && env.clock.agrees) await this.sign(false).catch(e => reportIfUnexpected(env, e));
       plan = await this.plan();
     }
     await this.storeWarnings(plan);
@@ -94,10 +95,10 @@ export class Housekeeping {
   }
 
   private async storeWarnings(plan: { tasks: Task[]; departedSenior?: Address } | undefined): Promise<void> {
-    const { api, store } = this.parts.session;
+    const { env, store } = this.parts.session;
     const { tasks = [], departedSenior } = plan ?? {};
     const isHousekeepingOverdue =
-      tasks.some(({ dueSince }) => api.isClockWrong || dueSince + DAY <= this.now) || undefined;
+      tasks.some(({ dueSince }) => !env.clock.agrees || dueSince + DAY <= this.now) || undefined;
     const chat = store.tables.chat.at(this.id).peek();
     if (chat && (chat.isHousekeepingOverdue !== isHousekeepingOverdue || chat.departedSenior !== departedSenior))
       await store.tables.chat.change(this.id, old => old && { ...old, isHousekeepingOverdue, departedSenior });

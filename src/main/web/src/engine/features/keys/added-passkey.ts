@@ -117,6 +117,6 @@ async function fetchIdentity({ env, base }: Host, token: Uint8Array): Promise<Wi
   } catch (e) {
     if (hasCode(e, 'not_invited', 'not_found', 'validation'))
       throw new Refusal({ code: e.members['reason'] === 'replaced' ? 'passkey_replaced' : 'passkey_no_account' });
-    throw new Refusal(api.isClockWrong ? { code: 'clock', ms: api.clockErrorMs } : problemOf(env, e));
+    throw new Refusal(problemOf(env, e));
   }
 }

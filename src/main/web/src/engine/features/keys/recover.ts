@@ -29,7 +29,6 @@ async function ownIdentity(api: Api, source: Source): Promise<WireIdentity | und
     checkIdentity(identity, api.env.now());
     return identity;
   } catch (e) {
-    if (api.isClockWrong) throw new Refusal({ code: 'clock', ms: api.clockErrorMs });
     if (!hasCode(e, 'not_found')) throw e;
     if ((await api.node()).access !== 'private') throw new Refusal({ code: `${source}_no_account` });
     return undefined;

@@ -32,7 +32,9 @@ async function postdatedBy({ store: { db, tables }, env }: Session, authors: rea
   const newest = await Promise.all(
     groups.map(id => db.messagesBefore(tables.chat.requiredNumber(id), LAST, MAX_SEARCHED)),
   );
-  return newest.flat().flatMap(({ id, author, ts }) => (ts > env.now() && authors.includes(author) ? id : []));
+  return newest
+    .flat()
+    .flatMap(({ id, author, ts }) => (ts > env.clock.deviceNow() && authors.includes(author) ? id : []));
 }
 
 /** Packs lists of ids into the terms of as few ops as possible, so that one undo usually reverts one action. */

@@ -224,7 +224,8 @@ export class Joiner {
     const plan = lockOut && (await lockOut.planByLink(required(user, 'user').session));
     const entropy = unhex(plan ? plan.entropy : (attempt.entropy ?? ''));
     const api = user && !plan ? user.session.api : asLink.signedBy(keySigner(await signingKey(entropy)));
-    if (asLink.isClockWrong) throw new Refusal({ code: 'clock', ms: asLink.clockErrorMs });
+    // A replacement or a return retires the previous key.
+    if (plan || offer.replaces) await asLink.ownSigningTime();
     try {
       await postJoin(api, asLink, offer, offer.replaces);
     } catch (e) {

@@ -40,7 +40,6 @@ export class PinRenewer {
     const time = session.env.now();
     if (last && last.time >= this.dueBefore && last.time <= time && last.state === (await this.stateOf(pins))) return;
     await session.api.node(true);
-    if (session.api.isClockWrong) return;
 
     const copies = new Map<Pin, Copy[]>();
     for (const pin of pins) copies.set(pin, await this.renewals.of(pin.id, (await this.stored(pin))?.author));

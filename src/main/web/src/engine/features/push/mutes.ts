@@ -67,7 +67,7 @@ export class MuteUploader {
     const list = store.tables.nodes.at('current').peek();
     const home = list?.homeRemoved ? [] : [list && { url: api.base, peer: list.home }];
     for (const node of [...home, ...othersIn(list, api.base)])
-      this.session.background(this.uploadToNode(new Api(this.session.env, api.base, api.signer, () => node)));
+      this.session.background(this.uploadToNode(api.forNode(node)));
   }
 
   /** Each node gets one request at a time. A node that hangs does not hold up the others. */

@@ -91,7 +91,7 @@ export function lockOut(parts: LockOutParts): Promise<void> {
 async function requireAllowed({ session: { api }, network }: LockOutParts): Promise<void> {
   await network.update();
   if (!network.roster) throw new Refusal({ code: 'refused', detail: 'the node is not private' });
-  if (api.isClockWrong) throw new Refusal({ code: 'clock', ms: api.clockErrorMs });
+  await api.ownSigningTime();
 }
 
 const running = new WeakMap<Session, Promise<void>>();

@@ -3,7 +3,7 @@
  * transaction that also updates the chat's document. A change is stored in the row of its target.
  */
 import { batch } from '@preact/signals';
-import type { Address, ChatId, MessageId, Time } from '../../../model';
+import type { Address, ChatId, MessageId } from '../../../model';
 import type { Environment } from '../../base/environment';
 import { computedFor } from '../../base/signals';
 import { DAY } from '../../base/time';
@@ -37,7 +37,6 @@ interface Context {
   readonly self: Address;
   readonly env: Environment;
   readonly store: Store;
-  readonly api: { confirmedNow(): Time };
 }
 
 /** Returns what the roster says about the messages of a group. Reactive. */
@@ -155,7 +154,7 @@ export class Messages {
     const { written, chat } = await store.db.withRows(number, async rows => {
       const old = await rows.chat();
       const retentionMs = (retentionDays(store) + 1) * DAY;
-      const update = new Update(rows, old, facts, this.session.api.confirmedNow(), retentionMs, syncedAt(store));
+      const update = new Update(rows, old, facts, store.env.clock.confirmedNow(), retentionMs, syncedAt(store));
       await work(update);
       const written = await update.finish();
       if (update.chat !== old) await rows.putChat(update.chat);

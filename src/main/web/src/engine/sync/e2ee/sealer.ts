@@ -161,9 +161,9 @@ export class Sealer {
   }
 
   private async writer(): Promise<Writer> {
-    const { api, self, store } = this.session;
+    const { api, env, self, store } = this.session;
     const messageDays = upcomingDays(store, (await api.node()).message_days);
-    return { self, now: api.nodeNow(), messageDays };
+    return { self, now: env.now(), messageDays };
   }
 
   private async find(chat: ChatAddress, isShared: Sharing): Promise<Choice | undefined> {

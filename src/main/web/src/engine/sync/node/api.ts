@@ -1,14 +1,13 @@
 /**
- * The HTTP client for the current node. It authenticates requests by signing them with the user's key, tracks the clock
- * skew, and converts error responses to `ApiError`. Each tab has its own instances.
+ * The HTTP client for the current node. It authenticates requests by signing them with the user's key, corrects the
+ * clock, and converts error responses to `ApiError`. Each tab has its own instances.
  */
-import { type Access, Refusal, type Time } from '../../../model';
+import type { Access, Time } from '../../../model';
 import { childController } from '../../base/abort';
 import { Activity } from '../../base/activity';
 import { utf8 } from '../../base/bytes';
-import { type Environment, timeoutSignal } from '../../base/environment';
+import { clocksOf, type Environment, timeoutSignal } from '../../base/environment';
 import { ExpectedError } from '../../base/errors';
-import { HOUR } from '../../base/time';
 import { type RecordKind, type Signable, signingString } from '../../protocol/records';
 import type { Signature, SignedWrite, Signer } from '../../protocol/signing';
 import type { NodeAddress } from '../../store/documents';
@@ -16,15 +15,6 @@ import { Siblings } from './siblings';
 
 const TIMEOUT_MS = 20_000;
 const SLOW_MS = 2_500;
-/** The tolerated clock skew. Nodes accept signatures that are up to 30 seconds old. */
-const MAX_CLOCK_ERROR_MS = 20_000;
-/**
- * The largest clock correction, enough for a missed change to daylight saving time. It is limited because a dishonest
- * node could keep requests dated in the future and replay them later.
- */
-const MAX_CORRECTION_MS = 2 * HOUR;
-/** Smaller differences between clocks are ignored, since the Date header has a resolution of one second. */
-const CLOCK_TOLERANCE_MS = 2_000;
 /** The number of attempts for a request that a load balancer may route to a better node. */
 const BALANCER_ATTEMPTS = 3;
 /** The number of attempts for an operator's request behind a load balancer, where only one node accepts it. */
@@ -131,9 +121,6 @@ export class Api {
   private info: Promise<NodeInfo> | undefined;
   /** The peer id of the failover node that `info` describes. */
   private infoOf: string | undefined;
-  private clockError = 0;
-  /** The earlier of the local and the node's time at the last comparison, as an offset from the monotonic clock. */
-  private confirmedOffset = -Infinity;
   private running = new AbortController();
   /** The timeouts of the requests that wait for a response, each with the time at which it began. */
   private readonly timeouts = new Map<AbortController, Time>();
@@ -169,8 +156,18 @@ export class Api {
   /** Returns a client for the same node that signs with another key. */
   signedBy(signer: Signer): Api {
     const api = new Api(this.env, this.base, signer, this.away, undefined, this.siblings);
-    [api.info, api.infoOf, api.clockError] = [this.info, this.infoOf, this.clockError];
+    [api.info, api.infoOf] = [this.info, this.infoOf];
     return api;
+  }
+
+  /**
+   * Returns a client for a node that need not be the one in use. It has its own clock, so that node's time does not become
+   * the device's.
+   * @param node undefined for the home node
+   */
+  forNode(node: NodeAddress | undefined, end?: AbortSignal, siblings?: Siblings): Api {
+    const env = { ...this.env, ...clocksOf(this.env.clock.deviceNow, this.env.monotonic) };
+    return new Api(env, this.base, this.signer, () => node, end, siblings);
   }
 
   /** Aborts the requests in flight, after a switch to another node. */
@@ -181,38 +178,8 @@ export class Api {
 
   /** Lets the slow requests time out now, since their connections may have died while the page was suspended. */
   abortStalled(): void {
-    for (const [timeout, began] of this.timeouts) if (Math.abs(this.env.now() - began) > SLOW_MS) timeout.abort();
-  }
-
-  /** How far this device's clock is behind that of the node, in milliseconds. */
-  get clockErrorMs(): number {
-    return this.clockError;
-  }
-
-  get isClockWrong(): boolean {
-    return Math.abs(this.clockError) > MAX_CLOCK_ERROR_MS;
-  }
-
-  /**
-   * How far this device's clock is ahead of the time that the node has confirmed. It is limited, so a dishonest or
-   * unreachable node cannot keep a message from being erased.
-   */
-  get unconfirmedMs(): number {
-    const aheadMs = Math.round(this.env.now() - this.env.monotonic() - this.confirmedOffset);
-    return aheadMs < CLOCK_TOLERANCE_MS ? 0 : Math.min(aheadMs, MAX_CORRECTION_MS);
-  }
-
-  /** The current time on the node's clock. */
-  nodeNow(): Time {
-    return Math.round(this.env.now() + this.clockErrorMs);
-  }
-
-  /**
-   * The current time for erasing messages, held back to what the node has confirmed so that a fast clock erases nothing
-   * early.
-   */
-  confirmedNow(): Time {
-    return this.env.now() - this.unconfirmedMs;
+    for (const [timeout, began] of this.timeouts)
+      if (Math.abs(this.env.clock.deviceNow() - began) > SLOW_MS) timeout.abort();
   }
 
   /** The node's info, cached unless `fresh`. */
@@ -230,21 +197,33 @@ export class Api {
   }
 
   private async ask(expected: string | undefined): Promise<NodeInfo> {
-    const sent = this.env.now();
-    const response = await this.fetch('/node', {});
-    const received = this.env.now();
-    const info = await jsonOf<NodeInfo>(response);
+    const info = await jsonOf<NodeInfo>(await this.fetch('/node', {}));
     this.siblings.exist = info.has_siblings === true;
     if (expected && info.peer_id !== expected && !this.siblings.exist)
       throw new Unreachable('another node has the address');
-    // oxlint-disable-next-line no-restricted-globals -- parsing reads no clock
-    const date = Date.parse(response.headers.get('date') ?? '');
-    if (date) this.clockError = Math.abs(date - sent) < CLOCK_TOLERANCE_MS ? 0 : date + 500 - (sent + received) / 2;
-    this.confirmedOffset = this.env.now() + Math.min(0, this.clockError) - this.env.monotonic();
     return { ...info, peer_id: expected ?? this.siblings.choose(info.peer_id) };
   }
 
-  /** Sends a signed GET. It is signed with the node's time, unless the clocks differ by more than two hours. */
+  /** Returns the corrected time for a record. Fails if the node would reject it. */
+  async signingTime(): Promise<Time> {
+    const { clock } = this.env;
+    await this.node(clock.mayHaveJumped || !clock.isCorrectable);
+    if (!clock.isCorrectable) throw clock.refusal();
+    return clock.now();
+  }
+
+  /**
+   * Returns the device's own time, for a record that the node must not date: it ends a role, or erases what came before it.
+   * Fails if the node would reject that time.
+   */
+  async ownSigningTime(): Promise<Time> {
+    const { clock } = this.env;
+    await this.node(clock.mayHaveJumped || !clock.agrees);
+    if (!clock.agrees) throw clock.refusal();
+    return clock.deviceNow();
+  }
+
+  /** Sends a signed GET. */
   async get<T>(path: string): Promise<T> {
     return this.activity.track(jsonOf<T>(await this.request('GET', path)));
   }
@@ -268,8 +247,7 @@ export class Api {
     for (let attempt = 0; ; attempt++) {
       const { url } = this;
       const node = attempt === 0 && peer ? peer : (await this.node(attempt > 0)).peer_id;
-      const correction = Math.max(-MAX_CORRECTION_MS, Math.min(this.clockError, MAX_CORRECTION_MS));
-      const ts = Math.round(this.env.now() + correction);
+      const ts = this.env.now();
       const signature = await this.sign(
         { method, path, ...(typeof body === 'string' ? { body: utf8(body) } : { digest: body.digest }) },
         ts,
@@ -284,14 +262,13 @@ export class Api {
           headers: { ...this.headers({ ...signature, ts, node }, body), ...init.headers },
         });
       } catch (e) {
-        if (!hasCode(e, 'wrong_node', 'stale_timestamp')) throw e;
-        if (attempt > 0) throw correction === this.clockError ? e : new Refusal({ code: 'clock', ms: this.clockError });
+        if (attempt > 0 || !hasCode(e, 'wrong_node', 'stale_timestamp')) throw e;
       }
     }
   }
 
   /**
-   * Signs a record, which every node will verify. It uses this device's time, never the node's.
+   * Signs a record, which every node will verify.
    * @param replacedTs the signed time of a record that this one replaces; it is signed later than that
    */
   async prepare(
@@ -302,8 +279,8 @@ export class Api {
     content: Uint8Array,
     replacedTs = 0,
   ): Promise<SignedWrite> {
+    const ts = Math.max(await this.signingTime(), replacedTs + 1);
     const { peer_id: node } = await this.node();
-    const ts = Math.max(this.env.now(), replacedTs + 1);
     const signature = await this.sign({ record, content }, ts, node);
     return { ...signature, method, path, body: body === undefined ? '' : JSON.stringify(body), ts, node };
   }
@@ -346,7 +323,7 @@ export class Api {
   private async fetch(path: string, init: Outgoing): Promise<Response> {
     if (init.signal) return this.fetchBalanced(path, init, init.signal);
     const timeout = childController(timeoutSignal(this.env, TIMEOUT_MS));
-    this.timeouts.set(timeout, this.env.now());
+    this.timeouts.set(timeout, this.env.clock.deviceNow());
     return this.fetchBalanced(path, init, timeout.signal).finally(() => this.timeouts.delete(timeout));
   }
 
@@ -369,6 +346,8 @@ export class Api {
   }
 
   private async fetchOnce(path: string, init: Outgoing): Promise<Response> {
+    const { clock } = this.env;
+    const sent = clock.deviceNow();
     const cancelTimer = this.env.after(SLOW_MS, this.onSlow);
     let response: Response;
     try {
@@ -386,10 +365,19 @@ export class Api {
     }
     const written = response.headers.get('x-written');
     if (written) this.siblings.wrote(this.signer.address, written);
-    if (response.ok) return response;
-    throw await errorOf(response);
+    const error = response.ok ? undefined : await errorOf(response);
+    const isStale = hasCode(error, 'stale_timestamp');
+    // Other responses may come from a cache.
+    const date = (isStale || (!error && path === '/node')) && dateOf(response);
+    if (date) clock.compare(sent, date);
+    if (error) throw isStale && !clock.isCorrectable ? clock.refusal() : error;
+    return response;
   }
 }
+
+/** The node's time; NaN if it is missing. A proxy may have put its own into `Date`, which is all that older nodes send. */
+// oxlint-disable-next-line no-restricted-globals -- parsing reads no clock
+const dateOf = ({ headers }: Response): Time => Date.parse(headers.get('x-date') ?? headers.get('date') ?? '');
 
 /** A reverse proxy could not reach any node. */
 class BadGateway extends Unreachable {}

@@ -13,7 +13,7 @@ import { retryWhileDue } from '../../base/retry';
 import type { NetworkState, WireNode } from '../network';
 import type { Session } from '../session';
 import type { KnownNode, NodeList } from '../../store/documents';
-import { Api, ApiError, type NodeInfo, Unreachable } from './api';
+import { ApiError, type NodeInfo, Unreachable } from './api';
 import { Siblings } from './siblings';
 
 /** The backoff for retrying the home node is a quarter of its downtime so far, within these limits. */
@@ -152,17 +152,9 @@ export class Failover {
    * @param node undefined for the home node
    */
   private async probe(node: KnownNode | undefined): Promise<NodeInfo> {
-    const { base, signer } = this.session.api;
     // Behind a load balancer a sibling may respond, as long as it accepts requests signed for the home node.
     const siblings = new Siblings(this.session.env, () => (this.list?.homeRemoved ? undefined : this.list?.home));
-    const api = new Api(
-      this.session.env,
-      base,
-      signer,
-      () => node,
-      timeoutSignal(this.session.env, PROBE_MS),
-      siblings,
-    );
+    const api = this.session.api.forNode(node, timeoutSignal(this.session.env, PROBE_MS), siblings);
     const expected = async (): Promise<NodeInfo> => {
       const info = await api.node();
       if (!node && !this.isHome(info.peer_id)) throw new Unreachable('another node has the address');
@@ -207,7 +199,7 @@ export class Failover {
     const { api } = this.session;
     if (api.isAway || !api.base.startsWith('https:') || api.base.startsWith(listed)) return;
     // A refresh through the session's own client would delay all of its requests by a round trip.
-    await this.learnNewUrl(await new Api(api.env, api.base, api.signer, undefined, this.end).node());
+    await this.learnNewUrl(await api.forNode(undefined, this.end).node());
   }
 
   /** Only the home node is trusted for its new URL, since a move sends the user's keys there. */

@@ -53,6 +53,8 @@ export function problemOf(env: Environment, e: unknown, quota = 0): Problem {
   switch (e.code) {
     case 'rate_limited':
     case 'overloaded':
+    // The node's clock has jumped. Its response has corrected the skew, so the next attempt succeeds.
+    case 'stale_timestamp':
       return { code: 'busy', until: env.now() + e.retryAfterMs };
     case 'not_ready':
     case 'unavailable':

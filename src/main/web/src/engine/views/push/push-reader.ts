@@ -2,7 +2,7 @@
  * Finds the messages behind a push, in the service worker. The node supplies only their location; they are verified as
  * usual.
  */
-import type { Address, ChatId, Conversation, Message, MessageId, Person, Time } from '../../../model';
+import type { Address, ChatId, Conversation, Message, MessageId, Person } from '../../../model';
 import { Activity } from '../../base/activity';
 import { unhex } from '../../base/bytes';
 import type { Environment } from '../../base/environment';
@@ -126,10 +126,6 @@ export class PushReader {
     return this.tables.settings.get('settings')?.notifyWithText !== false;
   }
 
-  get nodeTime(): Time {
-    return this.session.api.nodeNow();
-  }
-
   /** Replaces a subscription that the browser has ended, unless the user has turned pushes off. */
   async resubscribe(manager: PushManager): Promise<void> {
     if (!this.tables.account.get('me')?.push) return;
@@ -232,7 +228,7 @@ export class PushReader {
     if (accepted || byLink || !addedBy) return undefined;
     await this.people.askAll([addedBy]);
     const content = { type: 'member', change: 'added', whom: this.people.show(this.session.self) } as const;
-    return { id, author: this.people.show(addedBy), time: this.nodeTime, content };
+    return { id, author: this.people.show(addedBy), time: this.session.env.now(), content };
   }
 
   private async messageIn(

@@ -28,7 +28,7 @@ public final class Cors {
   private static final CharSequence EXPOSED =
       HttpHeaders.createOptimized(
           "retry-after, date, etag, allow, www-authenticate, x-request-id, ratelimit,"
-              + " ratelimit-policy, x-written");
+              + " ratelimit-policy, x-written, x-date");
   private static final CharSequence ANY = HttpHeaders.createOptimized("*");
   private static final CharSequence REQUEST_METHOD =
       HttpHeaders.createOptimized("access-control-request-method");

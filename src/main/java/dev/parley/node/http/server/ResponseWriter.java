@@ -31,6 +31,9 @@ public final class ResponseWriter {
       HttpHeaders.createOptimized("x-content-type-options");
   private static final CharSequence NO_SNIFF = HttpHeaders.createOptimized("nosniff");
 
+  /** Repeats {@code Date}, which a proxy may replace. Clients correct their clocks by it. */
+  private static final CharSequence OWN_DATE = HttpHeaders.createOptimized("x-date");
+
   private static final CharSequence REFERRER_NAME = HttpHeaders.createOptimized("referrer-policy");
   private static final CharSequence NO_REFERRER = HttpHeaders.createOptimized("no-referrer");
   private static final CharSequence POLICY_NAME =
@@ -105,7 +108,8 @@ public final class ResponseWriter {
 
   private void putHead(HttpServerRequest request, int status) {
     HttpServerResponse response = request.response();
-    response.setStatusCode(status).putHeader(HttpHeaders.DATE, date());
+    CharSequence date = date();
+    response.setStatusCode(status).putHeader(HttpHeaders.DATE, date).putHeader(OWN_DATE, date);
     response.putHeader(NO_SNIFF_NAME, NO_SNIFF).putHeader(REFERRER_NAME, NO_REFERRER);
     if (!response.headers().contains(POLICY_NAME)) {
       response.putHeader(POLICY_NAME, SANDBOX);
