@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +44,8 @@ public record RecoveryKeys(Hash network, PrivateKey node, @Nullable SigningKey r
   private static final Pattern HEADING =
       Pattern.compile("(?im)^\\h*(" + String.join("|", ROOT, NODE, NETWORK) + ")\\b");
 
+  private static final Pattern WORD = Pattern.compile("\\p{L}+");
+  private static final int WORDS = 24;
   private static final int WORDS_PER_LINE = 6;
   private static final int MAX_TEXT_BYTES = 16_384;
 
@@ -129,7 +132,7 @@ public record RecoveryKeys(Hash network, PrivateKey node, @Nullable SigningKey r
       return null;
     }
     try {
-      byte[] bytes = Mnemonic.parse(sections.get(heading)).entropy();
+      byte[] bytes = Mnemonic.parse(firstWords(sections.get(heading))).entropy();
       if (bytes.length != Hash.LENGTH) {
         throw new UnusableKeyException("12 of the 24 words are missing");
       }
@@ -138,6 +141,15 @@ public record RecoveryKeys(Hash network, PrivateKey node, @Nullable SigningKey r
       throw new MalformedException(
           String.format(Locale.ROOT, "below \"%s:\", %s", heading, e.getMessage()));
     }
+  }
+
+  /** Drops what follows a mnemonic, such as other output that was copied with it. */
+  private static String firstWords(String section) {
+    return WORD.matcher(section)
+        .results()
+        .limit(WORDS)
+        .map(MatchResult::group)
+        .collect(Collectors.joining(" "));
   }
 
   /** Formats the recovery keys for printing, with instructions for their use. */

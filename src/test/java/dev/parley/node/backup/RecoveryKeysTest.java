@@ -33,6 +33,13 @@ class RecoveryKeysTest {
   }
 
   @Test
+  void text_after_the_last_word_is_ignored() {
+    String copied = keys.text() + "\nKeep this text: from now on, backups leave out the root key.";
+
+    assertThat(RecoveryKeys.parse(copied).text()).isEqualTo(keys.text());
+  }
+
+  @Test
   void without_a_root_key_the_network_is_written_out() {
     RecoveryKeys read = RecoveryKeys.parse(new RecoveryKeys(keys.network(), node, null).text());
     assertThat(read.network()).isEqualTo(keys.network());
