@@ -75,10 +75,8 @@ final class Startup implements IExecutionStrategy {
     if (NativeLibraries.loadCachedSignatures()) {
       return;
     }
-    if (few) {
+    if (few || !NativeLibraries.loadSignatures()) {
       System.setProperty(Secp256k1.PORTABLE, "true");
-    } else {
-      NativeLibraries.loadSignatures();
     }
   }
 }

@@ -70,6 +70,20 @@ class TemporaryDirectoryIT {
   }
 
   @Test
+  void a_command_prints_no_linkage_error_if_the_temporary_directory_is_noexec() throws Exception {
+    Path data = directory.resolve("data");
+    Map<String, String> environment = temporary(mount("noexec"));
+    try (JarNode node = JarNode.start(data, environment)) {
+      Result result =
+          Jar.run(directory, environment, "doctor", "--no-relay-check", "--data", data.toString());
+
+      assertThat(result.out()).isNotEmpty();
+      assertThat(result.err()).doesNotContain("UnsatisfiedLinkError");
+      assertThat(node.terminate()).isZero();
+    }
+  }
+
+  @Test
   void a_node_starts_if_its_temporary_directory_does_not_exist() throws Exception {
     Path data = directory.resolve("data");
     try (JarNode node = JarNode.start(data, temporary(directory.resolve("missing")))) {

@@ -109,9 +109,13 @@ public final class NativeLibraries {
     }
   }
 
-  /** Loads the signature library, for commands that sign or verify. */
-  public static void loadSignatures() {
-    loadFrom(TEMPORARY, () -> {});
+  /**
+   * Loads the signature library, for commands that sign or verify.
+   *
+   * @return false if the temporary directory cannot be used
+   */
+  public static boolean loadSignatures() {
+    return loadFrom(TEMPORARY, () -> {});
   }
 
   /** Loads all libraries, from {@code data} if the temporary directory forbids execution. */
