@@ -58,6 +58,14 @@ class RebindingAttackTest {
   }
 
   @Test
+  void behind_a_proxy_that_is_not_configured_the_error_names_the_setting() {
+    for (String header : List.of("Origin", "X-Forwarded-Host")) {
+      Reply refused = get("/node", Map.of(header, "https://chat.example.org"));
+      assertThat(refused.json().getString("detail")).as(header).contains("http.url");
+    }
+  }
+
+  @Test
   void foreign_origins_are_refused_and_local_ones_are_served() {
     for (String origin : List.of("https://evil.example", "http://127.0.0.1.evil.example", "null")) {
       assertThat(get("/node", Map.of("Origin", origin)).code()).isEqualTo("foreign_page");

@@ -29,6 +29,9 @@ public final class OriginCheck {
           .map(HttpHeaders::createOptimized)
           .toList();
 
+  private static final String BEHIND_PROXY =
+      "Behind a reverse proxy, set http.url to the address that people open";
+
   private final boolean isLocalNode;
   private final Predicate<HttpServerRequest> isLocal;
   private final Cors cors;
@@ -69,14 +72,16 @@ public final class OriginCheck {
           ErrorCode.FOREIGN_PAGE,
           "this node is local: call it 127.0.0.1 or localhost, without a proxy. To serve other"
               + " machines, start it with --private (for people you invite) or --open (for"
-              + " everybody)");
+              + " everybody). "
+              + BEHIND_PROXY);
     }
     if (!isForThisMachine) {
       throw HttpError.because(ErrorCode.FOREIGN_PAGE, "call it 127.0.0.1 or localhost");
     }
     if (!admits(request, endpoint)) {
+      String remedy = "name the origin in http.cors_origins to allow its pages";
       throw HttpError.because(
-          ErrorCode.FOREIGN_PAGE, "name the origin in http.cors_origins to allow its pages");
+          ErrorCode.FOREIGN_PAGE, isLocalNode ? BEHIND_PROXY + ". Otherwise, " + remedy : remedy);
     }
   }
 
