@@ -38,10 +38,20 @@ public final class HexSecretFile {
    * @throws UnusableKeyException if other users have access, or if it isn't hex
    */
   public static byte[] read(Path file) throws IOException {
-    byte[] content = content(file, MAX_FILE_BYTES);
+    byte[] secret = readIgnoringPermissions(file);
     if (SecretFile.isOpenToOthers(file)) {
       throw new UnusableKeyException(file + " can be read by others: chmod 600 it");
     }
+    return secret;
+  }
+
+  /**
+   * Reads a file that may be on a volume whose permissions cannot be changed.
+   *
+   * @throws UnusableKeyException if it isn't hex
+   */
+  public static byte[] readIgnoringPermissions(Path file) throws IOException {
+    byte[] content = content(file, MAX_FILE_BYTES);
     try {
       String digits = new String(content, StandardCharsets.US_ASCII).strip();
       return HexFormat.of().parseHex(digits);

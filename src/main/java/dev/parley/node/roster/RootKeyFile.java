@@ -1,5 +1,6 @@
 package dev.parley.node.roster;
 
+import dev.parley.base.SecretFile;
 import dev.parley.crypto.HexSecretFile;
 import dev.parley.crypto.SigningKey;
 import java.io.IOException;
@@ -8,6 +9,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The file with the root key of a network, in the data directory of its founder. The operator may
@@ -17,6 +20,8 @@ public final class RootKeyFile {
 
   public static final String NAME = "root.key";
 
+  private static final Logger LOG = LoggerFactory.getLogger(RootKeyFile.class);
+
   private RootKeyFile() {}
 
   public static Path in(Path data) {
@@ -25,7 +30,13 @@ public final class RootKeyFile {
 
   public static @Nullable SigningKey read(Path data) throws IOException {
     try {
-      return SigningKey.of(HexSecretFile.read(in(data)));
+      Path file = in(data);
+      SigningKey root = SigningKey.of(HexSecretFile.readIgnoringPermissions(file));
+      // Only a warning, as for the node's key: some shared folders widen the mode of every file.
+      if (SecretFile.isOpenToOthers(file)) {
+        LOG.warn("{} is open to other users of this machine; chmod 600 would close it", file);
+      }
+      return root;
     } catch (NoSuchFileException e) {
       return null;
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.ExpectedErrors;
+import dev.parley.NeedsLinux;
 import dev.parley.client.ParleyClient;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.Signatures;
@@ -26,6 +27,7 @@ import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -102,6 +104,17 @@ class NetworkBootstrapTest {
     network.stop("first");
     Files.move(directory.resolve("safe"), data.resolve("root.key"));
     network.start("first");
+  }
+
+  @Test
+  @NeedsLinux
+  void a_root_key_that_others_can_read_still_appoints_the_first_admin() throws IOException {
+    Files.setPosixFilePermissions(
+        data.resolve("root.key"), PosixFilePermissions.fromString("rwxrwxrwx"));
+
+    restart();
+
+    assertCanBeFinished();
   }
 
   @Test
