@@ -3,6 +3,7 @@ package dev.parley.system;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.FreePort;
 import dev.parley.TestSize;
 import dev.parley.cli.InProcessCli;
 import dev.parley.client.ClientOptions;
@@ -17,7 +18,13 @@ import dev.parley.protocol.Hash;
 import dev.parley.system.fixtures.BalancedNetwork;
 import dev.parley.system.fixtures.Balancer;
 import dev.parley.system.fixtures.Balancer.Answer;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServer;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
 import java.nio.file.Files;
@@ -77,6 +84,43 @@ class BalancerTest {
       talkInTheTerminal(network);
       restartUnderLoad(vertx, network);
     }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void a_write_for_a_node_that_has_just_died_reaches_another(Balancer.Kind kind, Vertx vertx)
+      throws Exception {
+    kind.assumeInstalled();
+    List<HttpServer> nodes = Stream.generate(() -> echoServer(vertx)).limit(3).toList();
+    List<Integer> ports = nodes.stream().map(HttpServer::actualPort).toList();
+    int port = FreePort.next();
+    HttpClient client = vertx.createHttpClient();
+    try (Balancer balancer = new Balancer(kind, directory, port, ports)) {
+      // Lets the first health checks pass, so that the balancer still trusts the node.
+      nodes.forEach(node -> assertPieceIsEchoed(client, port));
+      await(nodes.get(0).close());
+
+      nodes.forEach(node -> assertPieceIsEchoed(client, port));
+
+      assertThat(balancer.answers()).allMatch(answer -> answer.status() == 200);
+    }
+  }
+
+  private static void assertPieceIsEchoed(HttpClient client, int port) {
+    String piece = "x".repeat(256 * 1024);
+    Future<Buffer> echo =
+        client
+            .request(HttpMethod.PUT, port, "127.0.0.1", "/piece")
+            .compose(request -> request.send(piece).compose(HttpClientResponse::body));
+    assertThat(await(echo).length()).isEqualTo(piece.length());
+  }
+
+  private static HttpServer echoServer(Vertx vertx) {
+    return await(
+        vertx
+            .createHttpServer()
+            .requestHandler(request -> request.body().onSuccess(request.response()::end))
+            .listen(0, "127.0.0.1"));
   }
 
   /** A dial reaches the node that it wants only by chance, so this may take minutes. */
