@@ -122,6 +122,14 @@ class DebianPackageTest {
   }
 
   @Test
+  void an_ip_address_is_used_only_if_the_admin_confirms_it() throws Exception {
+    assertThat(run(DPKG + "-i new.deb", "203.0.113.10\nno\n2001:db8::1\nyes\n\n"))
+        .contains("IP address 203.0.113.10 instead", "IP address 2001:db8::1 instead");
+
+    assertThat(activeSettings()).contains("domain = \"2001:db8::1\"");
+  }
+
+  @Test
   void for_a_restore_it_starts_no_node_also_when_it_is_configured_again() throws Exception {
     assertThat(run(DPKG + "-i new.deb", "chat.example.org\nrestore\n")).contains("parley restore");
 
@@ -205,7 +213,7 @@ class DebianPackageTest {
     assertThat(settings)
         .hasContent(String.format(Locale.ROOT, mine, "  domain='old.example.org' # since May"));
 
-    assertThat(run(RECONFIGURE, "203.0.113.7\n")).doesNotContain("Link for a node");
+    assertThat(run(RECONFIGURE, "203.0.113.7\nyes\n")).doesNotContain("Link for a node");
     assertThat(settings).hasContent(String.format(Locale.ROOT, mine, "domain = \"203.0.113.7\""));
     assertThat(run(RECONFIGURE, "\n")).contains("It is 203.0.113.7 now");
     assertThat(settings).hasContent(String.format(Locale.ROOT, mine, "domain = \"203.0.113.7\""));
