@@ -90,6 +90,29 @@ test('a response that arrives late, as at a suspended page, does not move the cl
   assert.equal(own.clock.skewMs.value, 0);
 });
 
+test('a request for events tells the node of a large correction of the clock', async context => {
+  let nodeAheadMs = 0;
+  let correction: string | null = null;
+  context.mock.method(globalThis, 'fetch', async (path: string, init: RequestInit) => {
+    if (path === '/events') correction = new Headers(init.headers).get('X-Clock-Correction');
+    return Response.json(
+      { peer_id: '16Uiu2' },
+      { headers: { Date: new Date(Date.now() + nodeAheadMs).toUTCString() } },
+    );
+  });
+  const reportedHours = async (aheadMs: number) => {
+    nodeAheadMs = aheadMs;
+    await new Api(new TestEnvironment(), '', keySigner(newPrivateKey(random))).request('GET', '/events');
+    return correction === null ? undefined : Math.round(Number(correction) / HOUR);
+  };
+
+  assert.equal(await reportedHours(HOUR), 1);
+  assert.equal(await reportedHours(-HOUR), -1);
+  assert.equal(await reportedHours(0), undefined);
+  // Beyond its bound, the client signs with its own time.
+  assert.equal(await reportedHours(24 * HOUR), undefined);
+});
+
 test('a redirect is not followed', async context => {
   const paths: string[] = [];
   const node = await startProxy([], ({ url }, response) => {

@@ -201,14 +201,23 @@ public final class HttpTransport {
     throw new UntrustedResponseException("it is an error without a code");
   }
 
-  /** Opens a stream of events; the response is paused. */
-  Future<HttpClientResponse> open(URI node, String pathAndQuery, Signed signed) {
-    return ifOpen(() -> openStream(node, pathAndQuery, signed));
+  /**
+   * Opens a stream of events; the response is paused.
+   *
+   * @param correctionMs what was added to the device's clock for the signed time. It lets the node
+   *     notice that its own clock is wrong
+   */
+  Future<HttpClientResponse> open(URI node, String pathAndQuery, Signed signed, long correctionMs) {
+    return ifOpen(() -> openStream(node, pathAndQuery, signed, correctionMs));
   }
 
-  private Future<HttpClientResponse> openStream(URI node, String pathAndQuery, Signed signed) {
+  private Future<HttpClientResponse> openStream(
+      URI node, String pathAndQuery, Signed signed, long correctionMs) {
     Map<String, String> headers = headers(signed, null);
     headers.put("Accept", EVENTS);
+    if (correctionMs != 0) {
+      headers.put("X-Clock-Correction", Long.toString(correctionMs));
+    }
     return http.open(node, pathAndQuery, headers)
         .compose(
             response ->

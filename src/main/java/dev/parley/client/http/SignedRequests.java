@@ -226,9 +226,13 @@ public final class SignedRequests {
   public Future<HttpClientResponse> open(URI node, String path) {
     return signed(
         node,
-        author ->
-            compute(() -> author.request("GET", path, nowMsAt(node), NO_BODY))
-                .compose(signed -> transport.open(node, path, signed)));
+        author -> {
+          long correctionMs = corrections.getOrDefault(node, Duration.ZERO).toMillis();
+          return compute(
+                  () ->
+                      author.request("GET", path, options.clock().millis() + correctionMs, NO_BODY))
+              .compose(signed -> transport.open(node, path, signed, correctionMs));
+        });
   }
 
   /**

@@ -14,6 +14,7 @@ import java.util.List;
  * @param commitP50Micros median time that records of the last minutes waited for their commit; 0 if
  *     there were none
  * @param commitP99Micros the 99th percentile of it
+ * @param longestWriteMicros the longest commit or fsync of the last minute, or the one in progress
  * @param check the last check of all tables
  */
 public record StoreCondition(
@@ -25,6 +26,7 @@ public record StoreCondition(
     long messages,
     long commitP50Micros,
     long commitP99Micros,
+    long longestWriteMicros,
     TableCheck check) {
 
   /**
@@ -61,5 +63,5 @@ public record StoreCondition(
   /** The placeholder condition of an unresponsive store. */
   public static final StoreCondition UNKNOWN =
       new StoreCondition(
-          "the store does not respond", 0, 0, 0, Limits.NONE, 0, 0, 0, TableCheck.NONE);
+          "the store does not respond", 0, 0, 0, Limits.NONE, 0, 0, 0, 0, TableCheck.NONE);
 }

@@ -59,6 +59,8 @@ public final class HealthMonitor {
       found.add(
           Finding.of(Code.NODE_REMOVED, "The roster does not list it, so it rejects messages."));
     }
+    // Of two findings with one code, the later is shown.
+    ClockCheck.members(now.api().clockSkews(), found);
     if (now.store() != null) {
       StoreChecks.warnings(now.store().warnings(), found);
     }
@@ -68,6 +70,8 @@ public final class HealthMonitor {
       found.add(Finding.of(Code.P2P_SILENT, "So it is unknown which other nodes are connected."));
     }
     NetworkChecks.strangers(now.network(), found);
+    NetworkChecks.unreachable(now.network(), found);
+    NetworkChecks.lasting(now, counts, catchingUpMs(), found);
     NetworkChecks.peers(now, peers(), found);
     // A stranger's node can claim any version.
     if (!now.network().discovery().openToStrangers()) {
@@ -75,6 +79,11 @@ public final class HealthMonitor {
     }
     NetworkChecks.forgedRecords(counts.forgedRecords(), found);
     return found;
+  }
+
+  private long catchingUpMs() {
+    Problem note = problems.get(Code.CATCHING_UP);
+    return note == null || !now.network().catchingUp() ? 0 : now.nowMs() - note.sinceMs();
   }
 
   public Observation now() {

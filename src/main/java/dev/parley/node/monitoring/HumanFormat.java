@@ -17,6 +17,16 @@ final class HumanFormat {
     return days >= 2 ? days + " days" : count(Math.max(1, hours), "hour");
   }
 
+  /** Formats a duration that may be shorter than an hour, such as {@code 45 seconds}. */
+  static String shortTime(long millis) {
+    long seconds = Math.round(millis / 1e3);
+    if (seconds < 120) {
+      return count(seconds, "second");
+    }
+    long minutes = Math.round(seconds / 60.0);
+    return minutes < 120 ? minutes + " minutes" : time(TimeUnit.MINUTES.toMillis(minutes));
+  }
+
   static String count(long number, String what) {
     return number + " " + what + (number == 1 ? "" : "s");
   }

@@ -6,12 +6,17 @@ import dev.parley.node.monitoring.Problem.Code;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /** Looks for problems between this node and its peers. */
 final class NetworkChecks {
 
   private static final long LONG_MS = TimeUnit.MINUTES.toMillis(5);
+
+  private static final long CATCH_UP_MS = TimeUnit.HOURS.toMillis(1);
+  private static final int PEERS_NAMED = 10;
 
   private NetworkChecks() {}
 
@@ -66,6 +71,49 @@ final class NetworkChecks {
                   "For more than five minutes no peer has been in sync; %s at most.",
                   HumanFormat.count(records, "record") + (records == 1 ? " differs" : " differ")),
               Map.of("peers", (long) connected.size(), "records", records)));
+    }
+  }
+
+  /** Looks for faults of replication that are normal for a while. */
+  static void lasting(
+      Observation now, RecentCounts counts, long catchingUpMs, List<Finding> found) {
+    if (catchingUpMs >= CATCH_UP_MS) {
+      found.add(
+          Finding.of(
+              Code.PEERS_DIFFER,
+              "The node has been fetching messages for " + HumanFormat.time(catchingUpMs) + "."));
+    }
+    if (counts.keepsGrowing(one -> one.api().unconfirmed())) {
+      found.add(
+          Finding.of(
+              Code.PEERS_SILENT,
+              "For more than five minutes, no peer has confirmed some writes of clients."));
+    }
+    // A stranger's node can stay silent on purpose.
+    if (!now.network().discovery().openToStrangers()
+        && counts.hasHeld(LONG_MS, NetworkChecks::hasSilentPeer)) {
+      found.add(
+          Finding.of(
+              Code.PEERS_SILENT,
+              "For five minutes, a connected peer has not responded in gossip."));
+    }
+  }
+
+  private static boolean hasSilentPeer(Observation seen) {
+    return seen.network().peers().stream()
+        .anyMatch(peer -> !peer.mesh().isEmpty() && peer.silentMs() > 0);
+  }
+
+  static void unreachable(NetworkState state, List<Finding> found) {
+    Map<String, String> errors = state.discovery().dialErrors();
+    if (!errors.isEmpty()) {
+      String reason =
+          new TreeMap<>(errors)
+              .entrySet().stream()
+                  .limit(PEERS_NAMED)
+                  .map(error -> error.getKey() + ": " + error.getValue() + ".")
+                  .collect(Collectors.joining(" "));
+      found.add(new Finding(Code.PEER_UNREACHABLE, reason, Map.of("peers", (long) errors.size())));
     }
   }
 

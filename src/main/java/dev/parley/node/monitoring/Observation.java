@@ -21,4 +21,5 @@ public record Observation(
     @Nullable RecoveryState recovery,
     NetworkState network,
     boolean networkAnswers,
-    ErrorCounters incidents) {}
+    ErrorCounters incidents,
+    ApiState api) {}

@@ -129,7 +129,7 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
         Level.WARNING,
         "This node is isolated from its peers",
         "Check that the other nodes run, their addresses, and the network and firewall on both"
-            + " sides. The log says why a node cannot be reached.",
+            + " sides. The last error of each is listed here too.",
         "run/troubleshooting#peers-do-not-connect"),
     WRONG_PEER(
         Level.WARNING,
@@ -138,8 +138,8 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
         "run/network#a-bootstrap-node-that-has-lost-its-key"),
     CLOCK_DIFFERS(
         Level.WARNING,
-        "The clocks of the nodes differ",
-        "Run a time service on this machine, such as systemd-timesyncd or chrony.",
+        "This node's clock differs from others",
+        "Run `sudo timedatectl set-ntp true`, or another time service such as chrony.",
         "run/troubleshooting#clock-skew"),
     CLOCK_UNCONFIRMED(
         Level.WARNING,
@@ -177,7 +177,7 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
         "run/troubleshooting#replication-lag"),
     PEERS_SILENT(
         Level.WARNING,
-        "No peer responds to sync requests",
+        "Peers do not respond",
         "Look at the peers: they may be overloaded, or run another program. Add a bootstrap peer.",
         "run/troubleshooting#replication-lag"),
     OVERLOADED(
@@ -196,6 +196,11 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
         "Requests failed with internal errors",
         "This is a bug. Please report it, with the status page's diagnostic report and the log.",
         "run/troubleshooting#report-a-bug"),
+    PEER_UNREACHABLE(
+        Level.NOTE,
+        "A peer is unreachable",
+        "Nothing, if it is switched off on purpose. Otherwise remove the cause: the node keeps trying.",
+        "run/troubleshooting#peers-do-not-connect"),
     CATCHING_UP(
         Level.NOTE,
         "The node is still fetching messages",

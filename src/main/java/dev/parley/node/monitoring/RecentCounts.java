@@ -1,9 +1,14 @@
 package dev.parley.node.monitoring;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** How much counters have grown in the last ten minutes. */
@@ -37,6 +42,38 @@ final class RecentCounts {
 
   long forgedRecords() {
     return grown(observation -> observation.network().sync().refused());
+  }
+
+  /** Returns the largest value of the last ten minutes. */
+  long max(ToLongFunction<Observation> value) {
+    return Stream.concat(samples.stream(), Stream.ofNullable(last))
+        .mapToLong(value)
+        .max()
+        .orElse(0);
+  }
+
+  /** Whether a condition holds now, and has held at each sample for at least this long. */
+  boolean hasHeld(long durationMs, Predicate<Observation> condition) {
+    Observation now = requireNonNull(last);
+    for (Iterator<Observation> older = samples.descendingIterator(); older.hasNext(); ) {
+      Observation sample = older.next();
+      if (!condition.test(sample)) {
+        return false;
+      }
+      if (now.nowMs() - sample.nowMs() >= durationMs) {
+        return condition.test(now);
+      }
+    }
+    return false;
+  }
+
+  /** Whether a counter has grown in each half of the last ten minutes. */
+  boolean keepsGrowing(ToLongFunction<Observation> counter) {
+    Observation now = requireNonNull(last);
+    long first = counter.applyAsLong(samples.getFirst());
+    long halfway =
+        max(one -> now.nowMs() - one.nowMs() >= WINDOW_MS / 2 ? counter.applyAsLong(one) : 0);
+    return first < halfway && halfway < counter.applyAsLong(now);
   }
 
   /** The growth of a counter, never negative: counters are reset when their component restarts. */

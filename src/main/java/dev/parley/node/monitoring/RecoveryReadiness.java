@@ -65,13 +65,15 @@ public final class RecoveryReadiness {
    */
   public static List<RecoveryCheck> facts(
       NodeDescription node, @Nullable RecoveryState state, NetworkState network, long nowMs) {
-    return state == null ? List.of() : new RecoveryReadiness(node, state, network, nowMs).facts();
+    return state == null
+        ? List.of()
+        : new RecoveryReadiness(node, state, network, nowMs).facts(network);
   }
 
-  private List<RecoveryCheck> facts() {
+  private List<RecoveryCheck> facts(NetworkState network) {
     List<RecoveryCheck> facts = new ArrayList<>();
     if (roster != null && roster.nodes().isEmpty()) {
-      facts.add(emptyNode());
+      facts.add(emptyNode(network));
     } else if (roster != null) {
       facts.addAll(List.of(admins(), nodes()));
     }
@@ -89,12 +91,14 @@ public final class RecoveryReadiness {
     return facts;
   }
 
-  private static RecoveryCheck emptyNode() {
+  private static RecoveryCheck emptyNode(NetworkState network) {
     return new RecoveryCheck(
         Topic.NODES,
         Risk.WARNING,
         "This node is empty. It waits for another node to bring the people and their messages.",
-        "Check that another node runs and can reach this one, and that the restored keys are those of the lost server.",
+        !network.discovery().dialErrors().isEmpty()
+            ? "Fix the error with which the other node is unreachable."
+            : "Check that another node runs and can reach this one, and that the restored keys are those of the lost server.",
         0);
   }
 

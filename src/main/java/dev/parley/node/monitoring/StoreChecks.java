@@ -4,6 +4,7 @@ import dev.parley.base.Sizes;
 import dev.parley.node.bus.StoreCondition;
 import dev.parley.node.bus.Warning;
 import dev.parley.node.monitoring.Problem.Code;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -23,6 +24,17 @@ final class StoreChecks {
    * its limit.
    */
   private static final int MANY_LIMITED = 100;
+
+  private static final long STALLED_WRITE_MS = 5_000;
+  private static final long SLOW_COMMIT_MICROS = TimeUnit.SECONDS.toMicros(1);
+
+  /** How long commits must be slow. A single one stays in the percentile for two minutes. */
+  private static final long SLOW_COMMITS_MS = TimeUnit.MINUTES.toMillis(5);
+
+  private static final long LATE_LOOP_MS = 100;
+
+  /** How long memory or cores must be short, since a burst of requests is normal. */
+  private static final long BUSY_MS = TimeUnit.MINUTES.toMillis(1);
 
   private StoreChecks() {}
 
@@ -72,19 +84,7 @@ final class StoreChecks {
   }
 
   static void load(Observation now, RecentCounts counts, List<Finding> found) {
-    long overloaded = counts.incidents(ErrorCounters::overloaded);
-    int queued = now.store() == null ? 0 : now.store().queued();
-    if (overloaded > 0 || queued > MANY_QUEUED) {
-      found.add(
-          new Finding(
-              Code.OVERLOADED,
-              String.format(
-                  Locale.ROOT,
-                  "%s refused in the last ten minutes; %s for the disk now.",
-                  HumanFormat.count(overloaded, "request") + was(overloaded),
-                  HumanFormat.count(queued, "record") + (queued == 1 ? " waits" : " wait")),
-              Map.of("requests", overloaded)));
-    }
+    overload(now, counts, found);
     long internal = counts.incidents(ErrorCounters::internal);
     if (internal > 0) {
       found.add(
@@ -105,6 +105,41 @@ final class StoreChecks {
                   HumanFormat.count(limited, "request"),
                   HumanFormat.count(connections, "connection") + was(connections)),
               Map.of("requests", limited, "connections", connections)));
+    }
+  }
+
+  private static void overload(Observation now, RecentCounts counts, List<Finding> found) {
+    List<String> signs = new ArrayList<>();
+    long refused = counts.incidents(ErrorCounters::overloaded);
+    if (refused > 0) {
+      signs.add(
+          HumanFormat.count(refused, "request")
+              + was(refused)
+              + " refused in the last ten minutes.");
+    }
+    int queued = now.store() == null ? 0 : now.store().queued();
+    if (queued > MANY_QUEUED) {
+      signs.add(queued + " records wait for the disk.");
+    }
+    long writeMs = counts.max(one -> one.condition().longestWriteMicros()) / 1_000;
+    if (writeMs >= STALLED_WRITE_MS) {
+      signs.add(
+          "A write to the disk has stalled for "
+              + HumanFormat.shortTime(writeMs)
+              + " in the last ten minutes.");
+    }
+    if (counts.hasHeld(
+        SLOW_COMMITS_MS, one -> one.condition().commitP99Micros() > SLOW_COMMIT_MICROS)) {
+      signs.add("For five minutes, some commits have taken more than a second.");
+    }
+    if (counts.hasHeld(BUSY_MS, one -> one.api().waitingForMemory() > 0)) {
+      signs.add("For a minute, requests have been waiting for memory.");
+    }
+    if (counts.hasHeld(BUSY_MS, one -> one.api().loopDelayMs() > LATE_LOOP_MS)) {
+      signs.add("For a minute, an event loop has been lagging.");
+    }
+    if (!signs.isEmpty()) {
+      found.add(new Finding(Code.OVERLOADED, String.join(" ", signs), Map.of("requests", refused)));
     }
   }
 

@@ -166,6 +166,27 @@ final class BootstrapPeers implements PeerListener {
     return states;
   }
 
+  /** Returns why the last dial failed, by the id or URL of each peer that is not connected. */
+  Map<String, String> dialErrors() {
+    Map<String, String> errors = new LinkedHashMap<>();
+    targets.forEach(
+        (peer, target) -> {
+          if (target.failure != null && host.connection(peer) == null) {
+            errors.put(
+                peer.toString(),
+                isDetailed(target) ? FailureText.of(target.failure) : "see the log");
+          }
+        });
+    for (Target target : unidentified) {
+      if (target.failure != null) {
+        errors.put(
+            requireNonNull(WebSocketAddress.of(target.addresses.get(0))).url(),
+            FailureText.of(target.failure));
+      }
+    }
+    return errors;
+  }
+
   private NetworkState.Bootstrap state(PeerId peer, Target target) {
     boolean connected = host.connection(peer) != null;
     return new NetworkState.Bootstrap(
@@ -177,11 +198,16 @@ final class BootstrapPeers implements PeerListener {
   }
 
   /**
-   * The kind of failure. For a DNS name that an operator added, details are hidden: the name may
-   * resolve to the node's own network, and the details would allow a port scan.
+   * Whether the details of a failure may be shown. They are hidden for a DNS name that an operator
+   * added: the name may resolve to the node's own network, and the details would allow a port scan.
    */
+  private static boolean isDetailed(Target target) {
+    return target.fixed || target.addresses.stream().noneMatch(BootstrapPeers::isName);
+  }
+
+  /** Returns the kind of failure. */
   private static String failure(Target target) {
-    boolean detailed = target.fixed || target.addresses.stream().noneMatch(BootstrapPeers::isName);
+    boolean detailed = isDetailed(target);
     Reason reason = target.failure instanceof Libp2pException known ? known.reason() : null;
     if (reason == Reason.IDENTITY) {
       return "wrong_peer";

@@ -46,8 +46,10 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import java.net.URI;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -312,7 +314,16 @@ public final class P2pVerticle extends VerticleBase {
         isOpenToStrangers(),
         warnings(),
         discovery.bootstrap().states(),
-        commands.blocked());
+        commands.blocked(),
+        dialErrors());
+  }
+
+  private Map<String, String> dialErrors() {
+    Map<String, String> errors = new HashMap<>(discovery.bootstrap().dialErrors());
+    if (privatePeers != null) {
+      errors.putAll(privatePeers.dialErrors());
+    }
+    return errors;
   }
 
   /**

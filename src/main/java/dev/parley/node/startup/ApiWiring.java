@@ -62,7 +62,10 @@ import dev.parley.node.http.server.WriteLimit;
 import dev.parley.node.http.tls.CertificateMetrics;
 import dev.parley.node.http.tls.Certificates;
 import dev.parley.node.http.tls.TlsPort;
+import dev.parley.node.monitoring.ApiState;
 import dev.parley.node.monitoring.HealthMonitor;
+import dev.parley.node.monitoring.LoopDelay;
+import dev.parley.node.monitoring.MemberClocks;
 import dev.parley.node.monitoring.NodeDescription;
 import dev.parley.node.pool.Readiness;
 import dev.parley.node.push.PushApi;
@@ -85,6 +88,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -124,6 +128,7 @@ public final class ApiWiring implements ApiFactory {
   private final Pages pages;
   private final ReadYourWrites.Settled settledWrites = new ReadYourWrites.Settled();
   private final WriteLimit writeLimit;
+  private final MemberClocks memberClocks;
 
   private final @Nullable TlsPort tls;
   private final TurnOptions turn;
@@ -145,6 +150,7 @@ public final class ApiWiring implements ApiFactory {
     this.meters = meters;
     limitsPerLoop = options.limits().dividedBy(options.instances());
     addresses = node.addresses();
+    memberClocks = new MemberClocks(clock, System::nanoTime);
     metrics = new HttpMetrics(meters, options.limits().memoryBytes());
     CertificateMetrics.register(meters, certificates, clock);
     scraper = new MetricsScraper(meters, metrics, node, clock);
@@ -223,7 +229,14 @@ public final class ApiWiring implements ApiFactory {
     HealthMonitor monitor = new HealthMonitor(node, access.members()::lacksNode);
     verticles.add(
         new HealthVerticle(
-            node, clock, monitor, metrics, scraper, operator.logLevel(), certificates));
+            node,
+            clock,
+            monitor,
+            metrics,
+            this::state,
+            scraper,
+            operator.logLevel(),
+            certificates));
     if (push.isOn()) {
       PushMetrics pushMetrics = new PushMetrics(meters, push.subscriptions());
       verticles.add(
@@ -239,6 +252,14 @@ public final class ApiWiring implements ApiFactory {
     }
     verticles.addAll(access.verticles(streamQuota, push, readiness));
     return verticles;
+  }
+
+  private ApiState state() {
+    return new ApiState(
+        LoopDelay.longestMs(meters),
+        metrics.waitingForMemory(),
+        replicationMetrics.unconfirmed(),
+        memberClocks.skews());
   }
 
   @Override
@@ -396,6 +417,24 @@ public final class ApiWiring implements ApiFactory {
         perIp,
         clientIp,
         metrics,
-        new Authenticator(signatures, accessControl, rateLimits, handlers));
+        new Authenticator(signatures, accessControl, rateLimits, handlers, clockSkews()));
+  }
+
+  /** Only members' clocks count. Other networks have no members: anybody can make up keys there. */
+  private ObjLongConsumer<Address> clockSkews() {
+    if (!access.isPrivate()) {
+      return (user, skewMs) -> {};
+    }
+    ReaderClient reader = new ReaderClient(vertx, addresses, MAX_MONITORING_QUERIES);
+    return (user, skewMs) ->
+        access
+            .members()
+            .isOutsider(reader, user)
+            .onSuccess(
+                isOutsider -> {
+                  if (!isOutsider) {
+                    memberClocks.report(user, skewMs);
+                  }
+                });
   }
 }

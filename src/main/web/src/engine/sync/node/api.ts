@@ -248,6 +248,7 @@ export class Api {
       const { url } = this;
       const node = attempt === 0 && peer ? peer : (await this.node(attempt > 0)).peer_id;
       const ts = this.env.now();
+      const correction = path.startsWith('/events') && this.correctionHeader();
       const signature = await this.sign(
         { method, path, ...(typeof body === 'string' ? { body: utf8(body) } : { digest: body.digest }) },
         ts,
@@ -259,12 +260,21 @@ export class Api {
           method,
           body: typeof body === 'string' ? body || null : (body.bytes as BufferSource),
           ...init,
-          headers: { ...this.headers({ ...signature, ts, node }, body), ...init.headers },
+          headers: { ...this.headers({ ...signature, ts, node }, body), ...correction, ...init.headers },
         });
       } catch (e) {
         if (attempt > 0 || !hasCode(e, 'wrong_node', 'stale_timestamp')) throw e;
       }
     }
+  }
+
+  /**
+   * Tells the node what was added to the device's clock, so that it can notice that its own is wrong. A small correction
+   * is left out, because older nodes do not allow this header across origins.
+   */
+  private correctionHeader(): Record<string, string> {
+    const { clock } = this.env;
+    return clock.isCorrectable && !clock.agrees ? { 'X-Clock-Correction': String(clock.skewMs.peek()) } : {};
   }
 
   /**

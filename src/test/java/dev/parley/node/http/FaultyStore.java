@@ -103,6 +103,7 @@ public final class FaultyStore {
                       0,
                       0,
                       0,
+                      0,
                       TableCheck.NONE)));
     } else if (message.body() instanceof Query.Recovery) {
       reply(() -> message.reply(new RecoveryState(RecoveryState.Saved.NOTHING, null)));

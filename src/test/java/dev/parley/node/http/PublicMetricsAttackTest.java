@@ -42,7 +42,8 @@ class PublicMetricsAttackTest {
             List.of(),
             NetworkState.Gossip.NONE,
             NetworkState.Sync.NONE,
-            new NetworkState.Discovery(0, 0, "off", false, warnings, List.of(), List.of()),
+            new NetworkState.Discovery(
+                0, 0, "off", false, warnings, List.of(), List.of(), Map.of()),
             NetworkState.Files.NONE,
             NetworkState.Received.NONE);
     try (HttpTestNode node =

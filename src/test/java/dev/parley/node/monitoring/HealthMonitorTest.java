@@ -13,6 +13,7 @@ import dev.parley.node.bus.network.NetworkState.Peer;
 import dev.parley.node.monitoring.Problem.Code;
 import dev.parley.protocol.records.Domain;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -35,6 +36,10 @@ class HealthMonitorTest {
   private boolean catchingUp;
   private List<Peer> peers = List.of();
   private long silentMs;
+  private long commitMicros;
+  private long writeMicros;
+  private ApiState api = new ApiState(0, 0, 0, List.of());
+  private Map<String, String> dialErrors = Map.of();
   private String agent = "parley/1.0.0";
 
   @Test
@@ -84,7 +89,8 @@ class HealthMonitorTest {
             null,
             NetworkState.ALONE,
             true,
-            incidents));
+            incidents,
+            api));
     assertThat(codes()).containsExactly(Code.STORE_SILENT);
     assertThat(monitor.state()).isEqualTo("failing");
     assertThat(Code.STORE_SILENT.remedy()).contains("start the process").doesNotContain("disk");
@@ -273,6 +279,106 @@ class HealthMonitorTest {
     assertThat(codes()).containsExactly(Code.OPEN_TO_STRANGERS);
   }
 
+  @Test
+  void a_stalled_write_is_a_warning_at_once_and_for_ten_minutes() {
+    writeMicros = 2_000_000;
+    assertThat(reasonsAfter(1)).isEmpty();
+    writeMicros = 20_000_000;
+    assertThat(reasonsAfter(0)).singleElement().asString().contains("stalled for 20 seconds");
+    reasonsAfter(1);
+    writeMicros = 0;
+    assertThat(reasonsAfter(9)).hasSize(1);
+    assertThat(reasonsAfter(2)).isEmpty();
+  }
+
+  @Test
+  void slow_commits_are_a_warning_only_if_they_last() {
+    commitMicros = 900_000;
+    assertThat(reasonsAfter(6)).isEmpty();
+    commitMicros = 1_500_000;
+    assertThat(reasonsAfter(2)).isEmpty();
+    assertThat(reasonsAfter(4)).singleElement().asString().contains("more than a second");
+    commitMicros = 0;
+    assertThat(reasonsAfter(0)).isEmpty();
+  }
+
+  @Test
+  void a_lack_of_memory_or_cores_is_a_warning_only_if_it_lasts() {
+    api = new ApiState(50, 0, 0, List.of());
+    assertThat(reasonsAfter(2)).isEmpty();
+    api = new ApiState(500, 0, 0, List.of());
+    assertThat(reasonsAfter(0)).isEmpty();
+    assertThat(reasonsAfter(2)).containsExactly("For a minute, an event loop has been lagging.");
+    api = new ApiState(0, 3, 0, List.of());
+    assertThat(reasonsAfter(0)).isEmpty();
+    assertThat(reasonsAfter(2)).singleElement().asString().contains("waiting for memory");
+  }
+
+  @Test
+  void unconfirmed_writes_are_a_warning_only_if_they_recur() {
+    reasonsAfter(1);
+    api = new ApiState(0, 0, 5, List.of());
+    assertThat(reasonsAfter(6)).isEmpty();
+    api = new ApiState(0, 0, 6, List.of());
+    assertThat(reasonsAfter(0)).singleElement().asString().contains("no peer has confirmed");
+    assertThat(reasonsAfter(6)).isEmpty();
+  }
+
+  @Test
+  void one_of_several_peers_that_stays_silent_in_gossip_is_a_warning() {
+    Peer sound = peer("a", now);
+    silentMs = MINUTE;
+    peers = List.of(sound, peer("b", now));
+    assertThat(reasonsAfter(4)).isEmpty();
+    assertThat(reasonsAfter(2)).singleElement().asString().contains("not responded in gossip");
+    openToStrangers = true;
+    observe();
+    assertThat(codes()).containsExactly(Code.OPEN_TO_STRANGERS);
+  }
+
+  @Test
+  void catching_up_for_an_hour_is_a_warning() {
+    catchingUp = true;
+    peers = List.of(peer("a", 0));
+    reasonsAfter(59);
+    assertThat(monitor.state()).isEqualTo("well");
+    reasonsAfter(2);
+    assertThat(codes()).containsExactly(Code.PEERS_DIFFER, Code.CATCHING_UP);
+  }
+
+  @Test
+  void each_unreachable_peer_is_noted_with_its_error() {
+    dialErrors = Map.of("b", "no route", "a", "status 200");
+    assertThat(reasonsAfter(0)).containsExactly("a: status 200. b: no route.");
+    assertThat(monitor.state()).isEqualTo("well");
+  }
+
+  @Test
+  void most_members_and_at_least_two_must_contradict_the_clock_in_one_direction() {
+    assertThat(reasonsWithSkews(45_000L)).isEmpty();
+    assertThat(reasonsWithSkews(15_000L, 15_000L)).isEmpty();
+    assertThat(reasonsWithSkews(45_000L, -45_000L)).isEmpty();
+    assertThat(reasonsWithSkews(45_000L, 45_000L, 0L, 0L)).isEmpty();
+    assertThat(reasonsWithSkews(-45_000L, -45_000L, 0L))
+        .containsExactly(
+            "This node's clock is 45 seconds behind those of 2 of the 3 members seen last.");
+  }
+
+  private List<String> reasonsWithSkews(Long... skews) {
+    api = new ApiState(0, 0, 0, List.of(skews));
+    return reasonsAfter(0);
+  }
+
+  /** Observes the node now, and every ten seconds for some minutes. */
+  private List<String> reasonsAfter(int minutes) {
+    observe();
+    for (int i = 0; i < 6 * minutes; i++) {
+      now += 10_000;
+      observe();
+    }
+    return monitor.problems().stream().map(Problem::reason).toList();
+  }
+
   private List<String> reasonsWith(String peerAgent) {
     agent = peerAgent;
     peers = List.of(peer("a", now));
@@ -298,7 +404,8 @@ class HealthMonitorTest {
                 StoreCondition.Limits.NONE,
                 messages,
                 0,
-                0,
+                commitMicros,
+                writeMicros,
                 TableCheck.NONE),
             null,
             new NetworkState(
@@ -309,11 +416,12 @@ class HealthMonitorTest {
                 NetworkState.Gossip.NONE,
                 NetworkState.Sync.NONE,
                 new NetworkState.Discovery(
-                    1, 1, "server", openToStrangers, List.of(), List.of(), List.of()),
+                    1, 1, "server", openToStrangers, List.of(), List.of(), List.of(), dialErrors),
                 NetworkState.Files.NONE,
                 NetworkState.Received.NONE),
             true,
-            incidents));
+            incidents,
+            api));
   }
 
   private Peer peer(String id, long equalAt) {
@@ -332,6 +440,6 @@ class HealthMonitorTest {
                         domain == Domain.MESSAGES ? there : 0))
             .toList();
     return new Peer(
-        id, "", now - HOUR, true, agent, 5, null, 0, List.of(), silentMs, domains, session);
+        id, "", now - HOUR, true, agent, 5, null, 0, List.of("topic"), silentMs, domains, session);
   }
 }

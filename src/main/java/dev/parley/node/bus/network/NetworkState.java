@@ -2,6 +2,7 @@ package dev.parley.node.bus.network;
 
 import dev.parley.node.bus.Warning;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -237,6 +238,8 @@ public record NetworkState(
    * @param mode the mode of this node in Kademlia
    * @param openToStrangers whether nodes on other machines may become peers, whatever their peer id
    * @param warnings problems that an operator must solve, at most one for each code
+   * @param dialErrors why the last dial failed, by the id or URL of each bootstrap peer and each
+   *     node of the roster that is not connected
    */
   public record Discovery(
       int known,
@@ -245,15 +248,17 @@ public record NetworkState(
       boolean openToStrangers,
       List<Warning> warnings,
       List<Bootstrap> bootstrap,
-      List<Blocked> blocked) {
+      List<Blocked> blocked,
+      Map<String, String> dialErrors) {
 
     public static final Discovery NONE =
-        new Discovery(0, 0, "off", false, List.of(), List.of(), List.of());
+        new Discovery(0, 0, "off", false, List.of(), List.of(), List.of(), Map.of());
 
     public Discovery {
       warnings = List.copyOf(warnings);
       bootstrap = List.copyOf(bootstrap);
       blocked = List.copyOf(blocked);
+      dialErrors = Map.copyOf(dialErrors);
     }
   }
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Metrics of the writes with {@code wait=replicated}, shared by all event loops. */
 public final class ReplicationMetrics {
@@ -35,6 +36,13 @@ public final class ReplicationMetrics {
             .serviceLevelObjectives(
                 Duration.ofMillis(5), Duration.ofMillis(25), Duration.ofMillis(250))
             .register(registry);
+  }
+
+  /** Returns how many records a connected peer has failed to confirm since the start. */
+  public long unconfirmed() {
+    return Stream.of(ConfirmResult.REFUSED, ConfirmResult.TIMEOUT, ConfirmResult.OVERLOADED)
+        .mapToLong(result -> (long) requireNonNull(records.get(result)).count())
+        .sum();
   }
 
   void answered(List<ConfirmResult> results, long nanos) {

@@ -9,12 +9,14 @@ import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.request.HttpError;
 import dev.parley.node.http.server.Dispatcher;
 import dev.parley.node.http.server.HttpCall;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.records.SigningString;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 
 /**
  * The authentication stage. A signed call passes signature verification, {@link AccessControl} and
@@ -32,16 +34,23 @@ public final class Authenticator implements Dispatcher {
   private final AccessControl accessControl;
   private final UserRateLimits rateLimits;
   private final Handlers handlers;
+  private final ObjLongConsumer<Address> clockSkews;
 
+  /**
+   * @param clockSkews receives how far the node's clock is ahead of that of an authenticated user
+   *     who asks for events. That user need not be a member
+   */
   public Authenticator(
       Signatures signatures,
       AccessControl accessControl,
       UserRateLimits rateLimits,
-      Handlers handlers) {
+      Handlers handlers,
+      ObjLongConsumer<Address> clockSkews) {
     this.signatures = signatures;
     this.accessControl = accessControl;
     this.rateLimits = rateLimits;
     this.handlers = handlers;
+    this.clockSkews = clockSkews;
   }
 
   @Override
@@ -70,29 +79,52 @@ public final class Authenticator implements Dispatcher {
     }
   }
 
+  @Override
+  public void noteStale(HttpCall call, Credentials claimed) {
+    // The verification costs as much as that of a fresh request, and so does its rejection.
+    rateLimits.penalizeRejection(call, claimed.user());
+    if (isSigned(claimed, signingString(call, claimed))) {
+      reportClock(call, claimed);
+    }
+  }
+
+  private void reportClock(HttpCall call, Credentials verified) {
+    clockSkews.accept(verified.user(), verified.clockSkewMs(call.request().headers()));
+  }
+
   private void admit(AuthenticatedCall call, Consumer<AuthenticatedCall> handler) {
     accessControl.enter(
         call,
         () -> {
           rateLimits.chargeRequest(call);
+          if (call.endpoint() == Endpoint.EVENTS) {
+            reportClock(call, call.credentials());
+          }
           handler.accept(call);
         });
   }
 
   /** Throws unless the user signed the request. Returns the signed bytes. */
   private byte[] verifyRequest(HttpCall call, Credentials claimed) {
-    byte[] text =
-        SigningString.ofHashedRequest(
-            call.request().method().name(),
-            call.exchange().routed().signedTarget(),
-            claimed.user(),
-            claimed.ts(),
-            claimed.node().toString(),
-            call.bodyHash());
-    if (!signatures.signedBy(claimed.user(), claimed.version(), text, claimed.signature())) {
+    byte[] text = signingString(call, claimed);
+    if (!isSigned(claimed, text)) {
       throw badSignature("request", List.of(text));
     }
     return text;
+  }
+
+  private static byte[] signingString(HttpCall call, Credentials claimed) {
+    return SigningString.ofHashedRequest(
+        call.request().method().name(),
+        call.exchange().routed().signedTarget(),
+        claimed.user(),
+        claimed.ts(),
+        claimed.node().toString(),
+        call.bodyHash());
+  }
+
+  private boolean isSigned(Credentials claimed, byte[] text) {
+    return signatures.signedBy(claimed.user(), claimed.version(), text, claimed.signature());
   }
 
   /** Returns the candidate that the user has signed, and throws if there is none. */

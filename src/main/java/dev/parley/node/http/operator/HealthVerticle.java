@@ -10,6 +10,7 @@ import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.bus.network.P2pClient;
 import dev.parley.node.http.server.HttpMetrics;
 import dev.parley.node.http.tls.Certificates;
+import dev.parley.node.monitoring.ApiState;
 import dev.parley.node.monitoring.HealthMonitor;
 import dev.parley.node.monitoring.NodeDescription;
 import dev.parley.node.monitoring.Observation;
@@ -21,6 +22,7 @@ import io.vertx.core.eventbus.Message;
 import java.time.InstantSource;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** Checks the node's health every ten seconds, and reports its problems to operators. */
 public final class HealthVerticle extends VerticleBase {
@@ -44,6 +46,7 @@ public final class HealthVerticle extends VerticleBase {
   private final NodeDescription node;
   private final InstantSource clock;
   private final HttpMetrics metrics;
+  private final Supplier<ApiState> api;
   private final MetricsScraper scraper;
   private final LogLevel log;
   private final Certificates certificates;
@@ -61,6 +64,7 @@ public final class HealthVerticle extends VerticleBase {
       InstantSource clock,
       HealthMonitor monitor,
       HttpMetrics metrics,
+      Supplier<ApiState> api,
       MetricsScraper scraper,
       LogLevel log,
       Certificates certificates) {
@@ -68,6 +72,7 @@ public final class HealthVerticle extends VerticleBase {
     this.clock = clock;
     this.monitor = monitor;
     this.metrics = metrics;
+    this.api = api;
     this.scraper = scraper;
     this.log = log;
     this.certificates = certificates;
@@ -165,7 +170,9 @@ public final class HealthVerticle extends VerticleBase {
                           recovery.result(),
                           peers.result() == null ? lastNetwork() : peers.result(),
                           peers.result() != null,
-                          metrics.incidents()));
+                          metrics.incidents(),
+                          api.get()));
+                  metrics.problems(monitor.problems());
                   return monitor;
                 });
     return refreshing;

@@ -10,6 +10,7 @@ import dev.parley.protocol.records.Signed;
 import dev.parley.protocol.records.SigningString;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;
+import java.util.regex.Pattern;
 
 /**
  * The values of the five signature headers. They are well-formed and for this node or a sibling,
@@ -30,13 +31,19 @@ public record Credentials(
 
   public static final String ALLOWED_HEADERS =
       "X-User, X-Ts, X-Node, X-Sig, X-Sig-Version, Content-Type, If-None-Match, Last-Event-ID,"
-          + " X-Request-Id, X-Page-Code, X-Written";
+          + " X-Request-Id, X-Page-Code, X-Written, X-Clock-Correction";
 
   private static final CharSequence X_USER = HttpHeaders.createOptimized("X-User");
   private static final CharSequence X_TS = HttpHeaders.createOptimized("X-Ts");
   private static final CharSequence X_NODE = HttpHeaders.createOptimized("X-Node");
   private static final CharSequence X_SIG = HttpHeaders.createOptimized("X-Sig");
   private static final CharSequence X_SIG_VERSION = HttpHeaders.createOptimized("X-Sig-Version");
+
+  private static final CharSequence X_CLOCK_CORRECTION =
+      HttpHeaders.createOptimized("X-Clock-Correction");
+
+  /** Milliseconds, with few enough digits that no sum overflows. */
+  private static final Pattern CORRECTION = Pattern.compile("-?[0-9]{1,15}");
 
   /** Whether a request has a signature header. Used for endpoints where signing is optional. */
   public static boolean areIn(MultiMap headers) {
@@ -71,6 +78,17 @@ public record Credentials(
   /** Whether the signed time is too old. Such a record is accepted if it is stored already. */
   public boolean isLate() {
     return ts < receivedMs && !isFresh();
+  }
+
+  /**
+   * Returns how far the node's clock was ahead of the device's own, which is the signed time
+   * without the client's correction. A malformed correction is ignored, since it serves only
+   * monitoring.
+   */
+  public long clockSkewMs(MultiMap headers) {
+    String correction = headers.get(X_CLOCK_CORRECTION);
+    boolean isCorrected = correction != null && CORRECTION.matcher(correction).matches();
+    return receivedMs - ts + (isCorrected ? Long.parseLong(correction) : 0);
   }
 
   /** Whether a signed time is within the window around now. */

@@ -15,4 +15,7 @@ public interface Dispatcher {
 
   /** Authenticates a signed call, and then handles it. */
   void dispatch(HttpCall call, Credentials claimed);
+
+  /** Takes note of a request for events that is about to be refused for its signed time. */
+  void noteStale(HttpCall call, Credentials claimed);
 }

@@ -6,6 +6,7 @@ import dev.parley.node.bus.Warning;
 import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.request.ErrorCode;
 import dev.parley.node.monitoring.ErrorCounters;
+import dev.parley.node.monitoring.Problem;
 import dev.parley.protocol.records.Domain;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -53,6 +54,7 @@ public final class HttpMetrics {
   private volatile StoreStats store = NO_STORE;
   private volatile StoreCondition condition = StoreCondition.UNKNOWN;
   private volatile List<Warning> network = List.of();
+  private volatile List<Problem> problems = List.of();
 
   /**
    * @param memoryBytes the limit for all requests and responses
@@ -112,6 +114,10 @@ public final class HttpMetrics {
 
   private long count(ErrorCode code) {
     return (long) refusals[code.ordinal()].count();
+  }
+
+  public int waitingForMemory() {
+    return memory.waiting().get();
   }
 
   MemoryBudget.Gauges memory() {
@@ -202,7 +208,10 @@ public final class HttpMetrics {
 
     commits("0.5", StoreCondition::commitP50Micros);
     commits("0.99", StoreCondition::commitP99Micros);
-    for (Warning.Code code : Warning.Code.values()) {
+    for (Problem.Code code : Problem.Code.values()) {
+      if (code.level() == Problem.Level.NOTE) {
+        continue;
+      }
       Gauge.builder("parley.warnings", this, own -> own.warns(code) ? 1 : 0)
           .description("1 while the node has this warning")
           .tag("code", code.toString())
@@ -229,9 +238,18 @@ public final class HttpMetrics {
     this.network = warnings;
   }
 
-  private boolean warns(Warning.Code code) {
-    return Stream.concat(store.warnings().stream(), network.stream())
-        .anyMatch(warning -> warning.code() == code);
+  /** Sets the result of the last health check for the next scrape. */
+  public void problems(List<Problem> found) {
+    this.problems = found;
+  }
+
+  /**
+   * The components' own warnings are read at each scrape, so they do not wait for a health check.
+   */
+  private boolean warns(Problem.Code code) {
+    return problems.stream().anyMatch(problem -> problem.code() == code)
+        || Stream.concat(store.warnings().stream(), network.stream())
+            .anyMatch(warning -> warning.code().name().equals(code.name()));
   }
 
   private void store(String name, String description, ToDoubleFunction<StoreStats> value) {

@@ -220,6 +220,9 @@ public final class RequestPipeline {
           "an operator's request must reach the node that it is signed for: use that node's own address, not a load balancer");
     }
     if (!claimed.isFresh() && !(endpoint.access() == Access.RECORD && claimed.isLate())) {
+      if (endpoint == Endpoint.EVENTS) {
+        dispatcher.noteStale(new HttpCall(exchange, endpoint, parameter, NO_BODY), claimed);
+      }
       throw claimed.stale();
     }
     if (endpoint.acceptsBytes()) {

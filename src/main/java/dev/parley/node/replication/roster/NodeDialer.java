@@ -47,6 +47,7 @@ final class NodeDialer implements PeerListener {
 
     private long dialledAt;
     private @Nullable String logged;
+    private @Nullable String error;
 
     private Target(Host host) {
       dialer = new Redialer(host);
@@ -96,6 +97,18 @@ final class NodeDialer implements PeerListener {
     return targets.values().stream().anyMatch(target -> target.dialer.failures() > 0);
   }
 
+  /** Returns why the last dial failed, by the id of each node that is not connected. */
+  Map<String, String> errors() {
+    Map<String, String> errors = new LinkedHashMap<>();
+    targets.forEach(
+        (peer, target) -> {
+          if (target.error != null && host.connection(peer) == null) {
+            errors.put(peer.toString(), target.error);
+          }
+        });
+    return errors;
+  }
+
   /** Resets the dial backoff of all nodes. */
   void reset() {
     targets.values().forEach(Target::reset);
@@ -122,9 +135,11 @@ final class NodeDialer implements PeerListener {
   private void dialled(PeerId peer, Target target, @Nullable Throwable failure) {
     dials--;
     if (failure == null) {
+      target.error = null;
       return;
     }
     String why = String.valueOf(failure.getMessage());
+    target.error = why;
     if (why.equals(target.logged)
         || !isRefusal(failure) && target.dialer.failures() < FAILURES_BEFORE_LOG) {
       LOG.debug("the node {} cannot be reached: {}", peer, why);

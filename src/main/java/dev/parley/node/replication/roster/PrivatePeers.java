@@ -120,6 +120,11 @@ public final class PrivatePeers implements AdmissionPolicy {
     return dialer.anyFails();
   }
 
+  /** Returns why the last dial failed, by the id of each node that is not connected. */
+  public Map<String, String> dialErrors() {
+    return dialer.errors();
+  }
+
   private void changed() {
     if (isStarted) {
       ticks.within(TICK_MILLIS);

@@ -68,7 +68,7 @@ public final class DiskGuard {
   /** Starts periodic checks on the caller's context. */
   public void start(Vertx vertx) {
     checks = Alarm.of(vertx, this::checkRegularly);
-    syncs = Alarm.of(vertx, this::syncIfNeeded);
+    syncs = Alarm.of(vertx, () -> health.timeWrite(this::syncIfNeeded));
     checkRegularly();
   }
 

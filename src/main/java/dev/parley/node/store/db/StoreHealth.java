@@ -6,6 +6,7 @@ import dev.parley.node.bus.StoreCondition.TableCheck;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -17,7 +18,8 @@ public final class StoreHealth {
   private static final Logger LOG = LoggerFactory.getLogger(StoreHealth.class);
 
   private final Warnings warnings = new Warnings();
-  private final CommitTimes commitTimes = new CommitTimes(System::nanoTime);
+  private final CommitTimes commitTimes;
+  private final WriteDurations writes;
   private final AtomicLong messages = new AtomicLong();
   private volatile long freeBytes;
   private volatile long lowFreeBytes;
@@ -29,6 +31,15 @@ public final class StoreHealth {
   private volatile @Nullable String failure;
   private volatile @Nullable String fullDisk;
   private volatile @Nullable String missingFiles;
+
+  public StoreHealth() {
+    this(System::nanoTime);
+  }
+
+  StoreHealth(LongSupplier nanoTime) {
+    commitTimes = new CommitTimes(nanoTime);
+    writes = new WriteDurations(nanoTime);
+  }
 
   public boolean isWritable() {
     return failure == null && fullDisk == null && missingFiles == null;
@@ -138,6 +149,11 @@ public final class StoreHealth {
     commitTimes.add(nanos);
   }
 
+  /** Runs a commit or an fsync, and measures how long it blocks the writer. */
+  void timeWrite(Runnable write) {
+    writes.time(write);
+  }
+
   public StoreCondition condition(TableCheck check) {
     return new StoreCondition(
         isWritable() ? "" : reason(),
@@ -148,6 +164,7 @@ public final class StoreHealth {
         messages.get(),
         commitTimes.percentile(50),
         commitTimes.percentile(99),
+        writes.longestMicros(),
         check);
   }
 

@@ -104,7 +104,7 @@ public final class WriteQueue<T> {
     disk.checkIfDue();
     List<Message<T>> allowed = disk.mayWrite() ? taken : refuseAllButUrgent(taken);
     if (!allowed.isEmpty()) {
-      commit.accept(allowed);
+      health.timeWrite(() -> commit.accept(allowed));
       health.committedAfter(System.nanoTime() - waitingSince);
     }
     taken.forEach(request -> queued.addAndGet(-bounds.changes().applyAsInt(request.body())));
