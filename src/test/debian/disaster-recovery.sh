@@ -19,7 +19,7 @@ get_ready() {
   block backup 'Off-site backups' 2 >"$work/server/etc/cron.daily/parley-copy"
   follow server "$(block backup 'Off-site backups' 3)"
   cp -a "$work/server/srv/elsewhere" "$work/"
-  eventually doctor_says '+ The last backup on another disk'
+  eventually doctor_says '"ok","text":"The last backup on another disk' --json
   eventually on server 'parley doctor'
 }
 
@@ -56,7 +56,7 @@ server_is_gone() {
   fi
   cp "$work/keys.txt" "$work/server/root/"
   follow server "$(block disaster-recovery "$1")" chat.example.org restore
-  eventually doctor_says 'The network has one admin.*The root key was saved'
+  eventually doctor_says 'The network has one admin.*The root key was saved' --json
   eventually on server '! parley doctor | grep "no valid certificate"'
   phone answer 'Ben before the upgrade' "Still here: $1"
   on home 'systemctl start parley'
@@ -71,7 +71,7 @@ restore_was_forgotten() {
   enter server 'apt-get -qq install ./parley_*.deb' chat.example.org ''
   shows 'NEW network.* https://chat.example.org/docs/run/disaster-recovery'
   follow server "$(block disaster-recovery 'If you did not answer "restore"' && block disaster-recovery 'With only another node' | sed 1d)"
-  eventually doctor_says 'The network has one admin.*The root key was saved'
+  eventually doctor_says 'The network has one admin.*The root key was saved' --json
   eventually on server '! parley doctor | grep "no valid certificate"'
   exchange 'after the second attempt'
 }

@@ -65,7 +65,7 @@ follow() {
 }
 
 doctor_says() {
-  on server 'parley doctor' | tee "$work/screen" || true
+  on server "parley doctor ${2:-}" | tee "$work/screen" || true
   tr -s ' \n' ' ' <"$work/screen" | grep -- "$1" >/dev/null
 }
 

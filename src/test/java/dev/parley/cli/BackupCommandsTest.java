@@ -145,7 +145,7 @@ class BackupCommandsTest {
     await()
         .untilAsserted(
             () ->
-                assertThat(succeeds("doctor", "--data", data))
+                assertThat(succeeds("doctor", "--data", data, "--json"))
                     .contains("The last backup was made"));
     await(node.close());
     succeeds("restore", "--from", backups, "--check");

@@ -73,7 +73,7 @@ class LostServerTest {
     Result looked = new InProcessCli().typing().input("no\n").run("save-keys", "--data", server);
     assertThat(looked.out()).contains("Root key:");
     assertThat(backUp().resolve("root.key")).exists();
-    awaitDoctor("first", "! The root key was never saved.");
+    awaitDoctor("first", fact("warning", "The root key was never saved."));
 
     saveKeys();
     Path second = backUp();
@@ -126,7 +126,7 @@ class LostServerTest {
     saveKeys();
     assertThat(new InProcessCli().run("restore", "--keys", keys, "--data", data("home")).err())
         .contains("another node");
-    awaitDoctor("home", "! The root key was never saved.");
+    awaitDoctor("home", fact("warning", "The root key was never saved."));
   }
 
   @Test
@@ -143,9 +143,9 @@ class LostServerTest {
     assertThat(fails("backup", "--copied", directory.toString(), "--data", server))
         .contains("no backup");
     backUp();
-    awaitDoctor("first", "! The backups are only on this machine");
+    awaitDoctor("first", fact("warning", "The backups are only on this machine"));
     succeeds("backup", "--copied", backups, "--data", server);
-    awaitDoctor("first", "+ The last backup on another disk");
+    awaitDoctor("first", fact("ok", "The last backup on another disk"));
   }
 
   @Test
@@ -169,13 +169,17 @@ class LostServerTest {
     return Path.of(backups, new JsonObject(json).getString("backup"), "data");
   }
 
+  private static String fact(String risk, String text) {
+    return "\"risk\":\"" + risk + "\",\"text\":\"" + text;
+  }
+
   private void awaitDoctor(String node, String... texts) {
     await()
         .untilAsserted(
             () ->
                 assertThat(
                         new InProcessCli()
-                            .run("doctor", "--data", data(node))
+                            .run("doctor", "--data", data(node), "--json")
                             .out()
                             .replaceAll("\\s+", " "))
                     .contains(texts));

@@ -32,12 +32,13 @@ public final class DoctorCommand extends Command implements Callable<Integer> {
           "The node (default: the one of the data directory; with --key, " + DEFAULT_NODE + ").");
   private final Argument<Boolean> noRelayCheck =
       flag("--no-relay-check", "Skip the test of the relay, which takes about ten seconds.");
-  private final Argument<Boolean> json = flag("--json", "Print the full health report, as JSON.");
+  private final Argument<Boolean> json =
+      flag("--json", "Print the full health report as JSON, with all passed checks.");
 
   public DoctorCommand() {
     super(
         "Report whether a running node is healthy, whether its network could recover from a disaster, and what to do.",
-        "On the node's machine, it also tests the relay for calls.",
+        "It also tests the node's public URL, and on the node's machine the relay for calls.",
         "Exits with 1 if there is a problem, a warning or no answer, and else with 0.");
   }
 
@@ -66,27 +67,34 @@ public final class DoctorCommand extends Command implements Callable<Integer> {
     return UrlFile.read(data).orElseThrow(() -> new Failure(UrlFile.whyUnknown(data)));
   }
 
-  private static List<RelayCheck.Result> checkRelay(BlockingClient link) {
+  private static List<CheckResult> checkRelay(BlockingClient link) {
     try {
       return RelayCheck.of(link.await(link.client().requests().get("/operator/ice", body -> body)));
     } catch (ApiException e) {
       return List.of(
-          RelayCheck.Result.note(
+          CheckResult.note(
               "The relay was not checked: " + e.getMessage(),
               "Run this command on the node's machine, without --key."));
     }
   }
 
+  /** Adds the results of a test to the node's report, whose state a warning changes. */
+  private static void add(
+      JsonObject seen, String field, List<CheckResult> results, String help, String subject) {
+    if (results.stream().anyMatch(CheckResult::isWarning)
+        && "well".equals(seen.getString("state"))) {
+      seen.put("state", "attention").put("summary", subject + " needs attention.");
+    }
+    seen.put(field, new JsonArray(results.stream().map(result -> result.toJson(help)).toList()));
+  }
+
   private JsonObject ask(URI url, SigningKey key) {
     try (BlockingClient link = BlockingClient.blocking(ClientOptions.of(url, key))) {
       JsonObject seen = link.await(link.client().overview());
-      List<RelayCheck.Result> relay = noRelayCheck.get() ? List.of() : checkRelay(link);
-      if (relay.stream().anyMatch(RelayCheck.Result::isWarning)
-          && "well".equals(seen.getString("state"))) {
-        seen.put("state", "attention").put("summary", "The relay for calls needs attention.");
-      }
-      return seen.put(
-          "calls", new JsonArray(relay.stream().map(RelayCheck.Result::toJson).toList()));
+      add(seen, "public_url", PublicUrlCheck.of(seen), PublicUrlCheck.HELP, "The public URL");
+      List<CheckResult> relay = noRelayCheck.get() ? List.of() : checkRelay(link);
+      add(seen, "calls", relay, RelayCheck.HELP, "The relay for calls");
+      return seen;
     } catch (IllegalArgumentException e) {
       throw wrongUsage(e.getMessage(), e);
     } catch (UnreachableException e) {

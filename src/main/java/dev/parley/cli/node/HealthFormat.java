@@ -30,6 +30,8 @@ final class HealthFormat {
       DateTimeFormatter.ofPattern("d MMMM yyyy", Locale.ENGLISH).withZone(ZoneId.systemDefault());
 
   private final List<String> lines = new ArrayList<>();
+  private final List<String> passed = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
 
   private HealthFormat() {}
 
@@ -41,10 +43,11 @@ final class HealthFormat {
       format.certificate(seen.getJsonObject("certificate"));
       URI docs = documentation(seen, node);
       objects(seen, "problems").forEach(problem -> format.problem(problem, docs));
-      format.checks("Disaster recovery", objects(seen, "survival"), docs);
-      if (seen.containsKey("calls")) {
-        format.checks("Calls", objects(seen, "calls"), docs);
-      }
+      format.checks(
+          "Disaster recovery", objects(seen, "survival"), "Ready for disaster recovery.", docs);
+      format.checks("Public URL", objects(seen, "public_url"), "The public URL works.", docs);
+      format.checks("Calls", objects(seen, "calls"), "The relay works, and is safe.", docs);
+      format.briefItems();
       return format.lines;
     } catch (ClassCastException | MalformedException | IllegalArgumentException e) {
       throw new Failure("the node's response is incomplete: does it run another version?", e);
@@ -63,18 +66,33 @@ final class HealthFormat {
     return url == null || lacksCertificate ? asked : URI.create(url);
   }
 
-  private void checks(String heading, List<JsonObject> facts, URI docs) {
-    if (facts.isEmpty()) {
-      return;
+  /** Prints the warnings among some checks. Passed checks get one line, and only if all have. */
+  private void checks(String heading, List<JsonObject> facts, String allPassed, URI docs) {
+    if (!facts.isEmpty() && withRisk(facts, "ok").size() == facts.size()) {
+      passed.add(allPassed);
     }
-    lines.addAll(List.of("", heading));
-    for (JsonObject fact : facts) {
-      item(text(fact, "risk"), text(fact, "text"));
-      if (fact.getString("step") != null) {
-        wrapped(INDENT, fact.getString("step"));
-        link(docs, fact);
-      }
+    withRisk(facts, "note").forEach(note -> notes.add(text(note, "text")));
+    List<JsonObject> warnings = withRisk(facts, "warning");
+    if (!warnings.isEmpty()) {
+      lines.addAll(List.of("", heading));
     }
+    for (JsonObject warning : warnings) {
+      item("!", text(warning, "text"));
+      wrapped(INDENT, text(warning, "step"));
+      link(docs, warning);
+    }
+  }
+
+  private static List<JsonObject> withRisk(List<JsonObject> facts, String risk) {
+    return facts.stream().filter(fact -> risk.equals(text(fact, "risk"))).toList();
+  }
+
+  private void briefItems() {
+    if (!passed.isEmpty() || !notes.isEmpty()) {
+      lines.add("");
+    }
+    passed.forEach(text -> item("+", text));
+    notes.forEach(text -> item("-", text));
   }
 
   /**
@@ -95,22 +113,20 @@ final class HealthFormat {
   }
 
   private void problem(JsonObject problem, URI docs) {
+    if ("note".equals(text(problem, "level"))) {
+      notes.add(text(problem, "title") + ". " + text(problem, "reason"));
+      return;
+    }
     lines.add("");
     String since = TIME.format(Instant.ofEpochMilli(integer(problem, "since")));
-    item(text(problem, "level"), text(problem, "title") + ", since " + since);
+    item("!", text(problem, "title") + ", since " + since);
     wrapped(INDENT, text(problem, "reason"));
     wrapped(INDENT, text(problem, "remedy"));
     link(docs, problem);
   }
 
   /** Prints a list item, prefixed with a symbol for its severity. */
-  private void item(String level, String text) {
-    String sign =
-        switch (level) {
-          case "ok" -> "+";
-          case "note" -> "-";
-          default -> "!";
-        };
+  private void item(String sign, String text) {
     int first = lines.size();
     wrapped(INDENT, text);
     lines.set(first, sign + lines.get(first).substring(1));

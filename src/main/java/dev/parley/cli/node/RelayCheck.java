@@ -17,12 +17,13 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Tests from the node's machine that the TURN relay works, and that nobody can abuse it. Blocks.
  */
 final class RelayCheck {
+
+  static final String HELP = "/docs/run/calls";
 
   /**
    * An address of the loopback network, and one of each private network. The Debian package blocks
@@ -33,32 +34,8 @@ final class RelayCheck {
 
   private static final int LAST_PACKET_MS = 500;
 
-  /** One finding, with the fields of the checks for disaster recovery. */
-  record Result(String risk, String text, @Nullable String step) {
-
-    static Result ok(String text) {
-      return new Result("ok", text, null);
-    }
-
-    static Result note(String text, String step) {
-      return new Result("note", text, step);
-    }
-
-    static Result warning(String text, String step) {
-      return new Result("warning", text, step);
-    }
-
-    boolean isWarning() {
-      return risk.equals("warning");
-    }
-
-    JsonObject toJson() {
-      return JsonObject.of("risk", risk, "text", text, "step", step, "help", "/docs/run/calls");
-    }
-  }
-
   private final List<String> credentials;
-  private final List<Result> results = new ArrayList<>();
+  private final List<CheckResult> results = new ArrayList<>();
 
   private RelayCheck(JsonObject server) {
     credentials =
@@ -66,7 +43,7 @@ final class RelayCheck {
   }
 
   /** Tests the server in a response of {@code GET /operator/ice}. */
-  static List<Result> of(JsonObject server) {
+  static List<CheckResult> of(JsonObject server) {
     List<TurnUrl> urls =
         server.getJsonArray("urls", new JsonArray()).stream()
             .limit(TurnOptions.MAX_URLS)
@@ -76,7 +53,7 @@ final class RelayCheck {
             .toList();
     if (urls.isEmpty()) {
       return List.of(
-          Result.note(
+          CheckResult.note(
               "This node offers no relay, so calls need a direct route between browsers.",
               "To relay the other calls, set up coturn."));
     }
@@ -84,13 +61,13 @@ final class RelayCheck {
       return new RelayCheck(server).check(urls);
     } catch (IOException e) {
       return List.of(
-          Result.note(
+          CheckResult.note(
               "The relay was not checked: " + e.getMessage(),
               "The check needs " + TurnProbe.PROGRAM + ", which comes with coturn."));
     }
   }
 
-  private List<Result> check(List<TurnUrl> urls) throws IOException {
+  private List<CheckResult> check(List<TurnUrl> urls) throws IOException {
     Map<TurnUrl, CompletableFuture<TurnProbe>> routes = new LinkedHashMap<>();
     for (TurnUrl url : urls) {
       routes.put(url, probe(url, TurnProbe.RECEIVED, "-y"));
@@ -113,34 +90,34 @@ final class RelayCheck {
     return results;
   }
 
-  private static Result route(TurnUrl url, TurnProbe probe) {
+  private static CheckResult route(TurnUrl url, TurnProbe probe) {
     if (probe.has(TurnProbe.RECEIVED)) {
-      return Result.ok("The relay works at " + url + ".");
+      return CheckResult.ok("The relay works at " + url + ".");
     } else if (probe.has(TurnProbe.ALLOCATED)) {
-      return Result.warning(
+      return CheckResult.warning(
           "The relay at " + url + " passes no packets between its clients.",
           "Allow coturn's relay-ip in allowed-peer-ip, and its relay ports in the firewall.");
     } else if (probe.has(TurnProbe.UNAUTHORIZED)) {
-      return Result.warning(
+      return CheckResult.warning(
           "The relay at " + url + " rejects this node's credentials.",
           "Give the node and coturn the same secret and the right time, and restart both.");
     }
-    return Result.warning(
+    return CheckResult.warning(
         "The relay at " + url + " does not work.",
         "Check that coturn runs, that turn.backend or turn.urls names it, and that its total-quota is not used up.");
   }
 
-  private static Result strangers(TurnUrl url) throws IOException {
+  private static CheckResult strangers(TurnUrl url) throws IOException {
     TurnProbe probe = TurnProbe.start(url, TurnProbe.ALLOCATED, List.of("-y")).join();
     if (probe.has(TurnProbe.ALLOCATED)) {
-      return Result.warning(
+      return CheckResult.warning(
           "Anybody can use the relay without credentials.",
           "Set use-auth-secret in coturn's configuration, remove no-auth, and restart coturn.");
     }
     return passedIf(probe.has(TurnProbe.UNAUTHORIZED), "refuses strangers");
   }
 
-  private Result peers(TurnUrl url, String relayAddress) throws IOException {
+  private CheckResult peers(TurnUrl url, String relayAddress) throws IOException {
     boolean areAllRefused = true;
     for (String peer : PRIVATE_PEERS) {
       if (peer.equals(relayAddress)) {
@@ -148,7 +125,7 @@ final class RelayCheck {
       }
       TurnProbe probe = probe(url, TurnProbe.PEER_ACCEPTED, "-e", peer).join();
       if (probe.has(TurnProbe.PEER_ACCEPTED)) {
-        return Result.warning(
+        return CheckResult.warning(
             "The relay forwards to private addresses, such as " + peer + ".",
             "Deny all addresses with denied-peer-ip in coturn's configuration, and allow only its relay-ip.");
       }
@@ -157,10 +134,10 @@ final class RelayCheck {
     return passedIf(areAllRefused, "refuses to forward to private addresses");
   }
 
-  private Result tcpRelaying(TurnUrl url) throws IOException {
+  private CheckResult tcpRelaying(TurnUrl url) throws IOException {
     TurnProbe probe = probe(url, TurnProbe.ALLOCATED, "-T").join();
     if (probe.has(TurnProbe.ALLOCATED)) {
-      return Result.warning(
+      return CheckResult.warning(
           "The relay opens TCP connections for its clients.",
           "Set no-tcp-relay in coturn's configuration, and restart coturn.");
     }
@@ -170,7 +147,7 @@ final class RelayCheck {
   /**
    * Sends packets through the relay to a port of this process, since coturn cannot filter by port.
    */
-  private Result otherPorts(TurnUrl url, String relayAddress) throws IOException {
+  private CheckResult otherPorts(TurnUrl url, String relayAddress) throws IOException {
     try (DatagramSocket service = new DatagramSocket()) {
       TurnProbe probe =
           probe(
@@ -189,17 +166,17 @@ final class RelayCheck {
             probe.has(TurnProbe.SENT) || probe.has(TurnProbe.REFUSED),
             "cannot reach a test port on this machine");
       }
-      return Result.warning(
+      return CheckResult.warning(
           "Members can reach this machine's other UDP ports through the relay.",
           "Give coturn a network namespace of its own, or drop the packets from its relay ports to all other ports.");
     }
   }
 
   /** Reports a refusal only if the probe has seen it: a probe that breaks off proves nothing. */
-  private static Result passedIf(boolean isProven, String claim) {
+  private static CheckResult passedIf(boolean isProven, String claim) {
     return isProven
-        ? Result.ok("The relay " + claim + ".")
-        : Result.note(
+        ? CheckResult.ok("The relay " + claim + ".")
+        : CheckResult.note(
             "It could not be checked that the relay " + claim + ".",
             "Run this command again, or review coturn's configuration.");
   }

@@ -40,6 +40,7 @@ import dev.parley.node.http.events.EventStreams;
 import dev.parley.node.http.events.EventsApi;
 import dev.parley.node.http.events.NodeStatus;
 import dev.parley.node.http.events.StreamMetrics;
+import dev.parley.node.http.events.StreamProbe;
 import dev.parley.node.http.events.StreamQuota;
 import dev.parley.node.http.operator.HealthVerticle;
 import dev.parley.node.http.operator.MetricsScraper;
@@ -298,6 +299,7 @@ public final class ApiWiring implements ApiFactory {
     addRecords(handlers, reader, network);
     new SignalsApi(new SignalClient(vertx, addresses)).addTo(handlers);
     new EventsApi(clientIp, streams).addTo(handlers);
+    new StreamProbe(vertx).addTo(handlers);
     new PushApi(push, sharedSubscriptions, clock, clientIp).addTo(handlers);
     new IceApi(turn, node.url(), () -> tlsListener, clock)
         .addTo(handlers, operator.access()::admitsMachine);

@@ -53,14 +53,27 @@ class HealthFormatTest {
   }
 
   @Test
-  void a_fact_has_a_sign_and_only_one_that_needs_it_a_step() {
+  void a_warning_has_its_step_and_a_passed_check_beside_it_is_not_listed() {
     JsonArray facts =
         JsonArray.of(
             JsonObject.of("risk", "ok", "text", "Two admins.", "step", null, "help", "/docs/a"),
             JsonObject.of(
                 "risk", "warning", "text", "No backup.", "step", "Make one.", "help", "/docs/b"));
     assertThat(HealthFormat.of(seen("").put("survival", facts), NODE))
-        .endsWith("+ Two admins.", "! No backup.", "  Make one.", "  http://127.0.0.1:3000/docs/b");
+        .endsWith(
+            "Disaster recovery", "! No backup.", "  Make one.", "  http://127.0.0.1:3000/docs/b")
+        .noneMatch(line -> line.startsWith("+"));
+  }
+
+  @Test
+  void the_checks_of_a_working_relay_are_one_line_and_so_is_a_note() {
+    JsonObject ok = JsonObject.of("risk", "ok", "text", "It refuses strangers.");
+    JsonObject note = JsonObject.of("risk", "note", "text", "One admin.", "step", "Add one.");
+    JsonObject seen =
+        seen("").put("problems", JsonArray.of()).put("survival", JsonArray.of(ok, note));
+
+    assertThat(HealthFormat.of(seen.put("calls", JsonArray.of(ok, ok, ok)), NODE))
+        .containsExactly("This node works.", "", "+ The relay works, and is safe.", "- One admin.");
   }
 
   @Test
@@ -81,7 +94,7 @@ class HealthFormatTest {
     JsonObject seen =
         new JsonObject(
             """
-            {"summary": "This node works.", "node": {}, "survival": [],
+            {"summary": "This node works.", "node": {}, "survival": [], "public_url": [], "calls": [],
              "problems": [{"level": "warning",
              "title": "This node is isolated from its peers", "remedy": "Open it.", "help": "/docs/run/network"}]}
             """);

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,14 +37,14 @@ class RelayDoctorTest {
   void a_relay_without_a_firewall_works_but_leaks(Vertx vertx) throws IOException {
     enableHttps();
     try (Coturn coturn = new Coturn(directory)) {
-      assertThat(doctor(vertx, turn(coturn.port, Coturn.SECRET), 1))
+      assertThat(checks(vertx, turn(coturn.port, Coturn.SECRET)))
           .contains(
-              "+ The relay works at turn:127.0.0.1:" + coturn.port + "?transport=udp",
-              "+ The relay works at turn:127.0.0.1:" + httpsPort + "?transport=tcp",
-              "+ The relay refuses strangers",
-              "+ The relay refuses to forward",
-              "+ The relay refuses to open TCP",
-              "! Members can reach this machine's other UDP ports");
+              "ok: The relay works at turn:127.0.0.1:" + coturn.port + "?transport=udp",
+              "ok: The relay works at turn:127.0.0.1:" + httpsPort + "?transport=tcp",
+              "ok: The relay refuses strangers",
+              "ok: The relay refuses to forward",
+              "ok: The relay refuses to open TCP",
+              "warning: Members can reach this machine's other UDP ports");
     }
   }
 
@@ -51,19 +52,19 @@ class RelayDoctorTest {
   void an_open_relay_is_detected(Vertx vertx) throws IOException {
     try (Coturn coturn =
         new Coturn(directory, "use-auth", "static-auth", "denied-peer", "no-tcp-relay")) {
-      assertThat(doctor(vertx, turn(coturn.port, Coturn.SECRET), 1))
+      assertThat(checks(vertx, turn(coturn.port, Coturn.SECRET)))
           .contains(
-              "! Anybody can use the relay",
-              "! The relay forwards to private",
-              "! The relay opens TCP");
+              "warning: Anybody can use the relay",
+              "warning: The relay forwards to private",
+              "warning: The relay opens TCP");
     }
   }
 
   @Test
   void a_relay_that_denies_its_own_address_is_safe_but_useless(Vertx vertx) throws IOException {
     try (Coturn coturn = new Coturn(directory, "allowed-peer")) {
-      assertThat(doctor(vertx, turn(coturn.port, Coturn.SECRET), 1))
-          .contains("passes no packets", "+ The relay cannot reach a test port");
+      assertThat(checks(vertx, turn(coturn.port, Coturn.SECRET)))
+          .contains("passes no packets", "ok: The relay cannot reach a test port");
     }
   }
 
@@ -72,13 +73,13 @@ class RelayDoctorTest {
     JsonObject turn;
     try (Coturn coturn = new Coturn(directory)) {
       turn = turn(coturn.port, "not-" + Coturn.SECRET);
-      assertThat(doctor(vertx, turn, 1))
+      assertThat(checks(vertx, turn))
           .contains("rejects this node's credentials")
-          .doesNotContain("+ The relay");
+          .doesNotContain("ok: The relay");
     }
-    assertThat(doctor(vertx, turn, 1))
+    assertThat(checks(vertx, turn))
         .contains("Check that coturn runs")
-        .doesNotContain("+ The relay", "rejects");
+        .doesNotContain("ok: The relay", "rejects");
   }
 
   @Test
@@ -106,6 +107,21 @@ class RelayDoctorTest {
                 Files.writeString(directory.resolve("chain.pem"), own.certificate()).toString())
             .put("key", Files.writeString(directory.resolve("key.pem"), own.key()).toString());
     settings.put("domain", "chat.example.org").put("https", https);
+  }
+
+  /** Returns all checks of a faulty relay, also the passed ones, which only the JSON has. */
+  private String checks(Vertx vertx, JsonObject turn) throws IOException {
+    return new JsonObject(doctor(vertx, turn, 1, "--json"))
+        .getJsonArray("calls").stream()
+            .map(JsonObject.class::cast)
+            .map(
+                one ->
+                    one.getString("risk")
+                        + ": "
+                        + one.getString("text")
+                        + " "
+                        + one.getString("step"))
+            .collect(Collectors.joining(" "));
   }
 
   private String doctor(Vertx vertx, JsonObject turn, int exitCode, String... options)

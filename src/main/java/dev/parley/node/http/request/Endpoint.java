@@ -82,6 +82,7 @@ public enum Endpoint {
   LOG_LEVEL(HttpMethod.POST, "/operator/log", Access.REQUEST),
   OPERATOR_REPORT(HttpMethod.GET, "/operator/report", Access.REQUEST),
   OPERATOR_ICE(HttpMethod.GET, "/operator/ice", Access.REQUEST),
+  STREAM_PROBE(HttpMethod.GET, "/events/probe", Access.OPEN),
   LIVE(HttpMethod.GET, "/health/live", Access.OPEN),
   READY(HttpMethod.GET, "/health/ready", Access.OPEN),
   METRICS(HttpMethod.GET, "/metrics", Access.OPEN),

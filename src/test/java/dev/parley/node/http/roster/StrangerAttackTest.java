@@ -154,7 +154,8 @@ class StrangerAttackTest {
   @Test
   void without_a_signature_he_gets_only_pages_and_nothing_about_peers() {
     assertThat(Stream.of(Endpoint.values()).filter(one -> one.access() == Endpoint.Access.OPEN))
-        .containsExactlyInAnyOrder(Endpoint.NODE, Endpoint.LIVE, Endpoint.READY, Endpoint.METRICS);
+        .containsExactlyInAnyOrder(
+            Endpoint.NODE, Endpoint.LIVE, Endpoint.READY, Endpoint.METRICS, Endpoint.STREAM_PROBE);
     await().until(() -> unsigned("/health/ready").status() == 200);
 
     JsonObject node = unsigned("/node").json();
