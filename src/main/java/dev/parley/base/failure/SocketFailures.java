@@ -4,6 +4,7 @@ import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.unix.Errors;
 import io.netty.handler.proxy.ProxyConnectException;
 import java.net.ConnectException;
+import java.net.NoRouteToHostException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -40,13 +41,20 @@ public final class SocketFailures {
     return !error.find() || Integer.parseInt(error.group(1)) == Errors.ERROR_ECONNREFUSED_NEGATIVE;
   }
 
-  /** Describes a refusal or a timeout in English, and any other failure with its own message. */
+  /**
+   * Describes a refusal, a timeout or a missing route in English, and any other failure with its
+   * own message.
+   */
   public static String describe(Throwable failure) {
     if (isRefusal(failure)) {
       return "connection refused";
     }
     if (failure instanceof ConnectTimeoutException) {
       return "the connection timed out";
+    }
+    if (failure instanceof NoRouteToHostException) {
+      // Native transports give it no message, to which Netty then appends the address.
+      return "no route to the host";
     }
     String message = failure.getMessage();
     return message == null

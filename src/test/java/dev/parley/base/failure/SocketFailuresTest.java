@@ -8,6 +8,7 @@ import io.netty.channel.ConnectTimeoutException;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.io.IOException;
+import java.net.NoRouteToHostException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,6 +35,13 @@ class SocketFailuresTest {
 
     assertThat(SocketFailures.isRefused(failure)).isFalse();
     assertThat(SocketFailures.describe(failure)).isEqualTo("the connection timed out");
+  }
+
+  @Test
+  void a_missing_route_is_named_although_the_native_transport_gives_no_message() {
+    Throwable failure = new NoRouteToHostException("null: chat.example.org/198.51.100.20:443");
+
+    assertThat(SocketFailures.describe(failure)).isEqualTo("no route to the host");
   }
 
   @Test
