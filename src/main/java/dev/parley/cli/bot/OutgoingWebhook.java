@@ -4,6 +4,7 @@ import static dev.parley.client.Procedures.await;
 
 import dev.parley.base.Backoff;
 import dev.parley.base.failure.FailureText;
+import dev.parley.base.netty.Routes;
 import dev.parley.cli.shell.Printable;
 import dev.parley.client.ClosedException;
 import dev.parley.libp2p.peers.Reach;
@@ -17,9 +18,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import io.vertx.core.net.SocketAddress;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.UnknownHostException;
@@ -172,7 +171,7 @@ final class OutgoingWebhook {
    */
   private static InetAddress addressOf(URI url) {
     try {
-      InetAddress address = InetAddress.getByName(url.getHost());
+      InetAddress address = Routes.resolve(url.getHost());
       if (url.getScheme().equals("http") && !isPrivate(address)) {
         throw CallRefused.badRequest(
             "bad webhook: an HTTPS URL must be provided, except for loopback and private addresses");
@@ -253,8 +252,7 @@ final class OutgoingWebhook {
     URI url = parse(settings.getString("url"));
     RequestOptions request =
         new RequestOptions().setMethod(HttpMethod.POST).setAbsoluteURI(url.toASCIIString());
-    request.setServer(
-        SocketAddress.inetSocketAddress(new InetSocketAddress(addressOf(url), request.getPort())));
+    request.setServer(Routes.server(addressOf(url), request.getPort()));
     request
         .setFollowRedirects(false)
         .setConnectTimeout(TIMEOUT_MS)

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.BaseUrl;
 import dev.parley.base.HttpsProxy;
+import dev.parley.base.netty.RoutedSocketFactory;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.http.HttpTransport.Response;
@@ -23,6 +24,8 @@ import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /** Sends requests with the JDK's HTTP client, one at a time, on the caller's thread. */
@@ -30,6 +33,7 @@ public final class BlockingHttp implements HttpTransport.Http {
 
   private final ClientOptions options;
   private final NodeList nodes;
+  private @Nullable SSLSocketFactory sockets;
 
   public BlockingHttp(ClientOptions options, NodeList nodes) {
     this.nodes = nodes;
@@ -64,6 +68,9 @@ public final class BlockingHttp implements HttpTransport.Http {
       throws IOException {
     long deadline = System.nanoTime() + Timeouts.perNode(options).toNanos();
     HttpURLConnection request = connection(BaseUrl.resolve(node, path));
+    if (request instanceof HttpsURLConnection https) {
+      https.setSSLSocketFactory(sockets());
+    }
     request.setInstanceFollowRedirects(false);
     request.setConnectTimeout((int) options.connectTimeout().toMillis());
     request.setReadTimeout((int) readTimeoutMs(node, path));
@@ -97,6 +104,15 @@ public final class BlockingHttp implements HttpTransport.Http {
         path.equals("/node") && node.equals(nodes.given().get(0)) && nodes.hasSeveral();
     long wholeMs = Timeouts.perNode(options).toMillis();
     return isProbe ? Math.min(wholeMs, Timeouts.unresponsive(options).toMillis()) : wholeMs;
+  }
+
+  /** The JDK reuses a connection only with the same factory. Plain HTTP need not load TLS. */
+  private synchronized SSLSocketFactory sockets() {
+    if (sockets == null) {
+      sockets =
+          new RoutedSocketFactory(HttpsURLConnection.getDefaultSSLSocketFactory(), socket -> {});
+    }
+    return sockets;
   }
 
   private static HttpURLConnection connection(URI url) throws IOException {

@@ -4,6 +4,7 @@ import dev.parley.base.BaseUrl;
 import dev.parley.base.HttpsProxy;
 import dev.parley.base.MalformedException;
 import dev.parley.base.VertxVersion;
+import dev.parley.base.netty.Routes;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.http.HttpTransport.Response;
@@ -20,6 +21,8 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.ProxyOptions;
+import java.net.ConnectException;
+import java.net.SocketException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
@@ -130,14 +133,29 @@ public final class VertxHttp implements HttpTransport.Http {
    * Returns the client's own future, which continues on the connection's event loop. On another
    * thread, a response could end before its handlers are set.
    */
-  private static Future<HttpClientRequest> request(
-      HttpClient client, URI node, RequestOptions target) {
+  private Future<HttpClientRequest> request(HttpClient client, URI node, RequestOptions target) {
     try {
       HttpsProxy.forUrl(node).map(VertxHttp::options).ifPresent(target::setProxyOptions);
     } catch (MalformedException e) {
       return Future.failedFuture(e);
     }
-    return client.request(target);
+    return client.request(target).recover(failure -> reroute(client, target, failure));
+  }
+
+  /**
+   * Connects to another address of the node if this machine has no route to the first. A missing
+   * route fails at once, so only the machines that need this lookup wait for it.
+   */
+  private Future<HttpClientRequest> reroute(
+      HttpClient client, RequestOptions target, Throwable failure) {
+    // A refusal and a timeout are ConnectExceptions: there was a route.
+    boolean lacksRoute =
+        failure instanceof SocketException && !(failure instanceof ConnectException);
+    if (!lacksRoute || target.getProxyOptions() != null) {
+      return Future.failedFuture(failure);
+    }
+    return compute(() -> Routes.resolve(target.getHost()))
+        .compose(ip -> client.request(target.setServer(Routes.server(ip, target.getPort()))));
   }
 
   private static ProxyOptions options(HttpsProxy proxy) {

@@ -1,17 +1,20 @@
 package dev.parley.node.certificates;
 
-import dev.parley.base.LateInit;
+import dev.parley.base.netty.RoutedSocketFactory;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.URL;
 import java.net.http.HttpClient;
+import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpTimeoutException;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -21,15 +24,22 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Flow;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSession;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 import org.shredzone.acme4j.Session;
@@ -40,13 +50,14 @@ import org.shredzone.acme4j.provider.GenericAcmeProvider;
 
 /**
  * The HTTP transport for acme4j. The default one has no limit on a response's size or duration,
- * ignores the Retry-After of a 503, and uses only the process-wide trust store.
+ * ignores the Retry-After of a 503, and uses only the process-wide trust store. It also connects
+ * only to a host's first address, which {@link HttpClient} offers no way to change.
  */
 final class AcmeHttp extends GenericAcmeProvider {
 
   static final int MAX_RESPONSE_BYTES = 256 << 10;
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final int TIMEOUT_MS = 30_000;
 
   private final List<X509Certificate> roots;
   private final InstantSource clock;
@@ -66,13 +77,11 @@ final class AcmeHttp extends GenericAcmeProvider {
     return retryAfter;
   }
 
+  /** acme4j insists on this client, of which {@link #send} uses only the TLS context. */
   @Override
   public HttpClient createHttpClient(NetworkSettings settings) {
     if (client == null) {
-      HttpClient.Builder builder =
-          HttpClient.newBuilder()
-              .version(HttpClient.Version.HTTP_1_1)
-              .followRedirects(HttpClient.Redirect.NORMAL);
+      HttpClient.Builder builder = HttpClient.newBuilder();
       client = (roots.isEmpty() ? builder : builder.sslContext(trustingRoots())).build();
     }
     return client;
@@ -103,17 +112,25 @@ final class AcmeHttp extends GenericAcmeProvider {
           throws IOException {
         HttpRequest.Builder request = httpConnector.createRequestBuilder(url);
         body.accept(request);
-        lastResponse = send(http, request.build());
+        lastResponse = send(http.sslContext(), request.build());
       }
     };
   }
 
-  private HttpResponse<InputStream> send(HttpClient http, HttpRequest request) throws IOException {
+  private HttpResponse<InputStream> send(SSLContext tls, HttpRequest request) throws IOException {
     retryAfter = Duration.ZERO;
-    CompletableFuture<HttpResponse<InputStream>> pending =
-        http.sendAsync(request, head -> new BoundedBody());
+    Queue<Socket> sockets = new ConcurrentLinkedQueue<>();
+    HttpURLConnection connection = (HttpURLConnection) request.uri().toURL().openConnection();
+    if (connection instanceof HttpsURLConnection https) {
+      https.setSSLSocketFactory(new RoutedSocketFactory(tls.getSocketFactory(), sockets::add));
+    }
+    // A socket has neither an overall deadline, nor does it notice an interrupt.
+    FutureTask<Response> pending = new FutureTask<>(() -> exchange(connection, request));
+    Thread thread = new Thread(pending, "parley-acme-request");
+    thread.setDaemon(true);
+    thread.start();
     try {
-      HttpResponse<InputStream> response = pending.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+      Response response = pending.get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
       if (response.headers().firstValue("Content-Encoding").isPresent()) {
         throw new IOException("it sent a compressed response, which was not asked for");
       }
@@ -122,13 +139,84 @@ final class AcmeHttp extends GenericAcmeProvider {
     } catch (ExecutionException e) {
       throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
     } catch (TimeoutException e) {
-      throw new HttpTimeoutException("request timed out");
+      throw new SocketTimeoutException("request timed out");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException();
     } finally {
-      pending.cancel(true);
+      for (Socket socket : sockets) {
+        socket.close();
+      }
     }
+  }
+
+  private static Response exchange(HttpURLConnection connection, HttpRequest request)
+      throws IOException {
+    connection.setConnectTimeout(TIMEOUT_MS);
+    connection.setReadTimeout(TIMEOUT_MS);
+    connection.setRequestMethod(request.method());
+    request
+        .headers()
+        .map()
+        .forEach((name, all) -> connection.setRequestProperty(name, String.join(", ", all)));
+    connection.setRequestProperty("Connection", "close");
+    if (request.method().equals("POST")) {
+      connection.setDoOutput(true);
+      try (OutputStream out = connection.getOutputStream()) {
+        out.write(bytesOf(request.bodyPublisher().orElseThrow()));
+      }
+    }
+    int status = connection.getResponseCode();
+    if (status < 0) {
+      throw new IOException("its response is not HTTP");
+    }
+    Map<String, List<String>> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    // The first field is the status line.
+    for (int i = 1; connection.getHeaderField(i) != null; i++) {
+      String name = connection.getHeaderFieldKey(i);
+      if (name != null) {
+        headers.computeIfAbsent(name, first -> new ArrayList<>()).add(connection.getHeaderField(i));
+      }
+    }
+    try (InputStream in =
+        status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
+      byte[] body = in == null ? new byte[0] : in.readNBytes(MAX_RESPONSE_BYTES + 1);
+      if (body.length > MAX_RESPONSE_BYTES) {
+        throw new IOException("its response is too large");
+      }
+      return new Response(
+          request,
+          status,
+          HttpHeaders.of(headers, (name, value) -> true),
+          new ByteArrayInputStream(body));
+    }
+  }
+
+  private static byte[] bytesOf(HttpRequest.BodyPublisher publisher) {
+    HttpResponse.BodySubscriber<byte[]> bytes = HttpResponse.BodySubscribers.ofByteArray();
+    publisher.subscribe(
+        new Flow.Subscriber<ByteBuffer>() {
+          @Override
+          public void onSubscribe(Flow.Subscription subscription) {
+            bytes.onSubscribe(subscription);
+          }
+
+          @Override
+          public void onNext(ByteBuffer buffer) {
+            bytes.onNext(List.of(buffer));
+          }
+
+          @Override
+          public void onError(Throwable failure) {
+            bytes.onError(failure);
+          }
+
+          @Override
+          public void onComplete() {
+            bytes.onComplete();
+          }
+        });
+    return bytes.getBody().toCompletableFuture().join();
   }
 
   private Duration parse(String header) {
@@ -143,45 +231,29 @@ final class AcmeHttp extends GenericAcmeProvider {
     }
   }
 
-  private static final class BoundedBody implements HttpResponse.BodySubscriber<InputStream> {
-
-    private final CompletableFuture<InputStream> body = new CompletableFuture<>();
-    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    @LateInit private Flow.Subscription subscription;
+  /** A response in the form that acme4j reads. */
+  private record Response(
+      HttpRequest request, int statusCode, HttpHeaders headers, InputStream body)
+      implements HttpResponse<InputStream> {
 
     @Override
-    public CompletionStage<InputStream> getBody() {
-      return body;
+    public Optional<HttpResponse<InputStream>> previousResponse() {
+      return Optional.empty();
     }
 
     @Override
-    public void onSubscribe(Flow.Subscription subscribed) {
-      subscription = subscribed;
-      subscription.request(Long.MAX_VALUE);
+    public Optional<SSLSession> sslSession() {
+      return Optional.empty();
     }
 
     @Override
-    public void onNext(List<ByteBuffer> buffers) {
-      for (ByteBuffer buffer : buffers) {
-        if (bytes.size() + buffer.remaining() > MAX_RESPONSE_BYTES) {
-          body.completeExceptionally(new IOException("its response is too large"));
-          subscription.cancel();
-          return;
-        }
-        byte[] part = new byte[buffer.remaining()];
-        buffer.get(part);
-        bytes.writeBytes(part);
-      }
+    public URI uri() {
+      return request.uri();
     }
 
     @Override
-    public void onError(Throwable failure) {
-      body.completeExceptionally(failure);
-    }
-
-    @Override
-    public void onComplete() {
-      body.complete(new ByteArrayInputStream(bytes.toByteArray()));
+    public HttpClient.Version version() {
+      return HttpClient.Version.HTTP_1_1;
     }
   }
 }

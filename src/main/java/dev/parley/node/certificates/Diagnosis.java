@@ -5,13 +5,12 @@ import dev.parley.node.bus.Warning.Code;
 import dev.parley.node.http.tls.HttpsOptions;
 import io.netty.util.NetUtil;
 import java.io.IOException;
-import java.net.ConnectException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
-import java.net.http.HttpTimeoutException;
-import java.nio.channels.UnresolvedAddressException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
 import java.util.List;
 import java.util.Locale;
@@ -154,11 +153,11 @@ final class Diagnosis {
         reason =
             "this machine does not trust its certificate. For a private authority, set"
                 + " https.acme_root; otherwise check the clock and the system's root certificates";
-      } else if (cause instanceof UnresolvedAddressException) {
+      } else if (cause instanceof UnknownHostException) {
         reason = "this machine cannot find that name in DNS";
-      } else if (cause == failure && cause instanceof ConnectException) {
+      } else if (cause == failure && cause instanceof SocketException) {
         reason = "the connection failed";
-      } else if (cause instanceof HttpTimeoutException) {
+      } else if (cause instanceof SocketTimeoutException) {
         return ofAuthority("timed out");
       }
     }
