@@ -7,7 +7,7 @@ metadata:
   name: {{ $name }}
   labels: {{- include "parley.labels" . | nindent 4 }}
   annotations:
-    # The volumes outlive the release, and browsers know the nodes by the push key that derives from this.
+    # The volumes outlive the release, and a new secret would make every browser replace its push subscription.
     helm.sh/resource-policy: keep
 data:
   secret: {{ $stored | default (randBytes 32 | sha256sum | b64enc) }}

@@ -1,7 +1,5 @@
 package dev.parley.node.push;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.MalformedException;
 import dev.parley.node.bus.Notification;
 import dev.parley.node.http.authentication.AuthenticatedCall;
@@ -51,7 +49,7 @@ public final class PushApi {
   private void list(AuthenticatedCall call) {
     Address user = user(call);
     JsonWriter json =
-        new JsonWriter(512).object().field("key", requireNonNull(push.key()).publicKey());
+        new JsonWriter(512).object().field("key", push.subscriptions().key().publicKey());
     json.name("subscriptions").array();
     for (Subscription one : push.subscriptions().of(user)) {
       json.object().field("id", one.id()).field("host", one.host()).end();

@@ -1,9 +1,8 @@
 package dev.parley.node.push;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.Backoff;
 import dev.parley.base.BoundedMap;
+import dev.parley.base.netty.Routes;
 import dev.parley.node.push.PushMetrics.Result;
 import dev.parley.protocol.Address;
 import io.vertx.core.Future;
@@ -16,9 +15,7 @@ import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
-import io.vertx.core.net.SocketAddress;
 import io.vertx.core.tracing.TracingPolicy;
-import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -62,6 +59,8 @@ final class PushSender {
    */
   private static final long KEPT_SECONDS = TimeUnit.DAYS.toSeconds(1);
 
+  private record Audience(String host, VapidKey key) {}
+
   private record Token(String authorization, long madeAtMs) {}
 
   /** A push that waits for a timer, after so many attempts. */
@@ -78,8 +77,8 @@ final class PushSender {
   /** At most one entry for each subscription. It stays until the attempt starts. */
   private final Map<Subscription, Scheduled> scheduled = new HashMap<>();
 
-  /** The tokens by host. The workers use them. */
-  private final Map<String, Token> tokens =
+  /** The workers use these tokens. */
+  private final Map<Audience, Token> tokens =
       Collections.synchronizedMap(new BoundedMap<>(MAX_TOKENS));
 
   private boolean isStopped;
@@ -206,26 +205,21 @@ final class PushSender {
   private List<RequestOptions> requests(Subscription to) throws Exception {
     PushNetwork network = push.options().network();
     InetAddress[] addresses = network.find(to.host());
-    String authorization = authorizationFor(to.host());
+    String authorization = authorizationFor(to);
     return Stream.of(addresses)
-        .map(ip -> SocketAddress.inetSocketAddress(network.port(), literalOf(ip)))
+        .map(ip -> Routes.server(ip, network.port()))
         .map(server -> request(to, authorization).setServer(server))
         .toList();
   }
 
-  /** The HTTP client of Vert.x throws for an IPv6 address without brackets. */
-  private static String literalOf(InetAddress ip) {
-    return ip instanceof Inet6Address ? "[" + ip.getHostAddress() + "]" : ip.getHostAddress();
-  }
-
-  private String authorizationFor(String host) throws GeneralSecurityException {
+  private String authorizationFor(Subscription to) throws GeneralSecurityException {
+    Audience audience = new Audience(to.host(), push.subscriptions().keyOf(to));
     long nowMs = System.currentTimeMillis();
-    Token token = tokens.get(host);
+    Token token = tokens.get(audience);
     if (token == null || Math.abs(nowMs - token.madeAtMs()) > TOKEN_REUSE_MS) {
       token =
-          new Token(
-              requireNonNull(push.key()).authorize(host, push.options().subject(), nowMs), nowMs);
-      tokens.put(host, token);
+          new Token(audience.key().authorize(to.host(), push.options().subject(), nowMs), nowMs);
+      tokens.put(audience, token);
     }
     return token.authorization();
   }

@@ -166,10 +166,10 @@ public final class PushVerticle extends VerticleBase {
   }
 
   private @Nullable Void write() {
-    List<String> lines = push.subscriptions().changes();
+    List<Subscriptions.Entry> entries = push.subscriptions().changes();
     try {
-      if (lines != null) {
-        new PushFiles(requireNonNull(push.options().directory())).write(lines);
+      if (entries != null) {
+        new PushFiles(requireNonNull(push.options().directory())).write(entries);
       }
     } catch (IOException e) {
       LOG.warn("the push subscriptions cannot be saved: {}", e.toString());

@@ -2,6 +2,7 @@ package dev.parley.node.push;
 
 import dev.parley.base.BoundedMap;
 import dev.parley.node.pool.Pool;
+import dev.parley.node.push.Subscriptions.Entry;
 import dev.parley.protocol.Address;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -9,11 +10,12 @@ import io.vertx.core.json.JsonObject;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replicates push subscriptions and mutes across a pool, per user, with last write wins.
- * Thread-safe.
+ * Replicates push subscriptions with their keys, and mutes, across a pool: per user, with last
+ * write wins. Subscriptions from before the pool are merged instead. Thread-safe.
  */
 public final class SharedSubscriptions {
 
@@ -34,7 +36,9 @@ public final class SharedSubscriptions {
     this.subscriptions = subscriptions;
     this.pool = pool;
     this.clock = clock;
-    pool.serve(Pool.Topic.SUBSCRIPTIONS, this::receive, this::markAll);
+    if (subscriptions.hasKey()) {
+      pool.serve(Pool.Topic.SUBSCRIPTIONS, this::receive, this::markAll);
+    }
   }
 
   /**
@@ -86,7 +90,9 @@ public final class SharedSubscriptions {
         .put("user", user.toString())
         .put("version", version)
         .put("seen", copy.seenMs())
-        .put("lines", new JsonArray(copy.lines()));
+        .put("lines", new JsonArray(copy.entries().stream().map(Entry::line).toList()))
+        .put(
+            "keys", new JsonArray(copy.entries().stream().map(one -> one.key().encode()).toList()));
   }
 
   private synchronized JsonObject receive(JsonObject request) {
@@ -96,12 +102,46 @@ public final class SharedSubscriptions {
       long version = state.getLong("version");
       long seenMs = state.getLong("seen");
       long known = versions.getOrDefault(user, 0L);
+      List<Entry> ours = subscriptions.entries(user);
+      List<Entry> theirs = entriesIn(state, user);
       if (version > known || version == known && seenMs > subscriptions.seenMs(user)) {
-        List<String> lines = state.getJsonArray("lines").stream().map(String.class::cast).toList();
         versions.put(user, version);
-        subscriptions.replace(user, lines);
+        subscriptions.replace(user, theirs);
+      }
+      // A state without a version comes from disk, and the other node may never have seen it.
+      if (known == 0) {
+        subscriptions.merge(user, ours);
+      }
+      if (version == 0) {
+        subscriptions.merge(user, theirs);
+        if (theirs.stream().anyMatch(entry -> !entry.key().equals(subscriptions.key()))) {
+          // Gives both nodes a version, so that a later removal is not undone by a merge.
+          subscriptions.markEdited(user);
+        }
       }
     }
     return new JsonObject();
+  }
+
+  private List<Entry> entriesIn(JsonObject state, Address user) {
+    JsonArray lines = state.getJsonArray("lines");
+    JsonArray keys = state.getJsonArray("keys");
+    return IntStream.range(0, lines.size())
+        .mapToObj(
+            i ->
+                keys == null
+                    ? withKnownKey(lines.getString(i), user)
+                    : new Entry(lines.getString(i), VapidKey.decode(keys.getString(i))))
+        .toList();
+  }
+
+  /** A node of 1.0.0-rc.3 sends no keys, not even those that it was sent. */
+  private Entry withKnownKey(String line, Address user) {
+    Entry entry = new Entry(line, subscriptions.key());
+    return subscriptions.of(user).stream()
+        .filter(entry::isOf)
+        .map(known -> new Entry(line, subscriptions.keyOf(known)))
+        .findAny()
+        .orElse(entry);
   }
 }

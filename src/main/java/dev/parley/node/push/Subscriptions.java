@@ -56,17 +56,27 @@ public final class Subscriptions implements Subscribers {
     }
   }
 
+  /** A serialized subscription, and the key to which the browser has bound it. */
+  record Entry(String line, VapidKey key) {
+
+    /** Whether this is an entry of a subscription, which must be of the same user. */
+    boolean isOf(Subscription subscription) {
+      return (line + " ").contains(" " + subscription.endpoint() + " ");
+    }
+  }
+
   /**
    * A user's subscription state, as replicated within a pool.
    *
    * @param isEdited whether this node has modified it, rather than only recorded a visit or been
    *     asked for it
    */
-  record Copy(List<String> lines, long seenMs, boolean isEdited) {}
+  record Copy(List<Entry> entries, long seenMs, boolean isEdited) {}
 
   private static final class Browser {
     final Subscription subscription;
     final NetworkShares.Place place;
+    VapidKey key;
 
     /**
      * When this browser was last renewed. A visit of the user renews the most recently renewed
@@ -74,7 +84,8 @@ public final class Subscriptions implements Subscribers {
      */
     long renewedMs;
 
-    Browser(Subscription subscription, NetworkShares.Place place) {
+    Browser(Subscription subscription, NetworkShares.Place place, VapidKey key) {
+      this.key = key;
       this.subscription = subscription;
       this.place = place;
     }
@@ -91,6 +102,7 @@ public final class Subscriptions implements Subscribers {
   }
 
   private final PushServices services;
+  private final @Nullable VapidKey key;
   private final Map<Address, Owner> owners = new HashMap<>();
   private final Map<Object, Integer> newOfIps = new BoundedMap<>(MAX_IPS);
   private final NetworkShares shares = new NetworkShares();
@@ -104,8 +116,28 @@ public final class Subscriptions implements Subscribers {
   private int allMutes;
   private boolean changed;
 
-  Subscriptions(PushServices services) {
+  /**
+   * @param key the key for new subscriptions; null if this node sends no notifications
+   */
+  Subscriptions(PushServices services, @Nullable VapidKey key) {
     this.services = services;
+    this.key = key;
+  }
+
+  boolean hasKey() {
+    return key != null;
+  }
+
+  /** Returns the key for new subscriptions. */
+  VapidKey key() {
+    return requireNonNull(key);
+  }
+
+  /** Returns the key with which a subscription's pushes must be signed. */
+  synchronized VapidKey keyOf(Subscription subscription) {
+    Owner owner = owners.get(subscription.user());
+    Browser browser = owner == null ? null : owner.browsers.get(subscription.id());
+    return browser == null ? key() : browser.key;
   }
 
   /** The handler is called for a user's first subscription, under the lock. It must not block. */
@@ -133,11 +165,12 @@ public final class Subscriptions implements Subscribers {
       newOfIps.merge(ip, 1, Integer::sum);
       unshared.put(user, true);
     }
-    if (owner != null && owner.newest().subscription.equals(added)) {
+    // A client subscribes with the key that it has just read, so a renewal corrects a wrong one.
+    if (owner != null && owner.newest().subscription.equals(added) && keyOf(added).equals(key)) {
       seen(user, nowMs);
     } else {
       // Renewals stay ordered even if the clock goes back.
-      put(added, network, Math.max(nowMs, seenMs(user) + 1));
+      put(added, key(), network, Math.max(nowMs, seenMs(user) + 1));
       markUnshared(user);
     }
     return added;
@@ -165,16 +198,17 @@ public final class Subscriptions implements Subscribers {
   }
 
   /** Stores a subscription. A renewed one keeps its rank in the eviction order. */
-  private void put(Subscription added, ClientNetwork network, long renewedMs) {
+  private void put(Subscription added, VapidKey boundTo, ClientNetwork network, long renewedMs) {
     if (!owners.containsKey(added.user())) {
       newUserHandler.accept(added.user());
     }
     Owner owner = owners.computeIfAbsent(added.user(), first -> new Owner());
     if (!owner.browsers.containsKey(added.id())) {
-      owner.browsers.put(added.id(), new Browser(added, shares.add(network, added)));
+      owner.browsers.put(added.id(), new Browser(added, shares.add(network, added), boundTo));
       size++;
     }
     Browser browser = owner.browsers.get(added.id());
+    browser.key = boundTo;
     browser.renewedMs = Math.max(browser.renewedMs, renewedMs);
     changed = true;
   }
@@ -296,8 +330,8 @@ public final class Subscriptions implements Subscribers {
     return size;
   }
 
-  /** The lines to save, the oldest subscription first; null if nothing has changed. */
-  synchronized @Nullable List<String> changes() {
+  /** The entries to save, the oldest subscription first; null if nothing has changed. */
+  synchronized @Nullable List<Entry> changes() {
     if (!changed) {
       return null;
     }
@@ -306,23 +340,38 @@ public final class Subscriptions implements Subscribers {
     return owners.values().stream()
         .flatMap(owner -> owner.browsers.values().stream())
         .sorted(Comparator.comparingLong(browser -> browser.place.number()))
-        .map(browser -> line(browser, written.add(browser.subscription.user())))
+        .map(browser -> entry(browser, written.add(browser.subscription.user())))
         .toList();
   }
 
   /** Serializes a subscription. A user's first line also carries the user's mutes. */
-  private String line(Browser browser, boolean isFirst) {
+  private Entry entry(Browser browser, boolean isFirst) {
     Address user = browser.subscription.user();
     ClientNetwork network = browser.place.network();
-    return String.join(
-            " ",
-            user.toString(),
-            Long.toString(browser.renewedMs),
-            network.provider(),
-            network.site(),
-            browser.subscription.endpoint().toString(),
-            isFirst ? mutes(user).encode() : "")
-        .strip();
+    String line =
+        String.join(
+                " ",
+                user.toString(),
+                Long.toString(browser.renewedMs),
+                network.provider(),
+                network.site(),
+                browser.subscription.endpoint().toString(),
+                isFirst ? mutes(user).encode() : "")
+            .strip();
+    return new Entry(line, browser.key);
+  }
+
+  synchronized List<Entry> entries(Address user) {
+    List<Entry> entries = new ArrayList<>();
+    Owner owner = owners.get(user);
+    if (owner != null) {
+      owner.browsers.values().forEach(browser -> entries.add(entry(browser, entries.isEmpty())));
+    }
+    return entries;
+  }
+
+  synchronized void markEdited(Address user) {
+    unshared.put(user, true);
   }
 
   synchronized void markUnshared(Address user) {
@@ -336,13 +385,7 @@ public final class Subscriptions implements Subscribers {
   /** Returns a user's state for replication, and clears its dirty flag; null if it is not dirty. */
   synchronized @Nullable Copy takeUnshared(Address user) {
     Boolean isEdited = unshared.remove(user);
-    Owner owner = owners.get(user);
-    if (isEdited == null || owner == null) {
-      return isEdited == null ? null : new Copy(List.of(), 0, isEdited);
-    }
-    List<String> lines = new ArrayList<>();
-    owner.browsers.values().forEach(browser -> lines.add(line(browser, lines.isEmpty())));
-    return new Copy(lines, owner.newest().renewedMs, isEdited);
+    return isEdited == null ? null : new Copy(entries(user), seenMs(user), isEdited);
   }
 
   /** The time of the user's last visit; 0 without a subscription. */
@@ -355,19 +398,46 @@ public final class Subscriptions implements Subscribers {
    * Replaces a user's subscriptions with another node's, unless a local change is still
    * unreplicated.
    */
-  synchronized void replace(Address user, List<String> lines) {
+  synchronized void replace(Address user, List<Entry> entries) {
     if (unshared.getOrDefault(user, false)) {
       return;
     }
     for (Subscription old : of(user)) {
-      if (lines.stream().noneMatch(line -> (line + " ").contains(" " + old.endpoint() + " "))) {
+      if (entries.stream().noneMatch(entry -> entry.isOf(old))) {
         removeHere(user, old.id());
       }
     }
     if (owners.containsKey(user)) {
       setMutes(owners.get(user), Mutes.NONE);
     }
-    lines.stream().limit(PER_USER).forEach(this::read);
+    entries.stream().limit(PER_USER).forEach(this::read);
+  }
+
+  /**
+   * Adds those of a user's entries that were made outside this pool, as their key shows.
+   *
+   * <p>If two nodes have one subscription with different keys, they have shared it in a pool of
+   * 1.0.0-rc.3, which saved no keys and used only the pool's.
+   */
+  synchronized void merge(Address user, List<Entry> entries) {
+    for (Entry entry : entries) {
+      Subscription known = of(user).stream().filter(entry::isOf).findAny().orElse(null);
+      if (known != null && !keyOf(known).equals(entry.key())) {
+        mergeOne(user, new Entry(entry.line(), key()));
+      } else if (known == null && !entry.key().equals(key) && of(user).size() < PER_USER) {
+        mergeOne(user, entry);
+      }
+    }
+  }
+
+  private void mergeOne(Address user, Entry entry) {
+    Owner owner = owners.get(user);
+    Mutes mutes = mutes(user);
+    read(entry);
+    if (owner != null) {
+      setMutes(owner, mutes);
+    }
+    markEdited(user);
   }
 
   /** Marks the state as unsaved again, after a failed write. */
@@ -375,9 +445,9 @@ public final class Subscriptions implements Subscribers {
     changed = true;
   }
 
-  /** Loads a line of the file, unless the settings no longer allow its host. */
-  synchronized void read(String line) {
-    String[] parts = line.split(" ", 6);
+  /** Loads an entry, unless the settings no longer allow its host. */
+  synchronized void read(Entry entry) {
+    String[] parts = entry.line().split(" ", 6);
     try {
       if (parts.length >= 5) {
         long renewedMs = Long.parseLong(parts[1]);
@@ -385,7 +455,7 @@ public final class Subscriptions implements Subscribers {
         if (size >= MAX && !of(saved.user()).contains(saved)) {
           return;
         }
-        put(saved, new ClientNetwork(parts[2], parts[3]), renewedMs);
+        put(saved, entry.key(), new ClientNetwork(parts[2], parts[3]), renewedMs);
         if (parts.length == 6) {
           setMutes(requireNonNull(owners.get(saved.user())), Mutes.decode(parts[5]));
         }

@@ -24,10 +24,11 @@ import java.util.Base64;
 import java.util.concurrent.TimeUnit;
 import org.bouncycastle.asn1.x9.X9ECParameters;
 import org.bouncycastle.crypto.ec.CustomNamedCurves;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The key with which a node identifies itself to push services (VAPID, RFC 8292). Browsers bind
- * their subscriptions to it, so it must survive restarts.
+ * their subscriptions to it, so it must last as long as they do.
  */
 public final class VapidKey {
 
@@ -55,17 +56,29 @@ public final class VapidKey {
       if (!Files.exists(file)) {
         SecretFile.create(file, generate().getBytes(StandardCharsets.US_ASCII));
       }
-      String text = new String(SecretFile.read(file, MAX_FILE_BYTES), StandardCharsets.US_ASCII);
-      String[] lines = text.split("\n");
-      if (lines.length != 2 || Base64.getUrlDecoder().decode(lines[1]).length != POINT_BYTES) {
-        throw new MalformedException(file + " is damaged");
-      }
-      byte[] secret = Base64.getUrlDecoder().decode(lines[0]);
-      KeyFactory factory = KeyFactory.getInstance("EC");
-      return new VapidKey(factory.generatePrivate(new PKCS8EncodedKeySpec(secret)), lines[1]);
+      return decode(new String(SecretFile.read(file, MAX_FILE_BYTES), StandardCharsets.US_ASCII));
     } catch (GeneralSecurityException | IllegalArgumentException e) {
       throw new MalformedException(file + " is damaged: " + e.getMessage());
     }
+  }
+
+  /** Reads a key file or what {@link #encode} wrote, or throws {@link IllegalArgumentException}. */
+  static VapidKey decode(String text) {
+    String[] parts = text.split("\\s");
+    if (parts.length != 2 || Base64.getUrlDecoder().decode(parts[1]).length != POINT_BYTES) {
+      throw new IllegalArgumentException("it is not a key pair");
+    }
+    try {
+      PKCS8EncodedKeySpec secret = new PKCS8EncodedKeySpec(Base64.getUrlDecoder().decode(parts[0]));
+      return new VapidKey(KeyFactory.getInstance("EC").generatePrivate(secret), parts[1]);
+    } catch (GeneralSecurityException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
+  }
+
+  /** Serializes the private and the public key as one line. */
+  String encode() {
+    return BASE64.encodeToString(secret.getEncoded()) + " " + publicKey;
   }
 
   /** Derives a VAPID key from a 32-byte seed, so that several nodes can share it. */
@@ -103,6 +116,16 @@ public final class VapidKey {
    */
   public String publicKey() {
     return publicKey;
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof VapidKey key && publicKey.equals(key.publicKey);
+  }
+
+  @Override
+  public int hashCode() {
+    return publicKey.hashCode();
   }
 
   /** The Authorization header for a push service. */

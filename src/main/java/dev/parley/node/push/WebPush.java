@@ -3,22 +3,14 @@ package dev.parley.node.push;
 import dev.parley.base.MalformedException;
 import dev.parley.node.pool.PoolOptions;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The state shared by the API and {@link PushVerticle}.
- *
- * @param key null if this node sends no notifications
- */
+/** The state shared by the API and {@link PushVerticle}. */
 public record WebPush(
-    PushOptions options,
-    @Nullable VapidKey key,
-    Subscriptions subscriptions,
-    PushFailures failures,
-    TestPushes tests) {
+    PushOptions options, Subscriptions subscriptions, PushFailures failures, TestPushes tests) {
 
   private static final Logger LOG = LoggerFactory.getLogger(WebPush.class);
 
@@ -26,16 +18,20 @@ public record WebPush(
    * Reads key and subscriptions. Blocks on disk I/O. If that fails, the node runs without Web Push.
    */
   public static WebPush load(PushOptions options, PoolOptions pool) {
-    Subscriptions subscriptions = new Subscriptions(new PushServices(options.hosts()));
-    VapidKey key = null;
+    PushServices services = new PushServices(options.hosts());
     if (options.directory() != null) {
       Path file = options.directory().resolve("push.key");
       try {
-        new PushFiles(options.directory()).readInto(subscriptions);
-        key =
+        VapidKey key =
             pool.secret() == null
                 ? VapidKey.loadOrCreate(file)
                 : VapidKey.of(pool.derive("push key"));
+        Subscriptions subscriptions = new Subscriptions(services, key);
+        // A file of 1.0.0-rc.3 names no keys. A node that has always been in a pool has no key
+        // file; any other one may have got the pool's secret only with this start.
+        VapidKey unnamed = Files.exists(file) ? VapidKey.loadOrCreate(file) : key;
+        new PushFiles(options.directory()).readInto(subscriptions, unnamed);
+        return new WebPush(options, subscriptions, new PushFailures(), new TestPushes());
       } catch (IOException | MalformedException e) {
         LOG.warn(
             "browsers get no notifications: {} or the file `push` beside it cannot be used; delete"
@@ -44,10 +40,11 @@ public record WebPush(
             e.getMessage());
       }
     }
-    return new WebPush(options, key, subscriptions, new PushFailures(), new TestPushes());
+    Subscriptions none = new Subscriptions(services, null);
+    return new WebPush(options, none, new PushFailures(), new TestPushes());
   }
 
   public boolean isOn() {
-    return key != null;
+    return subscriptions.hasKey();
   }
 }

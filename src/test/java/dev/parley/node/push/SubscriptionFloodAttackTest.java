@@ -19,9 +19,11 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class SubscriptionFloodAttackTest {
 
+  private static final VapidKey KEY = VapidKey.of(new byte[32]);
+
   private static final long NOW = TimeUnit.DAYS.toMillis(20_000);
 
-  private final Subscriptions subscriptions = new Subscriptions(new PushServices(List.of()));
+  private final Subscriptions subscriptions = new Subscriptions(new PushServices(List.of()), KEY);
 
   @Test
   void a_user_has_at_most_five_subscriptions() {
@@ -63,7 +65,7 @@ class SubscriptionFloodAttackTest {
   void a_hundred_ipv6_networks_keep_nobody_else_out_also_after_a_restart() {
     add(1, 0, "192.0.2.1");
     flood(i -> String.format(Locale.ROOT, "2001:db8:0:%x::1", i));
-    Subscriptions restarted = new Subscriptions(new PushServices(List.of()));
+    Subscriptions restarted = new Subscriptions(new PushServices(List.of()), KEY);
     subscriptions.changes().forEach(restarted::read);
 
     for (Subscriptions full : List.of(subscriptions, restarted)) {
@@ -106,15 +108,16 @@ class SubscriptionFloodAttackTest {
   @Test
   void damaged_lines_and_hosts_that_are_not_allowed_any_more_are_left_out() {
     add(1, 0, "ip");
-    List<String> lines = subscriptions.changes();
+    List<Subscriptions.Entry> lines = subscriptions.changes();
     assertThat(subscriptions.changes()).isNull();
-    Subscriptions read = new Subscriptions(new PushServices(List.of()));
+    Subscriptions read = new Subscriptions(new PushServices(List.of()), KEY);
     lines.forEach(read::read);
     for (String damaged :
         List.of("", "x", user(2) + " x - - https://fcm.googleapis.com/", "0x 1 - - https://x/")) {
-      read.read(damaged);
+      read.read(new Subscriptions.Entry(damaged, KEY));
     }
-    read.read(user(2) + " " + NOW + " - - https://removed.example.org/x");
+    read.read(
+        new Subscriptions.Entry(user(2) + " " + NOW + " - - https://removed.example.org/x", KEY));
     assertThat(read.users()).containsExactly(user(1));
     assertThat(read.of(user(1))).isEqualTo(subscriptions.of(user(1)));
   }
@@ -140,7 +143,7 @@ class SubscriptionFloodAttackTest {
     subscriptions.changes();
     subscriptions.mute(user(1), blocking(3));
 
-    Subscriptions restarted = new Subscriptions(new PushServices(List.of()));
+    Subscriptions restarted = new Subscriptions(new PushServices(List.of()), KEY);
     subscriptions.changes().forEach(restarted::read);
 
     assertThat(restarted.of(user(1))).hasSize(2);

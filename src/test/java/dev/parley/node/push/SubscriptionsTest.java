@@ -12,7 +12,9 @@ import org.junit.jupiter.api.Test;
 
 class SubscriptionsTest {
 
-  private final Subscriptions subscriptions = new Subscriptions(new PushServices(List.of()));
+  private static final VapidKey KEY = VapidKey.of(new byte[32]);
+
+  private final Subscriptions subscriptions = new Subscriptions(new PushServices(List.of()), KEY);
   private final Address user = SigningKey.random().address();
 
   @Test
@@ -45,7 +47,7 @@ class SubscriptionsTest {
     List.of("a", "b", "c", "d", "e").forEach(this::add);
     subscriptions.changes();
     add("a");
-    List<String> saved = subscriptions.changes();
+    List<Subscriptions.Entry> saved = subscriptions.changes();
     subscriptions.removeAll(user);
     saved.forEach(subscriptions::read);
 
