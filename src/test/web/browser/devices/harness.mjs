@@ -110,6 +110,7 @@ export async function balancedNetwork(name) {
   const settings = {
     PARLEY_HTTP_URL: origin,
     PARLEY_HTTP_TRUST_FORWARDED_FOR: true,
+    PARLEY_HTTP_DRAIN_SECONDS: 1,
     PARLEY_HTTP_POOL_SECRET: 'the secret of the nodes in this story',
   };
   const pool = [];

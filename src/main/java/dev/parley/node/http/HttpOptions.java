@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param showPeers whether {@code GET /node} shows the peers' identities to everybody; off
  * @param operations a separate port for metrics and health; null to serve no metrics
  * @param https a second port, with TLS; off
- * @param pool what a node behind a load balancer needs; nothing
+ * @param pool what a node in a pool or behind a load balancer needs; nothing
  */
 public record HttpOptions(
     boolean listens,

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * The other nodes behind the same load balancer. They share the state that is no record, and that
+ * The other nodes that have the same pool secret. They share the state that is no record, and that
  * the rest of the network must not see. Thread-safe.
  */
 public interface Pool {

@@ -8,10 +8,11 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Options of a node behind a load balancer.
+ * Options of a node that serves the same users as others, with or without a load balancer.
  *
- * @param drain how long a stopping node still serves after it has told the balancer; may be zero
- * @param secret what all nodes behind the balancer know, and no other node
+ * @param drain how long a stopping node still serves after it has told the balancer; zero without
+ *     one
+ * @param secret what all nodes of the pool know, and no other node
  */
 public record PoolOptions(Duration drain, @Nullable String secret) {
 
@@ -32,7 +33,7 @@ public record PoolOptions(Duration drain, @Nullable String secret) {
     }
   }
 
-  /** Whether the node is behind a load balancer. */
+  /** Whether the node may be behind a load balancer. */
   public boolean isOn() {
     return !drain.isZero() || secret != null;
   }

@@ -34,7 +34,8 @@ public final class Readiness {
 
   public Readiness(PoolOptions options) {
     this.options = options;
-    state = new AtomicReference<>(options.isOn() ? State.CATCHING_UP : State.READY);
+    // Without a balancer, no other node would get the requests that this one refuses.
+    state = new AtomicReference<>(options.drain().isZero() ? State.READY : State.CATCHING_UP);
   }
 
   public boolean isReady() {

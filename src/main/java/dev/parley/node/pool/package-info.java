@@ -1,4 +1,6 @@
-/** Coordination and readiness of a pool: the nodes behind one load balancer. */
+/**
+ * Coordination and readiness of a pool: the nodes that serve the same users, and share a secret.
+ */
 @NullMarked
 package dev.parley.node.pool;
 

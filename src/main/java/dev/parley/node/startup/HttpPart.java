@@ -148,7 +148,7 @@ public final class HttpPart implements NodePart {
 
   /** Tells a load balancer that the node is ready, as soon as it has caught up with its peers. */
   void becomeReady() {
-    if (service != null && options.http().pool().isOn()) {
+    if (service != null && requireNonNull(api).readiness().isCatchingUp()) {
       p2p.caughtUp().onSuccess(done -> requireNonNull(api).readiness().caughtUp());
     }
   }

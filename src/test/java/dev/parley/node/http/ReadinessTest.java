@@ -53,7 +53,7 @@ class ReadinessTest {
       network.stop("b");
       network.stop("first");
 
-      Parley node = network.start("first", inPool(Duration.ZERO, PoolNodes.SECRET));
+      Parley node = network.start("first", inPool(Duration.ofMillis(1), PoolNodes.SECRET));
 
       Reply refused = getForwarded(node, "/node");
       assertThat(refused.status()).isEqualTo(503);
@@ -61,6 +61,19 @@ class ReadinessTest {
       assertThat(get(node, "/health/ready").status()).isEqualTo(503);
       assertThat(get(node, "/node").status()).as("the operator's own request").isEqualTo(200);
       assertThat(getForwarded(ready(node), "/node").status()).isEqualTo(200);
+    }
+  }
+
+  @Test
+  void a_pool_node_without_a_balancer_serves_its_proxy_at_once(Vertx vertx) {
+    try (TestNetwork network = TestNetwork.found(vertx, directory)) {
+      network.addNode("b");
+      network.stop("b");
+      network.stop("first");
+
+      Parley node = network.start("first", inPool(Duration.ZERO, PoolNodes.SECRET));
+
+      assertThat(getForwarded(node, "/node").status()).isEqualTo(200);
     }
   }
 
