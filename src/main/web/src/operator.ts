@@ -90,7 +90,7 @@ export interface NodeProblem {
 
 /** One check of the network's readiness for disaster recovery. */
 export interface RecoveryCheck {
-  readonly code: 'admins' | 'nodes' | 'backup' | 'copy' | 'root_key' | 'restore' | 'version';
+  readonly code: 'admins' | 'nodes' | 'pool' | 'backup' | 'copy' | 'root_key' | 'restore' | 'version';
   readonly risk: 'ok' | 'note' | 'warning';
   readonly text: string;
   readonly step: string | null;

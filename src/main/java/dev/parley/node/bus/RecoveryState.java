@@ -40,6 +40,7 @@ public record RecoveryState(Saved saved, @Nullable Roster roster) {
   /**
    * @param peerId empty if the node has not published its identity
    * @param name what people call it: its name, its URL or an id
+   * @param url the URL that it has published
    */
-  public record Node(Address address, String peerId, String name) {}
+  public record Node(Address address, String peerId, String name, @Nullable String url) {}
 }

@@ -16,6 +16,7 @@ public record RecoveryCheck(
   public enum Topic {
     ADMINS("run/administration#make-somebody-an-admin"),
     NODES("run/second-server"),
+    POOL("run/second-server#keep-notifications-working"),
     BACKUP("run/backup#backup-and-restore"),
     COPY("run/backup#off-site-backups"),
     ROOT_KEY("run/disaster-recovery#prepare-for-recovery"),

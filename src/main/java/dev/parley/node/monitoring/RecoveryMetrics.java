@@ -21,7 +21,7 @@ public final class RecoveryMetrics {
               "Result of a disaster recovery check: 0 passed, 1 note, 2 single point of failure")
           .tag("fact", topic.toString())
           .register(registry);
-      if (topic != Topic.ADMINS) {
+      if (topic != Topic.ADMINS && topic != Topic.POOL) {
         Gauge.builder("parley.survival.timestamp", () -> of(topic, RecoveryCheck::timeMs) / 1e3)
             .description("The time that the check refers to, in seconds since 1970; 0 for never")
             .baseUnit("seconds")

@@ -48,6 +48,7 @@ public final class RecoveryReadiness {
   private final NodeDescription node;
   private final RecoveryState.Saved saved;
   private final RecoveryState.@Nullable Roster roster;
+  private final NetworkState network;
   private final long nowMs;
   private final List<Replica> replicas;
 
@@ -56,6 +57,7 @@ public final class RecoveryReadiness {
     this.node = node;
     this.saved = state.saved();
     this.roster = state.roster();
+    this.network = network;
     this.nowMs = nowMs;
     this.replicas = roster == null ? List.of() : replicas(network);
   }
@@ -76,6 +78,7 @@ public final class RecoveryReadiness {
       facts.add(emptyNode(network));
     } else if (roster != null) {
       facts.addAll(List.of(admins(), nodes()));
+      PoolCheck.of(node.id(), roster, network).ifPresent(facts::add);
     }
     facts.add(backup());
     if (saved.backupMs() != 0 || saved.copyMs() != 0) {

@@ -315,7 +315,8 @@ public final class P2pVerticle extends VerticleBase {
         warnings(),
         discovery.bootstrap().states(),
         commands.blocked(),
-        dialErrors());
+        dialErrors(),
+        pool == null ? List.of() : pool.members());
   }
 
   private Map<String, String> dialErrors() {

@@ -99,6 +99,11 @@ public final class PoolLink implements Pool, PeerListener {
     host.removeListener(this);
   }
 
+  /** Returns the peer ids of the pool's connected nodes. */
+  List<String> members() {
+    return members.keySet().stream().map(PeerId::toString).toList();
+  }
+
   @Override
   public void identified(Connection connection, PeerInfo info) {
     if (info.speaks(PROOF_PROTOCOL)) {

@@ -74,7 +74,7 @@ public final class FakeNetwork {
             10, 25, 40, 90, 3, 2, 1, 6, 900, 4_800, new NetworkState.Signals(4, 8, 2, 1)),
         new NetworkState.Sync(30, 4, 118, 2, 5, 6, 7, 8, 51_200, 61, 92),
         new NetworkState.Discovery(
-            4, 3, "server", false, List.of(), List.of(), List.of(), Map.of()),
+            4, 3, "server", false, List.of(), List.of(), List.of(), Map.of(), List.of()),
         new NetworkState.Files(2, 3_000_000, 700_000, 50_000, 1),
         new NetworkState.Received(96, 3));
   }

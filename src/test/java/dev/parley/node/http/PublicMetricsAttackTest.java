@@ -43,7 +43,7 @@ class PublicMetricsAttackTest {
             NetworkState.Gossip.NONE,
             NetworkState.Sync.NONE,
             new NetworkState.Discovery(
-                0, 0, "off", false, warnings, List.of(), List.of(), Map.of()),
+                0, 0, "off", false, warnings, List.of(), List.of(), Map.of(), List.of()),
             NetworkState.Files.NONE,
             NetworkState.Received.NONE);
     try (HttpTestNode node =

@@ -33,6 +33,7 @@ class RecoveryReadinessTest {
   private Roster roster = new Roster(2, List.of(listed(SELF, ""), listed(HOME, "Boathouse")));
   private boolean isConnected = true;
   private long equalAt = now;
+  private List<String> pool = List.of();
 
   @Test
   void a_prepared_network_has_nothing_to_do() {
@@ -120,6 +121,35 @@ class RecoveryReadinessTest {
     assertThat(facts()).noneMatch(fact -> fact.topic() == Topic.ROOT_KEY);
   }
 
+  @Test
+  void two_public_nodes_must_be_in_one_pool() {
+    roster =
+        new Roster(
+            2,
+            List.of(at(SELF, "https://chat.example.org"), at(HOME, "https://chat2.example.org")));
+    assertThat(warnings()).containsExactly(Topic.POOL);
+    assertThat(fact(Topic.POOL).text()).contains("chat2.example.org");
+
+    pool = List.of(HOME.toString());
+    assertThat(fact(Topic.POOL).risk()).isEqualTo(Risk.OK);
+  }
+
+  @Test
+  void a_replica_at_home_needs_no_pool_and_neither_does_its_server() {
+    for (String home : new String[] {null, "http://127.0.0.1:3000", "http://192.168.1.2:3000"}) {
+      roster = new Roster(2, List.of(at(SELF, "https://chat.example.org"), at(HOME, home)));
+      assertThat(facts()).noneMatch(fact -> fact.topic() == Topic.POOL);
+
+      roster = new Roster(2, List.of(at(SELF, home), at(HOME, "https://chat.example.org")));
+      assertThat(facts()).noneMatch(fact -> fact.topic() == Topic.POOL);
+    }
+  }
+
+  private static RecoveryState.Node at(NodeId id, String url) {
+    return new RecoveryState.Node(
+        Signatures.addressOf(id), id.toString(), String.valueOf(url), url);
+  }
+
   private List<Topic> warnings() {
     return facts().stream()
         .filter(fact -> fact.risk() == Risk.WARNING)
@@ -142,14 +172,15 @@ class RecoveryReadinessTest {
             List.of(new NetworkState.Contact(id, now, equalAt, 0, 0)),
             NetworkState.Gossip.NONE,
             NetworkState.Sync.NONE,
-            NetworkState.Discovery.NONE,
+            new NetworkState.Discovery(
+                0, 0, "off", false, List.of(), List.of(), List.of(), Map.of(), pool),
             NetworkState.Files.NONE,
             NetworkState.Received.NONE);
     return RecoveryReadiness.facts(NODE, new RecoveryState(saved, roster), network, now);
   }
 
   private static RecoveryState.Node listed(NodeId id, String name) {
-    return new RecoveryState.Node(Signatures.addressOf(id), id.toString(), name);
+    return new RecoveryState.Node(Signatures.addressOf(id), id.toString(), name, null);
   }
 
   private static NodeId newNode() {

@@ -240,6 +240,7 @@ public record NetworkState(
    * @param warnings problems that an operator must solve, at most one for each code
    * @param dialErrors why the last dial failed, by the id or URL of each bootstrap peer and each
    *     node of the roster that is not connected
+   * @param pool the ids of the connected peers that are in this node's pool
    */
   public record Discovery(
       int known,
@@ -249,16 +250,18 @@ public record NetworkState(
       List<Warning> warnings,
       List<Bootstrap> bootstrap,
       List<Blocked> blocked,
-      Map<String, String> dialErrors) {
+      Map<String, String> dialErrors,
+      List<String> pool) {
 
     public static final Discovery NONE =
-        new Discovery(0, 0, "off", false, List.of(), List.of(), List.of(), Map.of());
+        new Discovery(0, 0, "off", false, List.of(), List.of(), List.of(), Map.of(), List.of());
 
     public Discovery {
       warnings = List.copyOf(warnings);
       bootstrap = List.copyOf(bootstrap);
       blocked = List.copyOf(blocked);
       dialErrors = Map.copyOf(dialErrors);
+      pool = List.copyOf(pool);
     }
   }
 }

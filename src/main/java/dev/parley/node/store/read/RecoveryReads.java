@@ -65,13 +65,14 @@ final class RecoveryReads {
   private RecoveryState.Node describe(Address node) {
     Identity identity = identities.apply(node);
     if (identity == null) {
-      return new RecoveryState.Node(node, "", node.toString());
+      return new RecoveryState.Node(node, "", node.toString(), null);
     }
     NodeIdentity said = NodeIdentity.decode(identity.blob());
     String peerId = identity.signed().origin().toString();
     // The admin's page shortens a peer id in the same way.
     String unnamed =
         Objects.requireNonNullElse(said.url(), "…" + peerId.substring(peerId.length() - 8));
-    return new RecoveryState.Node(node, peerId, said.name().isEmpty() ? unnamed : said.name());
+    return new RecoveryState.Node(
+        node, peerId, said.name().isEmpty() ? unnamed : said.name(), said.url());
   }
 }
