@@ -22,7 +22,7 @@ const [MIN_BACKOFF_MS, MAX_BACKOFF_MS] = [15_000, 300_000];
  * The hedging delay: if the current node has not responded by then, the others are probed too, and the first response
  * wins.
  */
-const HEAD_START_MS = 1_500;
+export const HEAD_START_MS = 1_500;
 const PROBE_MS = 10_000;
 
 /** The failover candidates: the home node's new URL, and the other nodes. */

@@ -5,8 +5,8 @@
 import type { Address, ChatId, Conversation, Message, MessageId, Person } from '../../../model';
 import { Activity } from '../../base/activity';
 import { unhex } from '../../base/bytes';
-import type { Environment } from '../../base/environment';
-import { required, tolerate } from '../../base/errors';
+import { type Environment, within } from '../../base/environment';
+import { reportIfUnexpected, required, tolerate } from '../../base/errors';
 import { DAY } from '../../base/time';
 import { subscribe, uploadStoredMutes } from '../../features/push/subscription';
 import { targetsOf, TEXT } from '../../protocol/content';
@@ -18,7 +18,7 @@ import { keyChangesOf } from '../../protocol/rules/key-changes';
 import { keySigner } from '../../protocol/signing';
 import { isAddress, isHash, isHlc, require, type WireMessage } from '../../protocol/wire';
 import { isUnread, mutedUntil } from '../../store/chat-state';
-import type { Chat } from '../../store/documents';
+import type { Chat, NodeAddress } from '../../store/documents';
 import { rosterFacts } from '../../store/messages/messages';
 import { addressesUser, postedOf, viewOf } from '../../store/messages/stored';
 import { Store } from '../../store/store';
@@ -29,7 +29,8 @@ import { KeyStore } from '../../sync/e2ee/key-store';
 import { Opener } from '../../sync/e2ee/opener';
 import { Groups } from '../../sync/groups';
 import { listedPerson, NetworkState } from '../../sync/network';
-import { Api } from '../../sync/node/api';
+import { Api, Unreachable } from '../../sync/node/api';
+import { HEAD_START_MS, othersIn } from '../../sync/node/failover';
 import { People } from '../../sync/people';
 import { Reader } from '../../sync/reader';
 import { isOwn, type Session } from '../../sync/session';
@@ -67,6 +68,25 @@ export interface JoinNotification {
   readonly request?: { readonly applicant: Person; readonly count: number };
 }
 
+/**
+ * Returns the node in use if it answers, and otherwise another node of its pool. Only a node that has the subscription
+ * knows what the push was about.
+ */
+async function nodeOfPush(current: Api, others: readonly Api[], subscription: string | undefined): Promise<Api> {
+  if (others.length === 0) return current;
+  const answered = current.node().then(() => current);
+  if (await within(current.env, HEAD_START_MS, answered).catch(tolerate(current.env))) return current;
+  const inPool = async (api: Api): Promise<Api> => {
+    const { subscriptions } = await api.get<{ subscriptions: { id: string }[] }>('/push');
+    if (!subscriptions.some(({ id }) => id === subscription)) throw new Unreachable('the node is not in the pool');
+    return api;
+  };
+  return Promise.any([answered, ...others.map(inPool)]).catch(({ errors }: AggregateError) => {
+    errors.forEach(e => reportIfUnexpected(current.env, e));
+    return current;
+  });
+}
+
 export class PushReader {
   private readonly people: People;
   private readonly groups: Groups;
@@ -93,13 +113,13 @@ export class PushReader {
       await store.load();
       const account = store.tables.account.get('me');
       require(account !== undefined, 'an account');
-      const api = new Api(
-        env,
-        base.href,
-        keySigner(unhex(account.key)),
-        () => store.tables.nodes.get('current')?.away,
-        end,
+      const list = store.tables.nodes.get('current');
+      const apiAt = (node: NodeAddress | undefined) =>
+        new Api(env, base.href, keySigner(unhex(account.key)), () => node, end);
+      const others = [...(list?.away ? [undefined] : []), ...othersIn(list, base.href)].filter(
+        node => node?.peer !== list?.away?.peer,
       );
+      const api = await nodeOfPush(apiAt(list?.away), others.map(apiAt), account.push);
       const background = (task: Promise<unknown>): void => void task.catch(tolerate(env));
       return await work(
         new PushReader({
