@@ -58,7 +58,8 @@ class LostServerTest {
     int port = TestNetwork.url(lost).getPort();
     network.stop("first");
 
-    succeeds("restore", "--keys", keys, "--data", data("new"));
+    assertThat(succeeds("restore", "--keys", keys, "--data", data("new")))
+        .contains("ask everybody to open Parley once");
     Parley next =
         network.start(
             "new", options -> options.withHttp(options.http().listenOn("127.0.0.1", port)));

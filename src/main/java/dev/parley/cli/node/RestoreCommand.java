@@ -178,6 +178,9 @@ public final class RestoreCommand extends Command implements Callable<Integer> {
       out().println("Restored the keys in " + data.path() + ".");
       out().println(START);
       out().println("It is empty until another node has connected, and then gets everything.");
+      out()
+          .println(
+              "Unless it is in a pool, ask everybody to open Parley once: until then they get no notifications.");
     }
     out().flush();
   }
@@ -212,6 +215,7 @@ public final class RestoreCommand extends Command implements Callable<Integer> {
       out()
           .println(
               "Until then a removed person may be in again: ask the admins to open the web client.");
+      out().println("Whoever turned notifications on after the backup must open Parley once.");
       RecoveryState.Saved found = new RecoveryNotes(data.path()).read(Instant.now());
       if (found.rootKeySavedMs() != 0 && !found.hasRootKey()) {
         out().println("The backup has no root key. To put it back: parley restore --keys FILE");
