@@ -75,14 +75,18 @@ open_ports() {
     iifname lo accept; ct state established,related accept; tcp dport $1 accept; reject; }; }"
 }
 
+# start_authority [NAME…]: the authority's own certificate also has these names. DNS also listens at $dns6.
 start_authority() {
+  local name names=IP:203.0.113.1
+  for name; do names+=,DNS:$name; done
   openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=Pebble -days 2 \
-    -addext subjectAltName=IP:203.0.113.1 -keyout "$work/pebble.key" -out "$work/pebble.crt" 2>/dev/null
+    -addext "subjectAltName=$names" -keyout "$work/pebble.key" -out "$work/pebble.crt" 2>/dev/null
   cat >"$work/pebble.json" <<END
 {"pebble": {"listenAddress": ":14000", "managementListenAddress": ":15000", "httpPort": 80, "tlsPort": 443,
   "certificate": "$work/pebble.crt", "privateKey": "$work/pebble.key"}}
 END
-  daemon dns pebble-challtestsrv -dns01 203.0.113.1:53 -defaultIPv4 '' -defaultIPv6 '' -http01 '' -https01 '' -tlsalpn01 ''
+  daemon dns pebble-challtestsrv -dns01 "203.0.113.1:53${dns6:+,[$dns6]:53}" -defaultIPv4 '' -defaultIPv6 '' \
+    -http01 '' -https01 '' -tlsalpn01 ''
   daemon pebble PEBBLE_VA_NOSLEEP=1 pebble -config "$work/pebble.json" -dnsserver 203.0.113.1:53
   eventually at internet curl -f --cacert "$work/pebble.crt" -o "$work/root.crt" https://203.0.113.1:15000/roots/0
   mkdir -p "$work/.pki/nssdb"
