@@ -155,7 +155,8 @@ public final class ApiWiring implements ApiFactory {
     metrics = new HttpMetrics(meters, options.limits().memoryBytes());
     CertificateMetrics.register(meters, certificates, clock);
     scraper = new MetricsScraper(meters, metrics, node, clock);
-    streamQuota = new StreamQuota(options.streams(), options.limits().connections());
+    streamQuota =
+        new StreamQuota(options.streams(), options.limits().connections(), System::nanoTime);
     streamMetrics = new StreamMetrics(meters, streamQuota);
     replicationMetrics = new ReplicationMetrics(meters);
     clientIp = new ClientIp(options.trustForwardedFor());

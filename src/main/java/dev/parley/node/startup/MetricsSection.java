@@ -105,7 +105,9 @@ public final class MetricsSection implements GeneratedSection {
     HttpMetrics http = new HttpMetrics(registry, 0);
     CertificateMetrics.register(registry, new Certificates(), InstantSource.system());
     http.answered(Endpoint.NODE, 200, 0);
-    new StreamMetrics(registry, new StreamQuota(options.streams(), options.limits().connections()));
+    new StreamMetrics(
+        registry,
+        new StreamQuota(options.streams(), options.limits().connections(), System::nanoTime));
     new ReplicationMetrics(registry);
     new RecoveryMetrics(registry);
     new NetworkMetrics(registry, InstantSource.system()).update(withOnePeer());

@@ -16,6 +16,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -134,9 +135,15 @@ public final class EventStreams {
    * Opens a stream. Throws if there are too many.
    *
    * @param cursor the client's last position; null to begin with the next event
+   * @param poll how long a long poll waits for an event; null for an endless stream
    */
   void open(
-      HttpExchange exchange, Object ip, Address user, @Nullable String cursor, int maxMissed) {
+      HttpExchange exchange,
+      Object ip,
+      Address user,
+      @Nullable String cursor,
+      int maxMissed,
+      @Nullable Duration poll) {
     ServerSentEvents stream = new ServerSentEvents(this, exchange, user, cursor, maxMissed);
     stream.slot(quota.take(ip, user, reason -> context.runOnContext(lost -> stream.end(reason))));
     visits.accept(user);
@@ -144,6 +151,9 @@ public final class EventStreams {
     exchange.free();
     exchange.onClose(stream::closed);
     add(stream);
+    if (poll != null) {
+      stream.poll(Alarm.of(vertx, stream::finishPoll), poll);
+    }
     if (stopped) {
       stream.end(End.STOPPING);
     } else {
@@ -195,6 +205,11 @@ public final class EventStreams {
     feed.close(stream.number());
     open.remove(stream.number());
     quota.free(slot);
+  }
+
+  /** Keeps a user present until the client has had time to send its next poll. */
+  void expectPoll(Address user) {
+    quota.expectPoll(user);
   }
 
   /** Ends a response with a final event. A slow client may not receive it. */

@@ -7,6 +7,7 @@ import dev.parley.node.http.request.HttpError;
 import dev.parley.node.http.server.ClientIp;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
+import java.time.Duration;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -33,13 +34,14 @@ public final class EventsApi {
   private void open(AuthenticatedCall call) {
     String cursor = cursor(call);
     int maxMissed = call.query().maxMissed();
+    Duration poll = call.query().poll();
     if (HttpMethod.HEAD.equals(call.request().method())) {
       ServerSentEvents.putHeaders(call.response());
       call.end(200, null);
       return;
     }
     Object ip = clientIp.of(call.request());
-    streams.open(call.exchange(), ip, call.user(), cursor, maxMissed);
+    streams.open(call.exchange(), ip, call.user(), cursor, maxMissed, poll);
   }
 
   /** Returns the cursor from which the client resumes its event stream; null for a new client. */

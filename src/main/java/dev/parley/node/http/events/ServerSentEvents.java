@@ -3,6 +3,7 @@ package dev.parley.node.http.events;
 import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.LateInit;
+import dev.parley.base.async.Alarm;
 import dev.parley.node.bus.events.EventPage;
 import dev.parley.node.http.events.StreamMetrics.End;
 import dev.parley.node.http.request.ErrorCode;
@@ -13,6 +14,7 @@ import dev.parley.protocol.Address;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerResponse;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The stream first replays missed events page by page, then switches to live events. Under
  * backpressure it drops live events, and resumes the replay from its cursor once the client has
  * caught up. Confined to one event loop.
+ *
+ * <p>A long poll is a stream that ends as soon as it has something to deliver, since a buffering
+ * proxy forwards a response only when it is complete.
  */
 final class ServerSentEvents {
 
@@ -37,6 +42,9 @@ final class ServerSentEvents {
 
   private static final CharSequence BUFFERING = HttpHeaders.createOptimized("x-accel-buffering");
   private static final CharSequence NO = HttpHeaders.createOptimized("no");
+
+  /** How long a poll stays open after an event, so that a burst needs only one response. */
+  private static final long POLL_LINGER_MS = 10;
 
   private final EventStreams streams;
   private final HttpExchange exchange;
@@ -56,6 +64,12 @@ final class ServerSentEvents {
   @LateInit private NodeStatus lastStatus;
 
   private int ticksSinceStatus;
+
+  /** Ends a long poll; null for an endless stream. */
+  private @Nullable Alarm pollEnd;
+
+  /** Whether the poll ends once the client has received what was written. */
+  private boolean isPollFinished;
 
   /**
    * @param cursor the client's last position; null to begin with the next event
@@ -104,6 +118,23 @@ final class ServerSentEvents {
 
   void slot(StreamQuota.Slot taken) {
     slot = taken;
+  }
+
+  /** Makes this stream a long poll. The alarm must call {@link #finishPoll}. */
+  void poll(Alarm end, Duration timeout) {
+    pollEnd = end;
+    end.within(timeout.toMillis());
+  }
+
+  void finishPoll() {
+    isPollFinished = true;
+    continueIfTaken();
+  }
+
+  private void finishPollSoon() {
+    if (pollEnd != null) {
+      pollEnd.within(POLL_LINGER_MS);
+    }
   }
 
   boolean hasBegun() {
@@ -162,6 +193,8 @@ final class ServerSentEvents {
       out.ready(cursor, streams.peerId());
     }
     state = page.live() ? State.LIVE : State.DRAINING;
+    // A poll has at most one page of a backlog, since a proxy may keep all of it in memory.
+    isPollFinished |= pollEnd != null && (page.resync() != null || !page.events().isEmpty());
     Buffer text = out.toBuffer();
     requireNonNull(memory).resize(text.length());
     memory.startTransfer(() -> end(End.SLOW));
@@ -178,6 +211,7 @@ final class ServerSentEvents {
     cursor = newCursor;
     streams.metrics().sent(1);
     response.write(text);
+    finishPollSoon();
   }
 
   /** Writes a typing signal, or drops it under backpressure. */
@@ -185,6 +219,7 @@ final class ServerSentEvents {
     if (response.isFlushed() && !streams.isFull()) {
       streams.metrics().sent(1);
       response.write(text);
+      finishPollSoon();
     }
   }
 
@@ -231,6 +266,7 @@ final class ServerSentEvents {
       lastStatus = status;
       ticksSinceStatus = 0;
       response.write(new EventWriter().node(status).toBuffer());
+      finishPollSoon();
     }
   }
 
@@ -257,6 +293,7 @@ final class ServerSentEvents {
             case REMOVED ->
                 HttpError.because(ErrorCode.UNAVAILABLE, "you may no longer use this node");
             case SLOW, STOPPING -> HttpError.because(ErrorCode.UNAVAILABLE, "the node is stopping");
+            case POLL -> throw new IllegalStateException("a poll ends only after a page");
           });
       return;
     }
@@ -266,6 +303,9 @@ final class ServerSentEvents {
   private void leave() {
     state = State.ENDED;
     streams.remove(this, slot);
+    if (pollEnd != null) {
+      pollEnd.close();
+    }
     if (response.isFlushed()) {
       releaseMemory();
     }
@@ -284,7 +324,10 @@ final class ServerSentEvents {
       return;
     }
     releaseMemory();
-    if (state == State.DRAINING) {
+    if (isPollFinished && state != State.ENDED) {
+      streams.expectPoll(user);
+      end(End.POLL);
+    } else if (state == State.DRAINING) {
       state = State.READING;
       streams.read(this);
     }

@@ -18,7 +18,9 @@ public final class StreamMetrics {
     SLOW,
     STOPPING,
     LIMIT,
-    REMOVED;
+    REMOVED,
+    /** The regular end of a long poll. */
+    POLL;
 
     /** Returns the name used in JSON. */
     @Override

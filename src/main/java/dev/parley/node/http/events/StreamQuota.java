@@ -1,14 +1,17 @@
 package dev.parley.node.http.events;
 
+import dev.parley.base.BoundedMap;
 import dev.parley.node.http.events.StreamMetrics.End;
 import dev.parley.node.http.request.HttpError;
 import dev.parley.protocol.Address;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -18,11 +21,19 @@ import java.util.function.Predicate;
  */
 public final class StreamQuota {
 
+  /** How long a user counts as present after a long poll, while the next one is on its way. */
+  static final Duration POLL_GAP = Duration.ofSeconds(5);
+
+  private final LongSupplier nanos;
   private final int perUser;
   private final int perIp;
   private final int max;
   private final Map<Address, Integer> users = new HashMap<>();
   private final Map<Object, Set<Slot>> ips = new HashMap<>();
+
+  /** When each user's last poll ended. If it is full, the least recently used entry is dropped. */
+  private final Map<Address, Long> polled;
+
   private int size;
 
   /** The slot of one stream in the quota. */
@@ -39,10 +50,15 @@ public final class StreamQuota {
     }
   }
 
-  public StreamQuota(EventStreamLimits limits, int connections) {
+  /**
+   * @param nanos a monotonic clock
+   */
+  public StreamQuota(EventStreamLimits limits, int connections, LongSupplier nanos) {
+    this.nanos = nanos;
     this.perUser = limits.perUser();
     this.perIp = limits.perIp();
     this.max = maxStreams(connections);
+    this.polled = new BoundedMap<>(max);
   }
 
   /** Returns how many of the connections may be streams. The others stay free for requests. */
@@ -97,9 +113,16 @@ public final class StreamQuota {
     users.computeIfPresent(slot.user, (user, count) -> count == 1 ? null : count - 1);
   }
 
-  /** Whether a user has a stream open. */
+  /** Records that a user's poll ends regularly, so that another will follow. */
+  synchronized void expectPoll(Address user) {
+    polled.put(user, nanos.getAsLong());
+  }
+
+  /** Whether a user has a stream open, or is between two polls. */
   public synchronized boolean has(Address user) {
-    return users.containsKey(user);
+    Long ended = polled.get(user);
+    return users.containsKey(user)
+        || ended != null && nanos.getAsLong() - ended < POLL_GAP.toNanos();
   }
 
   /** The users who have a stream open. */

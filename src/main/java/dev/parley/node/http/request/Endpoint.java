@@ -44,7 +44,7 @@ public enum Endpoint {
   REUPLOAD(HttpMethod.POST, "/records", Access.REQUEST),
   MISSING_RECORDS(HttpMethod.POST, "/records/missing", Access.REQUEST),
   RECORD(HttpMethod.GET, "/records/{record_id}", Access.REQUEST),
-  EVENTS(HttpMethod.GET, "/events", Access.REQUEST, "after", "max_missed"),
+  EVENTS(HttpMethod.GET, "/events", Access.REQUEST, "after", "max_missed", "poll"),
   SUBSCRIPTIONS(HttpMethod.GET, "/push", Access.REQUEST),
   SUBSCRIBE(HttpMethod.POST, "/push", Access.REQUEST),
   MUTE(HttpMethod.PUT, "/push", Access.REQUEST),

@@ -6,6 +6,7 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.InboxFilter;
 import dev.parley.protocol.clock.Hlc;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -18,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 public final class QueryParameters {
 
   public static final int MAX_PAGE = 500;
+
+  /** Below the 30 seconds after which many proxies give up on a response. */
+  private static final int MAX_POLL_SECONDS = 25;
 
   private static final int DEFAULT_PAGE = 50;
   private static final long MAX_MS = Hlc.physicalMs(Long.MAX_VALUE);
@@ -98,6 +102,13 @@ public final class QueryParameters {
 
   public int maxMissed() {
     return (int) number("max_missed", Integer.MAX_VALUE, 0, Integer.MAX_VALUE);
+  }
+
+  /** Returns how long a long poll may wait for an event; null for an endless stream. */
+  public @Nullable Duration poll() {
+    return values.containsKey("poll")
+        ? Duration.ofSeconds(number("poll", 0, 0, MAX_POLL_SECONDS))
+        : null;
   }
 
   public InboxFilter only() {

@@ -26,6 +26,7 @@ import dev.parley.protocol.records.SignedRecord;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -110,6 +111,75 @@ class EventsApiTest {
       feed.add(two);
 
       assertThat(ids(stream, 2)).isEqualTo(ids(two));
+    }
+  }
+
+  private TestStream poll(String query) {
+    return TestStream.open(node, TestStream.request(alice, "/events?" + query, Map.of()));
+  }
+
+  /** Reads the end of a poll, and returns its cursor. */
+  private static String endOf(TestStream poll) {
+    Block end = poll.next();
+    assertThat(end.kind()).isEqualTo("end");
+    assertThat(end.data()).isEqualTo(JsonObject.of("reason", "poll"));
+    return end.id();
+  }
+
+  @Test
+  void a_poll_without_events_ends_after_its_time() {
+    for (int seconds : new int[] {0, 1}) {
+      try (TestStream poll = poll("poll=" + seconds)) {
+        Block ready = poll.next();
+        assertThat(ready.kind()).isEqualTo("ready");
+        assertThat(endOf(poll)).isEqualTo(ready.id());
+      }
+    }
+  }
+
+  @Test
+  void a_poll_ends_after_an_event() {
+    try (TestStream poll = poll("poll=25")) {
+      assertThat(poll.next().kind()).isEqualTo("ready");
+      feed.add(messages(1));
+
+      Block message = poll.next();
+      assertThat(message.kind()).isEqualTo("message");
+      assertThat(endOf(poll)).isEqualTo(message.id());
+    }
+  }
+
+  @Test
+  void polls_deliver_a_backlog_page_by_page_once_and_in_order() {
+    String cursor;
+    try (TestStream stream = TestStream.open(alice, null)) {
+      cursor = stream.next().id();
+    }
+    Message[] missed = messages(35);
+    feed.add(missed);
+
+    List<String> received = new ArrayList<>();
+    int polls = 0;
+    for (; received.size() < missed.length; polls++) {
+      try (TestStream poll = poll("poll=25&after=" + cursor)) {
+        Block block = poll.next();
+        for (; !block.kind().equals("end"); block = poll.next()) {
+          if (block.kind().equals("message")) {
+            received.add(block.data().getString("msg_id"));
+          }
+        }
+        cursor = block.id();
+      }
+    }
+
+    assertThat(received).isEqualTo(ids(missed));
+    assertThat(polls).isGreaterThan(1);
+  }
+
+  @Test
+  void a_poll_of_more_than_25_seconds_is_rejected() {
+    try (TestStream poll = poll("poll=26")) {
+      assertThat(poll.head()).startsWith("HTTP/1.1 400");
     }
   }
 

@@ -9,6 +9,7 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.records.RandomRecords;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class StreamQuotaTest {
@@ -16,12 +17,27 @@ class StreamQuotaTest {
   private final RandomRecords random = new RandomRecords(1);
   private final List<Object> lost = new ArrayList<>();
 
+  private final AtomicLong nanos = new AtomicLong();
+
   /** Of 16 connections, 12 may be streams. */
   private final StreamQuota quota =
-      new StreamQuota(EventStreamLimits.defaults().withCounts(2, 8), 16);
+      new StreamQuota(EventStreamLimits.defaults().withCounts(2, 8), 16, nanos::get);
 
   private Slot take(Object ip) {
     return quota.take(ip, random.address(), reason -> lost.add(ip));
+  }
+
+  @Test
+  void a_user_is_present_between_two_polls_but_not_for_longer() {
+    Address alice = random.address();
+    Slot poll = quota.take("1", alice, reason -> {});
+    quota.expectPoll(alice);
+    quota.free(poll);
+
+    nanos.addAndGet(StreamQuota.POLL_GAP.toNanos() - 1);
+    assertThat(quota.has(alice)).isTrue();
+    nanos.incrementAndGet();
+    assertThat(quota.has(alice)).isFalse();
   }
 
   @Test
