@@ -42,6 +42,7 @@ public final class ScriptedNode {
   private final Vertx vertx;
   private final CountDownLatch refused = new CountDownLatch(1);
   private volatile JsonObject refusal;
+  private volatile boolean holdsHeaders;
   private HttpServer server;
 
   public ScriptedNode(Vertx vertx) {
@@ -57,6 +58,10 @@ public final class ScriptedNode {
     if (request.path().equals("/events") && refusal != null) {
       request.response().setStatusCode(refusal.getInteger("status")).end(refusal.encode());
       refused.countDown();
+    } else if (request.path().equals("/events") && holdsHeaders) {
+      request.response().putHeader("Connection", "close");
+      request.response().setChunked(true).putHeader("Content-Type", "text/event-stream");
+      streams.add(Stream.of(request));
     } else if (request.path().equals("/events")) {
       request.response().setChunked(true).putHeader("Content-Type", "text/event-stream");
       request.response().write("retry: 1000\n\n");
@@ -85,6 +90,11 @@ public final class ScriptedNode {
   /** Comes back at the same address. */
   public void restart() {
     listen(server.actualPort());
+  }
+
+  /** From now on, sends the headers of a stream only with its first event. */
+  public void holdHeaders() {
+    holdsHeaders = true;
   }
 
   /** Refuses all streams from now on. */
@@ -147,6 +157,16 @@ public final class ScriptedNode {
 
     public String after() {
       return request.getParam("after");
+    }
+
+    public String poll() {
+      return request.getParam("poll");
+    }
+
+    /** Ends a poll, and closes its connection as a node does. */
+    public void endPoll(String cursor) {
+      event(cursor, "end", new JsonObject().put("reason", "poll"));
+      request.response().end().onComplete(sent -> request.connection().close());
     }
 
     public Stream ready(String cursor) {

@@ -8,6 +8,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClientResponse;
 import java.net.URI;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -65,8 +66,9 @@ public final class SteeredHttp implements HttpTransport.Http {
   }
 
   @Override
-  public Future<HttpClientResponse> open(URI node, String path, Map<String, String> headers) {
-    return counted(real.open(atProxy(node), path, headers));
+  public Future<HttpClientResponse> open(
+      URI node, String path, Map<String, String> headers, Duration held) {
+    return counted(real.open(atProxy(node), path, headers, held));
   }
 
   @Override

@@ -11,7 +11,9 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientResponse;
 import java.io.IOException;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +35,7 @@ final class EventConnection {
   private Promise<Buffer> chunk = context.promise();
   private @Nullable Throwable lost;
   private volatile @Nullable String cursor;
+  private volatile boolean isPollFinished;
 
   private EventConnection(HttpClientResponse response, SignedRequests requests, boolean isResumed) {
     this.response = response;
@@ -48,10 +51,19 @@ final class EventConnection {
    * Opens a stream at one of the nodes.
    *
    * @param after the cursor to resume from, null to start now
+   * @param poll how long a long poll waits for an event, null for an endless stream
    */
-  static Future<EventConnection> open(SignedRequests requests, URI node, @Nullable String after) {
+  static Future<EventConnection> open(
+      SignedRequests requests, URI node, @Nullable String after, @Nullable Duration poll) {
+    StringJoiner path = new StringJoiner("&", "/events?", "").setEmptyValue("/events");
+    if (after != null) {
+      path.add("after=" + after);
+    }
+    if (poll != null) {
+      path.add("poll=" + poll.toSeconds());
+    }
     return requests
-        .open(node, after == null ? "/events" : "/events?after=" + after)
+        .open(node, path.toString(), poll == null ? Duration.ZERO : poll)
         .map(response -> new EventConnection(response, requests, after != null));
   }
 
@@ -76,8 +88,17 @@ final class EventConnection {
     return cursor;
   }
 
+  /** Whether the node has ended this response as a long poll, and expects the next one. */
+  boolean isPollFinished() {
+    return isPollFinished;
+  }
+
   private List<LiveEvent> parse(Buffer bytes) {
-    List<LiveEvent> events = reader.read(parser.parse(bytes.getBytes()));
+    List<SseParser.Event> parsed = parser.parse(bytes.getBytes());
+    if (parsed.stream().anyMatch(LiveEventReader::endsPoll)) {
+      isPollFinished = true;
+    }
+    List<LiveEvent> events = reader.read(parsed);
     for (LiveEvent event : events) {
       if (event instanceof GroupChangeImpl change) {
         requests.saw(change.op().key());

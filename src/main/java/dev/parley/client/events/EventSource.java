@@ -10,6 +10,8 @@ import dev.parley.client.http.SignedRequests;
 import io.vertx.core.Future;
 import java.net.URI;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +30,9 @@ final class EventSource {
   private final StandbyCursorRefresher others;
   private final RetryDelay backoff = new RetryDelay();
 
+  /** The nodes whose streams a proxy holds back. */
+  private final Set<URI> buffered = ConcurrentHashMap.newKeySet();
+
   /** The application's initial cursor, which is cleared once a node accepts it. */
   private @Nullable String given;
 
@@ -35,7 +40,7 @@ final class EventSource {
   private int asked;
 
   private URI node;
-  private @Nullable EventConnection connection;
+  private @Nullable PollingFallback connection;
 
   /** Whether this connection has delivered a cursor. */
   private boolean useful;
@@ -54,7 +59,7 @@ final class EventSource {
     this.requests = requests;
     this.progress = new StreamCursors();
     this.filter = new EventFilter(progress, after);
-    this.others = new StandbyCursorRefresher(requests, progress);
+    this.others = new StandbyCursorRefresher(requests, progress, buffered);
     this.given = after;
     this.node = requests.nodes().current();
   }
@@ -72,7 +77,7 @@ final class EventSource {
           .compose(loaded -> connect(requests.nodes().all().size()))
           .recover(this::notConnected);
     }
-    EventConnection from = connection;
+    PollingFallback from = connection;
     return from.read()
         .map(events -> accept(events, from.cursor()))
         .recover(reason -> Future.succeededFuture(lost(reason)));
@@ -84,7 +89,7 @@ final class EventSource {
       return Future.succeededFuture(List.of());
     }
     String after = given == null ? progress.cursor(node) : given;
-    return EventConnection.open(requests, node, after)
+    return PollingFallback.open(requests, node, after, buffered)
         .map(opened -> connected(opened, after))
         .recover(
             failure -> {
@@ -96,7 +101,7 @@ final class EventSource {
             });
   }
 
-  private List<LiveEvent> connected(EventConnection opened, @Nullable String after) {
+  private List<LiveEvent> connected(PollingFallback opened, @Nullable String after) {
     connection = opened;
     useful = false;
     backoff.connected();

@@ -54,6 +54,16 @@ public final class LiveEventReader {
     return CURSOR.matcher(text).matches();
   }
 
+  /** Whether an event is the regular end of a long poll. */
+  static boolean endsPoll(SseParser.Event event) {
+    try {
+      return event.type().equals("end") && "poll".equals(data(event).getValue("reason"));
+    } catch (RuntimeException malformed) {
+      // The response then counts as a lost connection.
+      return false;
+    }
+  }
+
   /** Parses and verifies events, skipping those of unknown types. */
   List<LiveEvent> read(List<SseParser.Event> events) {
     return events.stream().map(this::read).filter(Objects::nonNull).toList();

@@ -6,6 +6,7 @@ import io.vertx.core.Future;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Periodically fetches a cursor from each standby node, so that the stream can fail over to any of
@@ -20,11 +21,13 @@ final class StandbyCursorRefresher {
 
   private final SignedRequests requests;
   private final StreamCursors progress;
+  private final Set<URI> buffered;
   private List<URI> asked = List.of();
   private long renewedMs;
   private long deliveredAtRenewal;
 
-  StandbyCursorRefresher(SignedRequests requests, StreamCursors progress) {
+  StandbyCursorRefresher(SignedRequests requests, StreamCursors progress, Set<URI> buffered) {
+    this.buffered = buffered;
     this.requests = requests;
     this.progress = progress;
   }
@@ -44,11 +47,12 @@ final class StandbyCursorRefresher {
     deliveredAtRenewal = progress.delivered();
     asked = nodes;
     progress.retain(nodes);
+    buffered.retainAll(nodes);
     nodes.stream().filter(node -> !node.equals(current)).forEach(this::ask);
   }
 
   private void ask(URI node) {
-    EventConnection.open(requests, node, null)
+    PollingFallback.open(requests, node, null, buffered)
         .onSuccess(
             stream ->
                 firstCursor(stream, MAX_CHUNKS)
@@ -56,7 +60,7 @@ final class StandbyCursorRefresher {
                     .onComplete(done -> stream.close()));
   }
 
-  private static Future<String> firstCursor(EventConnection stream, int chunks) {
+  private static Future<String> firstCursor(PollingFallback stream, int chunks) {
     return stream
         .read()
         .compose(

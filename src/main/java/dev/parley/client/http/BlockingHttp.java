@@ -22,6 +22,7 @@ import java.net.PasswordAuthentication;
 import java.net.Proxy;
 import java.net.SocketTimeoutException;
 import java.net.URI;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import javax.net.ssl.HttpsURLConnection;
@@ -54,7 +55,8 @@ public final class BlockingHttp implements HttpTransport.Http {
   }
 
   @Override
-  public Future<HttpClientResponse> open(URI node, String path, Map<String, String> headers) {
+  public Future<HttpClientResponse> open(
+      URI node, String path, Map<String, String> headers, Duration held) {
     return Future.failedFuture(new UnsupportedOperationException("events need an event loop"));
   }
 

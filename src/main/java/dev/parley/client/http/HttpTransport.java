@@ -88,7 +88,8 @@ public final class HttpTransport {
         URI node, String method, String path, Map<String, String> headers, byte @Nullable [] body);
 
     /** Sends a GET for a streaming response, which is returned paused. */
-    Future<HttpClientResponse> open(URI node, String path, Map<String, String> headers);
+    Future<HttpClientResponse> open(
+        URI node, String path, Map<String, String> headers, Duration held);
 
     <T> Future<T> compute(Callable<T> work);
 
@@ -207,18 +208,19 @@ public final class HttpTransport {
    * @param correctionMs what was added to the device's clock for the signed time. It lets the node
    *     notice that its own clock is wrong
    */
-  Future<HttpClientResponse> open(URI node, String pathAndQuery, Signed signed, long correctionMs) {
-    return ifOpen(() -> openStream(node, pathAndQuery, signed, correctionMs));
+  Future<HttpClientResponse> open(
+      URI node, String pathAndQuery, Signed signed, long correctionMs, Duration held) {
+    return ifOpen(() -> openStream(node, pathAndQuery, signed, correctionMs, held));
   }
 
   private Future<HttpClientResponse> openStream(
-      URI node, String pathAndQuery, Signed signed, long correctionMs) {
+      URI node, String pathAndQuery, Signed signed, long correctionMs, Duration held) {
     Map<String, String> headers = headers(signed, null);
     headers.put("Accept", EVENTS);
     if (correctionMs != 0) {
       headers.put("X-Clock-Correction", Long.toString(correctionMs));
     }
-    return http.open(node, pathAndQuery, headers)
+    return http.open(node, pathAndQuery, headers, held)
         .compose(
             response ->
                 isStream(response)

@@ -136,7 +136,8 @@ public final class SignedRequests {
     return read(this::status);
   }
 
-  private Future<JsonObject> status(URI node) {
+  /** Sends {@code GET /node} to one node, without backoff or failover. */
+  public Future<JsonObject> status(URI node) {
     return repeated(node, 1, () -> transport.send(node, "GET", "/node", null, null))
         .map(json -> nodes.described(node, json));
   }
@@ -222,8 +223,12 @@ public final class SignedRequests {
         .mapEmpty();
   }
 
-  /** Opens a stream of events at one of the nodes. */
-  public Future<HttpClientResponse> open(URI node, String path) {
+  /**
+   * Opens a stream of events at one of the nodes.
+   *
+   * @param held how long a proxy may hold the response back, in addition to the usual timeout
+   */
+  public Future<HttpClientResponse> open(URI node, String path, Duration held) {
     return signed(
         node,
         author -> {
@@ -231,7 +236,7 @@ public final class SignedRequests {
           return compute(
                   () ->
                       author.request("GET", path, options.clock().millis() + correctionMs, NO_BODY))
-              .compose(signed -> transport.open(node, path, signed, correctionMs));
+              .compose(signed -> transport.open(node, path, signed, correctionMs, held));
         });
   }
 

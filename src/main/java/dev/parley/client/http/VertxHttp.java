@@ -107,14 +107,15 @@ public final class VertxHttp implements HttpTransport.Http {
   }
 
   @Override
-  public Future<HttpClientResponse> open(URI node, String path, Map<String, String> headers) {
+  public Future<HttpClientResponse> open(
+      URI node, String path, Map<String, String> headers, Duration held) {
     long timeout = Timeouts.perNode(options).toMillis();
     return request(streams, node, target(node, "GET", path).setConnectTimeout(timeout))
         .compose(
             request ->
                 send(hangs.watch(node, request), headers, null)
                     .map(HttpClientResponse::pause)
-                    .timeout(timeout, TimeUnit.MILLISECONDS)
+                    .timeout(timeout + held.toMillis(), TimeUnit.MILLISECONDS)
                     .onFailure(failure -> request.reset()));
   }
 

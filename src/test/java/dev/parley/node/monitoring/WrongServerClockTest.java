@@ -96,7 +96,7 @@ class WrongServerClockTest {
         network
             .client(network.first(), key)
             .requests()
-            .open(TestNetwork.url(network.first()), "/events")
+            .open(TestNetwork.url(network.first()), "/events", Duration.ZERO)
             .otherwiseEmpty());
   }
 
