@@ -1,5 +1,9 @@
 import { createServer, type IncomingMessage, request, type ServerResponse } from 'node:http';
 import type { AddressInfo, Socket } from 'node:net';
+import { buffer } from 'node:stream/consumers';
+
+/** What a proxy holds back until a response is complete. */
+export type Buffering = 'response' | 'body' | undefined;
 
 /**
  * A proxy between a browser and its node, which can be disconnected. What `answers` takes does not reach the node.
@@ -13,6 +17,7 @@ export async function startProxy(
   const nodes = [node].flat();
   let turn = 0;
   let cut = false;
+  let buffering: Buffering;
   const pass = async (incoming: IncomingMessage, answer: ServerResponse): Promise<void> => {
     if (await answers(incoming, answer)) return;
     const { hostname, port } = new URL(nodes[turn++ % nodes.length]!);
@@ -20,7 +25,10 @@ export async function startProxy(
       { hostname, port, path: incoming.url, method: incoming.method, headers: incoming.headers },
       response => {
         answer.writeHead(response.statusCode!, response.headers);
-        response.on('error', () => answer.destroy()).pipe(answer);
+        if (buffering === 'body') answer.flushHeaders();
+        const fail = () => answer.destroy();
+        if (buffering) buffer(response).then(body => answer.end(body), fail);
+        else response.on('error', fail).pipe(answer);
       },
     );
     outgoing.on('error', () => answer.destroy());
@@ -40,6 +48,10 @@ export async function startProxy(
     setConnected(connected: boolean) {
       cut = !connected;
       if (cut) sockets.forEach(socket => socket.destroy());
+    },
+    /** Applies to later responses. */
+    setBuffering(held: Buffering) {
+      buffering = held;
     },
     close() {
       server.close();

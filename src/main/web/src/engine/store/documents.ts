@@ -154,6 +154,8 @@ export interface NodeState {
   readonly cursor?: string | undefined;
   /** The peer id of the node that served the last stream. Behind a load balancer that can be a sibling of `peer`. */
   readonly servedBy: string;
+  /** Whether a proxy held the event stream back, so that the next connection begins with long polling. */
+  readonly isPolling?: boolean | undefined;
   /** The sync epoch. It changes when events were missed, which invalidates all earlier comparisons with the node. */
   readonly epoch: string;
   /** Whether the list of conversations was read in this epoch. From then on, events keep it up to date. */

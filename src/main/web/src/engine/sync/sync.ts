@@ -5,11 +5,11 @@
  */
 import { aborted } from '../base/abort';
 import type { NetworkState } from './network';
-import { fromJson, hex, Malformed } from '../base/bytes';
+import { hex } from '../base/bytes';
 import type { Cancel } from '../base/environment';
 import { reportIfUnexpected, tolerate } from '../base/errors';
 import { MINUTE } from '../base/time';
-import { isAddress, isHash, require, type WireSignal } from '../protocol/wire';
+import { isAddress, isHash, type WireSignal } from '../protocol/wire';
 import { forgetInvalid } from '../store/inventory';
 import { VERSION } from '../store/schema';
 import { type EventHandler, PEOPLE } from './event-handler';
@@ -17,20 +17,15 @@ import type { Reupload } from './reupload';
 import type { IdentityWatch } from './identity-watch';
 import { Inbox } from './inbox';
 import { Connection, MAX_REFUSED_BACKOFF_MS } from './node/connection';
-import { readEvents } from './node/events';
+import { recordIn } from './node/events';
 import type { Failover } from './node/failover';
+import { type Mode, PollingFallback } from './node/polling-fallback';
 import { isTemporary, problemOf } from './node/problems';
 import type { Session } from './session';
 import { type StatusBoard, statusOf, type WireStatus } from './status';
 
 /** The time after which the siblings behind a load balancer are assumed to have converged. */
 const SIBLINGS_AGREE_MS = MINUTE;
-
-/**
- * The maximum number of missed events to replay. The stream is oldest-first, so beyond this a resync shows new texts
- * sooner.
- */
-const MAX_MISSED = 200;
 
 /** Long enough for other requests to end, and too short for a warning about the connection. */
 const PAUSE_MS = 2_000;
@@ -42,7 +37,7 @@ const [FIRST_WAITING_PAUSE_MS, WAITING_STEP_MS, LAST_WAITING_PAUSE_MS] = [2_000,
 type Gap = 'skipped' | 'lost' | undefined;
 
 interface Opened {
-  readonly response: Response;
+  readonly stream: PollingFallback;
   readonly peer: string;
   readonly isResumed: boolean;
   /** The check of the user's identity, if it has begun. */
@@ -68,6 +63,16 @@ export class Sync {
   /** The peer id of the node that has answered last. */
   private peer: string | undefined;
   private approvalBackoffMs = FIRST_WAITING_PAUSE_MS;
+  /** Undefined until this tab has found out; the stored value applies until then. */
+  private isPolling: boolean | undefined;
+  private readonly mode: Mode = {
+    isPolling: () => this.isPolling ?? this.node.at('current').peek()?.isPolling ?? false,
+    setPolling: isPolling => {
+      if (isPolling === this.mode.isPolling()) return;
+      this.isPolling = isPolling;
+      this.parts.session.background(this.node.change('current', old => old && { ...old, isPolling }));
+    },
+  };
 
   constructor(private readonly parts: Parts) {
     this.connection = new Connection(
@@ -158,12 +163,8 @@ export class Sync {
     const { api, env } = session;
     const known = this.node.at('current').peek();
     const isKnown = known?.cursor !== undefined && known.peer === api.knownPeer;
-    const path = isKnown ? `/events?after=${known.cursor}&max_missed=${MAX_MISSED}` : '/events';
     const asking = api.node(true);
-    const init = { signal, headers: { Accept: 'text/event-stream' } };
-    const opening = api.request('GET', path, '', init, api.knownPeer);
-    // Prevents an unhandled rejection. The promise is awaited below, unless the other request fails first.
-    opening.catch(() => undefined);
+    const stream = new PollingFallback(api, this.mode, isKnown ? known.cursor : undefined, signal);
     await Promise.race([asking, aborted(signal)]);
     signal.throwIfAborted();
     const info = await asking;
@@ -174,18 +175,18 @@ export class Sync {
     this.peer = info.peer_id;
     // A new device must know the roster before it reads the list.
     if (!network.roster) await network.refreshIfPrivate().catch(tolerate(env));
-    return { response: await opening, peer: info.peer_id, isResumed: isKnown && known.peer === info.peer_id, checking };
+    await stream.opened();
+    return { stream, peer: info.peer_id, isResumed: isKnown && known.peer === info.peer_id, checking };
   }
 
   private async listen(signal: AbortSignal, heard: () => void, caughtUp: () => void): Promise<void> {
     const { session, board } = this.parts;
-    const { response, peer, isResumed, ...opened } = await this.open(signal);
+    const { stream, peer, isResumed, ...opened } = await this.open(signal);
     let { checking } = opened;
     board.report('stream', undefined);
     let inbox = this.newInbox();
     let gap: Gap = isResumed ? undefined : 'lost';
-    require(response.body !== null, 'a stream');
-    for await (const { id, type, data } of readEvents(response.body, heard)) {
+    for await (const { id, type, data } of stream.events(heard)) {
       // Events that were read ahead may follow an abort.
       signal.throwIfAborted();
       const record = recordIn(data);
@@ -247,12 +248,13 @@ export class Sync {
     const { api, env, store } = this.parts.session;
     const { messageDays } = this.parts.board.status.peek();
     const known = this.node.at('current').peek();
+    const isPolling = this.mode.isPolling();
     api.siblings.answered(servedBy);
     if (known && known.servedBy !== servedBy) await forgetInvalid(store.db);
     await this.node.change('current', old => {
       const epoch = gap || !old ? hex(env.random(8)) : old.epoch;
       const processedWith = old ? old.processedWith : VERSION;
-      if (!old || gap === 'lost') return { peer, servedBy, cursor, epoch, messageDays, processedWith };
+      if (!old || gap === 'lost') return { peer, servedBy, cursor, epoch, messageDays, processedWith, isPolling };
       const next = gap ? { ...old, cursor, epoch, listed: false } : old;
       // A sibling continues the stream, but may lack what only the other node had.
       if (old.servedBy !== servedBy) return { ...next, servedBy, messageDays, checkedUpTo: undefined };
@@ -283,15 +285,5 @@ export class Sync {
     );
     await Promise.all([reupload.opsReuploaded(), refreshed, checking ?? identity.checked()]);
     if (inbox === this.inbox && !signal.aborted) board.change({ state: 'live' });
-  }
-}
-
-/** Parses an event's data; undefined unless it is a JSON object. */
-function recordIn(data: string): ReturnType<typeof JSON.parse> {
-  try {
-    return (data && fromJson(data)) || undefined;
-  } catch (e) {
-    if (e instanceof Malformed) return undefined;
-    throw e;
   }
 }

@@ -111,7 +111,11 @@ interface Binary {
   readonly digest: Uint8Array;
 }
 
-type Outgoing = Omit<RequestInit, 'headers'> & { readonly headers?: Record<string, string> };
+type Outgoing = Omit<RequestInit, 'headers'> & {
+  readonly headers?: Record<string, string>;
+  /** The response of a long poll is late by design, so waiting for it is neither activity nor a sign of a slow node. */
+  readonly isLongPoll?: boolean;
+};
 
 export class Api {
   /** The requests in progress. A stream counts until its headers have arrived. */
@@ -343,7 +347,8 @@ export class Api {
     const signal = firstOf(own, this.end ?? this.running.signal);
     for (let attempt = 1; ; attempt++) {
       try {
-        return await this.activity.track(this.fetchOnce(path, { ...init, signal }));
+        const response = this.fetchOnce(path, { ...init, signal });
+        return await (init.isLongPoll ? response : this.activity.track(response));
       } catch (e) {
         if (attempt < attemptsAfter(e, this.siblings.exist) && !signal.aborted && url === this.url) continue;
         if (hasCode(e, 'wrong_node', 'not_this_node')) {
@@ -355,10 +360,10 @@ export class Api {
     }
   }
 
-  private async fetchOnce(path: string, init: Outgoing): Promise<Response> {
+  private async fetchOnce(path: string, { isLongPoll, ...init }: Outgoing): Promise<Response> {
     const { clock } = this.env;
     const sent = clock.deviceNow();
-    const cancelTimer = this.env.after(SLOW_MS, this.onSlow);
+    const cancelTimer = isLongPoll ? undefined : this.env.after(SLOW_MS, this.onSlow);
     let response: Response;
     try {
       response = await fetch(this.url.replace(/\/$/, '') + path, {
@@ -371,7 +376,7 @@ export class Api {
     } catch (e) {
       throw new Unreachable(`no answer to ${init.method ?? 'GET'} ${path.split('?')[0]}`, { cause: e });
     } finally {
-      cancelTimer();
+      cancelTimer?.();
     }
     const written = response.headers.get('x-written');
     if (written) this.siblings.wrote(this.signer.address, written);

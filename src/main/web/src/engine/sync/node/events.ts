@@ -1,6 +1,6 @@
 /** Reads a stream of server-sent events, as {@link fetch} gives it. */
 import { readAhead } from '../../../workarounds';
-import { Malformed } from '../../base/bytes';
+import { fromJson, Malformed } from '../../base/bytes';
 import { required } from '../../base/errors';
 import { Unreachable } from './api';
 
@@ -58,5 +58,15 @@ export async function* readEvents(body: ReadableStream<Uint8Array>, heard: () =>
     }
   } finally {
     reader.cancel().catch(() => undefined);
+  }
+}
+
+/** Parses an event's data; undefined unless it is a JSON object. */
+export function recordIn(data: string): ReturnType<typeof JSON.parse> {
+  try {
+    return (data && fromJson(data)) || undefined;
+  } catch (e) {
+    if (e instanceof Malformed) return undefined;
+    throw e;
   }
 }
