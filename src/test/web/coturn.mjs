@@ -3,32 +3,17 @@
 //   const relay = await startCoturn();
 //   const node = await httpsNode('a', relay.settings);
 import { spawn } from 'node:child_process';
-import { randomBytes, randomInt } from 'node:crypto';
+import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
-import { connect, createServer } from 'node:net';
+import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { emits, freePort } from './ports.mjs';
 import { program } from './runner/programs.mjs';
 import { until } from './wait.mjs';
 
 const LOOPBACK = '127.0.0.1';
-
-/** Resolves with whether a socket emits this event instead of an error. */
-const emits = (socket, event) =>
-  once(socket, event).then(
-    () => true,
-    () => false,
-  );
-
-/** Returns a port between those of the tests' nodes and the ephemeral ones, so that it stays free until coturn starts. */
-async function freePort() {
-  for (;;) {
-    const port = randomInt(30_000, 32_768);
-    const server = createServer().listen(port, LOOPBACK);
-    if (await emits(server, 'listening')) return once(server.close(), 'close').then(() => port);
-  }
-}
 
 /** Starts coturn. It listens on loopback and on `address`, at which it also relays. */
 export async function startCoturn({ address = LOOPBACK } = {}) {
