@@ -16,7 +16,7 @@ import * as pageActions from './page-actions';
 import { type Change, isColleague, type Person, type Room, type Text } from './record';
 import type { Action, Step } from './steps';
 import { Tab } from './tab';
-import { badGateway, killBeforeResponse, loseResponse, MESSAGE, rateLimited, WRITE } from './wire';
+import { badGateway, bufferBody, killBeforeResponse, loseResponse, MESSAGE, rateLimited, WRITE } from './wire';
 import type { World } from './world';
 
 const REQUESTS = { requests: /./, writes: WRITE, messages: MESSAGE };
@@ -329,6 +329,12 @@ const EXECUTORS: Executors = {
     const device = runningDevice(world, step);
     tell(device, `will get 429 for its next ${step.count} ${step.to}`);
     device.trap(REQUESTS[step.to], step.count, rateLimited);
+  },
+  'buffering proxy'(world, step) {
+    const device = runningDevice(world, step);
+    tell(device, 'is behind a proxy that buffers');
+    device.trap(/^GET \/events$/, Infinity, bufferBody);
+    device.app.streams.forEach(stream => stream.cut());
   },
   'lost database'(world, step) {
     const device = runningDevice(world, step);

@@ -42,6 +42,7 @@ export const DEVICE_FAULTS: Table<Chooser> = {
     2,
     ofDevice(({ name }, rng) => ({ action: 'rate limit', device: name, to: 'requests', count: 1 + rng.below(5) })),
   ],
+  'buffering proxy': [2, ofDevice(({ name }) => ({ action: 'buffering proxy', device: name }))],
   'lost database': [2, ofDevice(({ name }) => ({ action: 'lost database', device: name }))],
   'wrong clock': [
     2,

@@ -80,6 +80,7 @@ export const ARGUMENTS = {
   'lost answers': { device: name, to: requests, count },
   'bad gateway': { device: name, count },
   'rate limit': { device: name, to: requests, count },
+  'buffering proxy': { device: name },
   'lost database': { device: name },
   'wrong clock': { device: name, seconds: integer },
   'lying node': { device: name, lie: oneOf('ignores conditions', 'forges adds') },

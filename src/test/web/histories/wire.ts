@@ -38,6 +38,22 @@ export const rateLimited: Filter = async () =>
     { status: 429, headers: { 'Retry-After': '2' } },
   );
 
+/** Holds the body of an event stream back until the node ends it. */
+export const bufferBody: Filter = async ({ url }, pass) => {
+  const answer = await pass();
+  if (!answer.ok) return answer;
+  const held: Uint8Array[] = [];
+  const filter = new TransformStream<Uint8Array, Uint8Array>({
+    transform(chunk, output) {
+      // The node ends a poll in real time, so a skip of the clock must not time it out.
+      if (chunk.length === 0 && url.includes('poll=')) output.enqueue(chunk);
+      held.push(chunk);
+      if (Buffer.from(chunk).includes('event: end\n')) output.enqueue(Buffer.concat(held));
+    },
+  });
+  return new Response(answer.body!.pipeThrough(filter), answer);
+};
+
 const agent = new Agent({ keepAlive: true, timeout: 10_000 });
 
 export async function send({ app, url, init, line }: Request): Promise<Response> {
@@ -99,6 +115,7 @@ function exchange(url: string, { method, headers, body, signal }: RequestInit): 
 function streamOf(answer: IncomingMessage, app: App, url: string): ReadableStream<Uint8Array> {
   const { clock, servers } = app.device.world;
   const stream = { node: servers.at(url).name, cut: () => void answer.destroy() };
+  let isCancelled = false;
   return new ReadableStream({
     start(controller) {
       const pass = (chunk = new Uint8Array()) => {
@@ -112,10 +129,16 @@ function streamOf(answer: IncomingMessage, app: App, url: string): ReadableStrea
       answer.on('close', () => {
         clock.onSkip.delete(pass);
         app.streams.delete(stream);
-        if (!app.isDead) controller.error(new TypeError('terminated'));
+        if (app.isDead) return;
+        // An error would discard the unread events of a poll that has ended regularly.
+        if (answer.readableEnded && !isCancelled) controller.close();
+        else controller.error(new TypeError('terminated'));
       });
       if (app.isDead || !app.device.isOnline || !servers.isReachable(servers.at(url))) stream.cut();
     },
-    cancel: stream.cut,
+    cancel() {
+      isCancelled = true;
+      stream.cut();
+    },
   });
 }
