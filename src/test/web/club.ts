@@ -5,7 +5,7 @@ import { openGroup, rowOf, texts } from './people';
 import { changeKey, newcomer } from './private-network';
 import { until } from './wait.mjs';
 
-const [first] = await privateNetwork(new Node('first'));
+export const [first] = await privateNetwork(new Node('first'));
 export const node: string = first.url;
 
 export const ada = await newcomer('Ada', { url: first.firstLink });

@@ -4,8 +4,9 @@ import { after, test } from 'node:test';
 import { MINUTE } from 'engine/base/time';
 import { eventFormat, withText } from 'engine/features/events/format';
 import type { Chat, ChatId, Parley } from 'model';
-import { ada, admin, gone, inGeneral, member, messageIn, node } from './club';
-import { addressOf, closeAll, connected, dialog, environmentOf, openGroup, restored, rowOf, say } from './people';
+import { ada, admin, first, gone, inGeneral, member, messageIn, node } from './club';
+import { env } from './environment';
+import { addressOf, closeAll, connected, dialog, openGroup, restored, rowOf, say } from './people';
 import { eventually, idle, until } from './wait.mjs';
 
 after(closeAll);
@@ -123,7 +124,7 @@ test('a deleted account leaves no notice about itself, and returns with the undo
   await hasMembers(chat, 'Eva');
 
   // An admission within a minute of the group's add gets no notice of its own.
-  environmentOf(eva).aheadMs = 2 * MINUTE;
+  await first.setClock((env.aheadMs = 2 * MINUTE));
   await admin.undoPurge((await admin.overview()).recentPurges[0]!);
   await admin.add([addressOf(dora)]);
 
