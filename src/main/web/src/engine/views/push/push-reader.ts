@@ -18,7 +18,7 @@ import { keyChangesOf } from '../../protocol/rules/key-changes';
 import { keySigner } from '../../protocol/signing';
 import { isAddress, isHash, isHlc, require, type WireMessage } from '../../protocol/wire';
 import { isUnread, mutedUntil } from '../../store/chat-state';
-import type { Chat, NodeAddress } from '../../store/documents';
+import type { Chat } from '../../store/documents';
 import { rosterFacts } from '../../store/messages/messages';
 import { addressesUser, postedOf, viewOf } from '../../store/messages/stored';
 import { Store } from '../../store/store';
@@ -114,17 +114,20 @@ export class PushReader {
       const account = store.tables.account.get('me');
       require(account !== undefined, 'an account');
       const list = store.tables.nodes.get('current');
-      const apiAt = (node: NodeAddress | undefined) =>
-        new Api(env, base.href, keySigner(unhex(account.key)), () => node, end);
+      const current = new Api(env, base.href, keySigner(unhex(account.key)), () => list?.away, end);
       const others = [...(list?.away ? [undefined] : []), ...othersIn(list, base.href)].filter(
         node => node?.peer !== list?.away?.peer,
       );
-      const api = await nodeOfPush(apiAt(list?.away), others.map(apiAt), account.push);
+      const api = await nodeOfPush(
+        current,
+        others.map(node => current.forNode(node, end)),
+        account.push,
+      );
       const background = (task: Promise<unknown>): void => void task.catch(tolerate(env));
       return await work(
         new PushReader({
           self: account.address,
-          env,
+          env: api.env,
           store,
           api,
           background,
