@@ -7,6 +7,8 @@ import { runInNewContext } from 'node:vm';
 import { Api, Unreachable } from 'engine/sync/node/api';
 import { NodeOperator } from 'engine/features/operator';
 import { keySigner, newPrivateKey } from 'engine/protocol/signing';
+import { signOp } from 'engine/sync/op-sender';
+import { Refusal } from 'model';
 import { env, random, TestEnvironment } from './environment';
 import { startProxy } from './proxy';
 
@@ -140,4 +142,22 @@ test('an abort ends a stream, also after a garbage collection', async context =>
   stop.abort();
 
   await assert.rejects(reader.read(), { name: 'AbortError' });
+});
+
+test('a node cannot date a demotion by changing its time after the clocks were compared', async context => {
+  let aheadMs = 0;
+  context.mock.method(globalThis, 'fetch', async () =>
+    Response.json({ peer_id: '16Uiu2' }, { headers: { 'X-Date': new Date(Date.now() + aheadMs).toUTCString() } }),
+  );
+  const api = new Api(new TestEnvironment(), '', keySigner(newPrivateKey(random)));
+  const demotion = { op: 'add', target: api.signer.address, role: 'member', kind: 'network', prev: [] } as const;
+  await api.ownSigningTime();
+
+  aheadMs = HOUR;
+  await api.node(true);
+
+  await assert.rejects(
+    signOp(api, `0x${'0'.repeat(64)}`, demotion, { endsRole: true }),
+    e => e instanceof Refusal && e.problem.code === 'clock',
+  );
 });

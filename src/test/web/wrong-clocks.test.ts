@@ -212,3 +212,34 @@ async function textsOnNewDevice(old: Device, kind: Kind, room: Room): Promise<st
   await old.world.settle();
   return (await userActions.enter(device, room))!.messages.flatMap(message => nameIn(message) ?? []);
 }
+
+storyOfBoth('a second reaction does not hold up the chat after a fast node is corrected', 1, async cast => {
+  const { world, a, ada, ben, club } = cast;
+  const text = await say(ada, club);
+  await world.servers.setClockError(a, 60 * MINUTE);
+  await userActions.react(ben, text);
+  await world.settle(5 * SECOND);
+  await world.servers.setClockError(a, 0);
+
+  await userActions.react(ben, text);
+  const { name } = await say(ben, club);
+  await world.settle(3 * MINUTE);
+
+  assert.deepEqual(await linesOn(ada, club), [text.name, name]);
+});
+
+storyOfBoth('somebody who has joined while the node was an hour fast chats after its correction', 1, async cast => {
+  const { world, a, kind, ada, club } = cast;
+  await world.servers.setClockError(a, 60 * MINUTE);
+  const dora = (await userActions.newcomer(world, 'Dora', kind, a))!;
+  await world.settle();
+  await world.servers.setClockError(a, 0);
+  await world.settle(MINUTE);
+  assert.ok(await userActions.add(ada, club, dora.person));
+  await world.settle();
+
+  const written = [(await say(ada, club)).name, (await say(dora, club)).name];
+  await world.settle(MINUTE);
+
+  for (const device of [ada, dora]) assert.deepEqual(await linesOn(device, club), written, device.name);
+});

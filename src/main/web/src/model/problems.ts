@@ -19,7 +19,7 @@ export type Problem =
   | { readonly code: 'unexpected' }
   /** The device's clock is off by `ms`; positive if it is slow. */
   | { readonly code: 'clock'; readonly ms: number }
-  /** A removal would hide texts that are dated so far ahead of the node's clock. */
+  /** A removal or a change must follow a record that is dated so far ahead of the node's clock. */
   | { readonly code: 'texts_ahead'; readonly ms: number }
   /** The node is busy. The engine retries by itself at `until`. */
   | { readonly code: 'busy'; readonly until: Time }

@@ -1,5 +1,5 @@
 /** Signs and sends the user's ops, for groups whose ops this device has. */
-import { type ChatId, Refusal } from '../../model';
+import { type Address, type ChatId, Refusal } from '../../model';
 import { sleep } from '../base/environment';
 import { required, tolerate } from '../base/errors';
 import { orderAfter } from '../protocol/cursors';
@@ -11,13 +11,16 @@ import type { Message } from '../store/documents';
 import { signedSince } from '../store/signed';
 import type { Groups } from './groups';
 import { hasCode } from './node/api';
-import { type Change, sendOps, storedOps } from './op-sender';
+import { type Change, type SendOptions, sendOps, storedOps } from './op-sender';
 import type { Session } from './session';
 
 /** Nodes tolerate this much clock skew. */
 const MAX_WAIT_MS = 30_000;
 /** How many of a group's messages from the future are searched. */
 const MAX_SEARCHED = 1_000;
+
+const endsRole = (state: GroupState, { op, role, target }: Change): boolean =>
+  op === 'remove' || (op === 'add' && role === 'member' && roleOf(state, target) === 'admin');
 
 export class GroupWriter {
   constructor(
@@ -41,8 +44,9 @@ export class GroupWriter {
       const state = this.groups.require(chat, ops);
       try {
         const changes = changesOf(state);
-        await this.awaitRecordsOfRemoved(chat, state, changes);
-        return await this.send(chat, changes, namesOf(state, ops));
+        const removed = new Set(changes.filter(change => endsRole(state, change)).map(({ target }) => target));
+        await this.awaitRecordsOf(removed, chat);
+        return await this.send(chat, changes, namesOf(state, ops), { endsRole: removed.size > 0 });
       } catch (e) {
         // Retries once if somebody else changed the group in the meantime.
         if (!hasCode(e, 'stale_prev') || attempt > 0) throw e;
@@ -54,11 +58,8 @@ export class GroupWriter {
    * Waits until the node's clock has passed the newest text or delete of those who are removed or demoted. The node
    * dates the op, and readers ignore what follows it without the role.
    */
-  private async awaitRecordsOfRemoved(chat: ChatId, state: GroupState, changes: readonly Change[]): Promise<void> {
+  private async awaitRecordsOf(removed: ReadonlySet<Address>, chat: ChatId): Promise<void> {
     const { api, env, store } = this.session;
-    const endsRole = ({ op, role, target }: Change): boolean =>
-      op === 'remove' || (op === 'add' && role === 'member' && roleOf(state, target) === 'admin');
-    const removed = new Set(changes.filter(endsRole).map(({ target }) => target));
     const number = store.tables.chat.numberOf(chat);
     if (removed.size === 0 || number === undefined) return;
     await api.ownSigningTime();
@@ -141,10 +142,15 @@ export class GroupWriter {
   }
 
   /** Sends a chain of ops that descends from all of `seen`, and updates the local ops. */
-  async send(chat: ChatId, changes: readonly Change[], seen: readonly string[], undo = false): Promise<void> {
+  async send(
+    chat: ChatId,
+    changes: readonly Change[],
+    seen: readonly string[],
+    options: SendOptions = {},
+  ): Promise<void> {
     const known = await storedOps(this.session, chat);
     // Store the ops at once, so that they can be re-uploaded even if their events never arrive.
-    await this.groups.arrived(chat, await sendOps(this.session.api, chat, changes, seen, { known, undo }));
+    await this.groups.arrived(chat, await sendOps(this.session.api, chat, changes, seen, { ...options, known }));
     // The change has taken effect, so this must not fail it. A user who has just left may not even read the ops.
     await this.groups.refresh(chat).catch(tolerate(this.session.env));
   }

@@ -27,13 +27,18 @@ const MAX_ID_TRIALS = 1_000;
 export type Change = Omit<OpFields, 'prev'>;
 export type SignedOp = OpFields & Signature & { readonly ts: number };
 
-export interface SendOptions {
+interface SignOptions {
+  /** Whether an add demotes an admin or retires a key. Like a removal, it is then signed with the device's own time. */
+  readonly endsRole?: boolean | undefined;
+  /** An op id that the new ops should stay below, since the lower id is senior at equal depth. Best-effort. */
+  readonly idBelow?: string | undefined;
+}
+
+export interface SendOptions extends SignOptions {
   /** The chat's local ops. Any other op is downloaded and verified before it is referenced. */
   readonly known?: readonly Op[];
   /** Whether the new ops deliberately invalidate ops that they do not reference. */
   readonly undo?: boolean;
-  /** An op id that the new ops should stay below, since the lower id is senior at equal depth. Best-effort. */
-  readonly idBelow?: string | undefined;
   /** Called before `count` more limited ops are referenced. It can veto that by rejecting. */
   readonly beforeReferencing?: (count: number) => Promise<void>;
 }
@@ -65,8 +70,13 @@ export async function sendAndStoreOps(
   if (known.length > 0) await new Groups(session).arrived(chat, sent);
 }
 
-export async function signOp(api: Api, chat: ChatId, op: OpFields, idBelow?: string): Promise<Signing> {
-  const now = await (op.op === 'remove' || op.op === 'purge' ? api.ownSigningTime() : api.signingTime());
+export async function signOp(
+  api: Api,
+  chat: ChatId,
+  op: OpFields,
+  { endsRole, idBelow }: SignOptions = {},
+): Promise<Signing> {
+  const now = await (endsRole || op.op === 'remove' || op.op === 'purge' ? api.ownSigningTime() : api.signingTime());
   const { peer_id: node } = await api.node();
   const content = opContent(chat, op);
   const times = idBelow ? Array.from({ length: MAX_ID_TRIALS }, (_, earlier) => now - earlier) : [];
@@ -86,7 +96,7 @@ export async function sendOps(
   chat: ChatId,
   changes: readonly Change[],
   seen: readonly string[],
-  { known = [], undo, idBelow, beforeReferencing }: SendOptions = {},
+  { known = [], undo, beforeReferencing, ...signOptions }: SendOptions = {},
 ): Promise<WireOp[]> {
   const verifier = new OpVerifier(api, chat, known);
   if (changes.length > 0) await verifier.verify(seen);
@@ -97,7 +107,7 @@ export async function sendOps(
   let rounds = 0;
   const named = new Set<string>();
   while (left.length > 0) {
-    const { ops, rests } = await signChain(api, chat, left.slice(0, batch), names, idBelow);
+    const { ops, rests } = await signChain(api, chat, left.slice(0, batch), names, signOptions);
     const body = { ops: ops.map(({ signed }) => signed), ...(undo && { undo }) };
     const answer = await postOps(api, `/groups/${chat}/ops`, body).catch(e => {
       if (hasCode(e, 'stale_prev')) return e;
@@ -139,7 +149,7 @@ async function signChain(
   chat: ChatId,
   changes: readonly Change[],
   names: readonly string[],
-  idBelow?: string,
+  options: SignOptions,
 ) {
   const configure: Change = {
     op: 'configure',
@@ -155,7 +165,7 @@ async function signChain(
     unnamed = all.slice(MAX_HEADS);
     const change = unnamed.length > 0 ? configure : required(changes[done++], 'change');
     const op = change.op === 'create' ? change : { ...change, prev: all.slice(0, MAX_HEADS).sort() };
-    ops.push(await signOp(api, chat, op, idBelow));
+    ops.push(await signOp(api, chat, op, options));
     rests.push({ done, unnamed });
   }
   return { ops, rests };

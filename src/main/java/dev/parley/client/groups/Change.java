@@ -20,20 +20,32 @@ import org.jspecify.annotations.Nullable;
  * The content of an op, before its parents are chosen and it is signed.
  *
  * @param target null for the op's author
+ * @param needsOwnTime whether the op ends a role or erases data, so that a node must not date it
  */
-public record Change(OpType type, @Nullable Address target, Role role, String title, Terms terms) {
+public record Change(
+    OpType type,
+    @Nullable Address target,
+    Role role,
+    String title,
+    Terms terms,
+    boolean needsOwnTime) {
 
   public static Change add(Address target, Role role) {
-    return new Change(OpType.ADD, target, role, "", Terms.NONE);
+    return new Change(OpType.ADD, target, role, "", Terms.NONE, false);
+  }
+
+  /** Creates the add that makes an admin an ordinary member. */
+  public static Change demote(Address admin) {
+    return new Change(OpType.ADD, admin, Role.MEMBER, "", Terms.NONE, true);
   }
 
   /** Creates a removal. With {@link Role#MEMBER} it also removes an admin. */
   public static Change remove(Address target, Role role) {
-    return new Change(OpType.REMOVE, target, role, "", Terms.NONE);
+    return new Change(OpType.REMOVE, target, role, "", Terms.NONE, true);
   }
 
   public static Change title(String title) {
-    return new Change(OpType.SET_TITLE, null, Role.MEMBER, title, Terms.NONE);
+    return new Change(OpType.SET_TITLE, null, Role.MEMBER, title, Terms.NONE, false);
   }
 
   /**
@@ -49,23 +61,23 @@ public record Change(OpType type, @Nullable Address target, Role role, String ti
   }
 
   public Change withTitle(String newTitle) {
-    return new Change(type, target, role, newTitle, terms);
+    return new Change(type, target, role, newTitle, terms, needsOwnTime);
   }
 
   public Change withTerms(Terms newTerms) {
-    return new Change(type, target, role, title, newTerms);
+    return new Change(type, target, role, title, newTerms, needsOwnTime);
   }
 
   public static Change invite(Address link, Terms terms) {
-    return new Change(OpType.ADD, link, Role.INVITATION, "", terms);
+    return new Change(OpType.ADD, link, Role.INVITATION, "", terms, false);
   }
 
   public static Change configure(Terms terms) {
-    return new Change(OpType.CONFIGURE, null, Role.MEMBER, "", terms);
+    return new Change(OpType.CONFIGURE, null, Role.MEMBER, "", terms, false);
   }
 
   public static Change purge(Terms terms) {
-    return new Change(OpType.PURGE, null, Role.MEMBER, "", terms);
+    return new Change(OpType.PURGE, null, Role.MEMBER, "", terms, true);
   }
 
   /** Whether this change removes a user, or takes away their admin role. */

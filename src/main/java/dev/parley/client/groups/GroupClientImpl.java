@@ -225,18 +225,18 @@ public final class GroupClientImpl implements GroupClient {
 
   @Override
   public Future<Receipt> add(Hash chat, Address target, Role role) {
-    Future<?> checked =
+    Future<Change> checked =
         encrypts()
             ? ops(chat)
                 .compose(ops -> requests.compute(() -> requireRoom(GroupState.of(ops), target)))
                 .compose(
                     state ->
                         role == Role.MEMBER && state.membership(target).isAdmin()
-                            ? sender.awaitTextsOf(chat, target)
-                            : Future.succeededFuture())
-            : Future.succeededFuture();
+                            ? sender.awaitTextsOf(chat, target).map(Change.demote(target))
+                            : Future.succeededFuture(Change.add(target, role)))
+            : Future.succeededFuture(Change.add(target, role));
     return checked
-        .compose(passed -> sender.send(chat, Change.add(target, role)))
+        .compose(change -> sender.send(chat, change))
         .compose(receipt -> added(chat, target).map(receipt));
   }
 

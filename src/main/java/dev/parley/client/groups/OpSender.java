@@ -277,9 +277,7 @@ public final class OpSender {
 
   private Future<MemberOp> sign(Hash chat, ChatKind kind, Collection<Hash> prev, Change change) {
     Function<Signed, MemberOp> op = signed -> change.toOp(chat, kind, prev, signed);
-    return change.type() == OpType.REMOVE || change.type() == OpType.PURGE
-        ? requests.signWithOwnTime(op)
-        : requests.sign(op);
+    return change.needsOwnTime() ? requests.signWithOwnTime(op) : requests.sign(op);
   }
 
   /** Signs a chain of ops, each of which references its predecessor. */

@@ -256,7 +256,6 @@ public final class Housekeeping {
     }
     return Stream.of(
         new Task(
-            role == null ? Change.remove(admin, Role.MEMBER) : Change.add(admin, Role.MEMBER),
-            List.of()));
+            role == null ? Change.remove(admin, Role.MEMBER) : Change.demote(admin), List.of()));
   }
 }

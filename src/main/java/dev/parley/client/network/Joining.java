@@ -27,6 +27,7 @@ import dev.parley.protocol.Role;
 import dev.parley.protocol.clock.Hlc;
 import dev.parley.protocol.membership.GroupState;
 import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.Signed;
 import dev.parley.protocol.records.SigningString;
 import dev.parley.protocol.records.Terms;
 import io.vertx.core.json.JsonArray;
@@ -34,6 +35,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -151,16 +153,15 @@ final class Joining {
   }
 
   private MemberOp add(Destination to, Role role, @Nullable Address old) {
-    if (old != null) {
-      // A replacement retires the previous key.
-      await(asLink.requireOwnTime());
-    }
     Terms terms =
         old != null && to.kind() == ChatKind.NETWORK
             ? Consent.joinTerms(to.chat(), old, newcomer.key())
             : Terms.NONE;
     Change add = Change.add(newcomer.key().address(), role).withTerms(terms);
-    return await(asLink.sign(signed -> add.toOp(to.chat(), to.kind(), List.of(to.add()), signed)));
+    Function<Signed, MemberOp> op =
+        signed -> add.toOp(to.chat(), to.kind(), List.of(to.add()), signed);
+    // A replacement retires the previous key.
+    return await(old == null ? asLink.sign(op) : asLink.signWithOwnTime(op));
   }
 
   private long post(

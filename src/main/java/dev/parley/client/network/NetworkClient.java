@@ -194,7 +194,9 @@ public final class NetworkClient {
 
   /** Adds a person or a node without a link, or gives a person another role. */
   public Future<Receipt> add(Address address, Role role) {
-    return send(network -> Change.add(address, role));
+    // Whoever gets the member role may have been an admin.
+    return send(
+        network -> role == Role.MEMBER ? Change.demote(address) : Change.add(address, role));
   }
 
   /** Whether the user has joined through an approval link, and still awaits an admin's decision. */

@@ -184,7 +184,7 @@ export class GroupActions implements Model {
       gone: missingIn(then, before),
       staying: staying.map(user => people.at(user).peek()),
       apply: async (alsoRemoved = []) => {
-        await this.write(() => this.writer.send(chat, [removal], seen, true));
+        await this.write(() => this.writer.send(chat, [removal], seen, { undo: true }));
         await this.keep(
           chat,
           back.map(({ address }) => address),

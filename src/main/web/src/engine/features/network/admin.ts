@@ -233,11 +233,9 @@ export class AdminActions implements Admin {
 
   setRole(person: Address, role: Role): Promise<void> {
     return this.write(async () => {
-      if (role === 'member') {
-        await this.requireNotSenior(person);
-        await this.session.api.ownSigningTime();
-      }
-      await changeAsAdmin(this.session, this.roster, [{ op: 'add', target: person, role }]);
+      const endsRole = role === 'member';
+      if (endsRole) await this.requireNotSenior(person);
+      await changeAsAdmin(this.session, this.roster, [{ op: 'add', target: person, role }], { endsRole });
     });
   }
 

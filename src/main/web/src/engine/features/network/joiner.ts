@@ -224,8 +224,8 @@ export class Joiner {
     const plan = lockOut && (await lockOut.planByLink(required(user, 'user').session));
     const entropy = unhex(plan ? plan.entropy : (attempt.entropy ?? ''));
     const api = user && !plan ? user.session.api : asLink.signedBy(keySigner(await signingKey(entropy)));
-    // A replacement or a return retires the previous key.
-    if (plan || offer.replaces) await asLink.ownSigningTime();
+    // A return ends with the lock-out of the previous key.
+    if (plan) await asLink.ownSigningTime();
     try {
       await postJoin(api, asLink, offer, offer.replaces);
     } catch (e) {

@@ -87,7 +87,7 @@ export async function postJoin(api: Api, asLink: Api, offer: Offer, succeeds?: A
     const consent = succeeds && kind === 'network' ? await consentOf(api.signer, chat_id, succeeds) : undefined;
     const terms = consent && writeTerms({ consent });
     const add = { op: 'add', target: api.signer.address, role: 'member', kind, prev: [op_id], terms } as const;
-    const { role, prev, ts, sig } = (await signOp(asLink, chat_id, add)).signed;
+    const { role, prev, ts, sig } = (await signOp(asLink, chat_id, add, { endsRole: succeeds !== undefined })).signed;
     ops.push({ chat_id, kind, role, prev, terms, ts, sig });
   }
   await postOps(api, '/join', { invitation: asLink.signer.address, ops });

@@ -2,7 +2,7 @@
  * The HTTP client for the current node. It authenticates requests by signing them with the user's key, corrects the
  * clock, and converts error responses to `ApiError`. Each tab has its own instances.
  */
-import type { Access, Time } from '../../../model';
+import { type Access, Refusal, type Time } from '../../../model';
 import { childController } from '../../base/abort';
 import { Activity } from '../../base/activity';
 import { utf8 } from '../../base/bytes';
@@ -15,6 +15,8 @@ import { Siblings } from './siblings';
 
 const TIMEOUT_MS = 20_000;
 const SLOW_MS = 2_500;
+/** Two devices that a node accepts may differ by this much. */
+const MAX_POSTDATING_MS = 60_000;
 /** The number of attempts for a request that a load balancer may route to a better node. */
 const BALANCER_ATTEMPTS = 3;
 /** The number of attempts for an operator's request behind a load balancer, where only one node accepts it. */
@@ -293,7 +295,10 @@ export class Api {
     content: Uint8Array,
     replacedTs = 0,
   ): Promise<SignedWrite> {
-    const ts = Math.max(await this.signingTime(), replacedTs + 1);
+    const now = await this.signingTime();
+    // The replaced record is from before a clock was put back. Waiting for its time would hold up the chat.
+    if (replacedTs > now + MAX_POSTDATING_MS) throw new Refusal({ code: 'texts_ahead', ms: replacedTs - now });
+    const ts = Math.max(now, replacedTs + 1);
     const { peer_id: node } = await this.node();
     const signature = await this.sign({ record, content }, ts, node);
     return { ...signature, method, path, body: body === undefined ? '' : JSON.stringify(body), ts, node };
