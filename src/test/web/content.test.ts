@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { base64, hex, unhex } from 'engine/base/bytes';
+import { callFormat } from 'engine/features/calls/format';
 import { eventFormat } from 'engine/features/events/format';
 import { pollFormat, voteFor } from 'engine/features/polls/format';
 import {
@@ -19,6 +20,7 @@ import { MAX_CONTENT } from 'engine/protocol/e2ee/sealed';
 import { questionOf } from 'engine/protocol/extensions';
 import { ALL, MAX_MENTIONS } from 'engine/protocol/items';
 import { contentOf } from 'engine/views/contents';
+import { FORMATS } from '../../main/web/src/registry/formats';
 import { closeAll, dialog, person, texts } from './people';
 import { vectors } from './vectors';
 import { until } from './wait.mjs';
@@ -68,6 +70,19 @@ for (const example of vectors('content').messages) {
     const written = encodeContent(content);
     assert.equal(written.text, text);
     if (example.written) assert.equal(hex(written.control), example.control);
+  });
+}
+
+for (const { name, text, control, format, markdown } of vectors('content').formats) {
+  test(`a text has the format that the example says: ${name}`, () => {
+    const content = decodeContent({ type: TEXT, text, control: unhex(control) }) as Text;
+    const expected = { event: eventFormat, poll: pollFormat, call: callFormat }[format as string];
+
+    assert.equal(
+      FORMATS.find(one => one.decode(content)),
+      expected,
+    );
+    assert.equal(content.markdown, markdown);
   });
 }
 

@@ -3,6 +3,7 @@ package dev.parley.client.content;
 import dev.parley.base.Emoji;
 import dev.parley.base.MalformedException;
 import dev.parley.base.Stable;
+import dev.parley.client.content.IdentityBlob.Item;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.Directive;
@@ -166,6 +167,7 @@ public sealed interface Content {
     private final Duration timer;
     private final @Nullable Previous previous;
     private final @Nullable Poll poll;
+    private final @Nullable Item formatItem;
 
     private Text(
         String text,
@@ -175,7 +177,8 @@ public sealed interface Content {
         boolean forwarded,
         Duration timer,
         @Nullable Previous previous,
-        @Nullable Poll poll) {
+        @Nullable Poll poll,
+        @Nullable Item formatItem) {
       Timer.check(timer);
       if (files.size() > Attachment.MAX_FILES) {
         throw new MalformedException(
@@ -193,14 +196,16 @@ public sealed interface Content {
       this.timer = timer;
       this.previous = previous;
       this.poll = poll;
+      this.formatItem = formatItem;
     }
 
     public static Text of(String text) {
-      return new Text(text, null, List.of(), Markup.NONE, false, Duration.ZERO, null, null);
+      return new Text(text, null, List.of(), Markup.NONE, false, Duration.ZERO, null, null, null);
     }
 
     public static Text of(Poll poll) {
-      return new Text(poll.text(), null, List.of(), Markup.NONE, false, Duration.ZERO, null, poll);
+      return new Text(
+          poll.text(), null, List.of(), Markup.NONE, false, Duration.ZERO, null, poll, null);
     }
 
     /**
@@ -216,17 +221,30 @@ public sealed interface Content {
         return Optional.empty();
       }
       ContentItems items = new ContentItems(fields.control());
-      Poll poll = files.isEmpty() ? items.poll(fields.text()).orElse(null) : null;
+      Poll poll = null;
+      Item formatItem = null;
+      if (files.isEmpty()) {
+        // The order of precedence: a poll with a date, an event, any other poll, a call.
+        Optional<Item> event = items.eventItem(fields.text());
+        poll =
+            items
+                .poll(fields.text())
+                .filter(one -> one.event() != null || event.isEmpty())
+                .orElse(null);
+        formatItem =
+            poll != null ? null : event.or(() -> items.callItem(fields.text())).orElse(null);
+      }
       return Optional.of(
           new Text(
               fields.text(),
               items.target().orElse(null),
               files,
-              poll == null ? items.markup(fields.text()) : Markup.NONE,
+              poll == null && formatItem == null ? items.markup(fields.text()) : Markup.NONE,
               items.isForwarded(),
               items.timer().orElse(Duration.ZERO),
               items.previous().orElse(null),
-              poll));
+              poll,
+              formatItem));
     }
 
     @Override
@@ -249,38 +267,48 @@ public sealed interface Content {
       if (poll != null) {
         items.addPoll(poll);
       }
+      if (formatItem != null) {
+        items.add(formatItem);
+      }
       return draft(this, items.encode());
     }
 
     /**
-     * Returns a copy with another text, and without the poll that the old text may have encoded.
+     * Returns a copy with another text, and without the poll, event or call that the old text may
+     * have encoded.
      */
     public Text withText(String newText) {
-      return new Text(newText, replyTo, files, markup, forwarded, timer, previous, null);
+      return new Text(newText, replyTo, files, markup, forwarded, timer, previous, null, null);
     }
 
     public Text withReplyTo(@Nullable Hash newReplyTo) {
-      return new Text(text, newReplyTo, files, markup, forwarded, timer, previous, poll);
+      return new Text(
+          text, newReplyTo, files, markup, forwarded, timer, previous, poll, formatItem);
     }
 
     public Text withFiles(List<Attachment> newFiles) {
-      return new Text(text, replyTo, newFiles, markup, forwarded, timer, previous, poll);
+      return new Text(
+          text, replyTo, newFiles, markup, forwarded, timer, previous, poll, formatItem);
     }
 
     public Text withMarkup(Markup newMarkup) {
-      return new Text(text, replyTo, files, newMarkup, forwarded, timer, previous, poll);
+      return new Text(
+          text, replyTo, files, newMarkup, forwarded, timer, previous, poll, formatItem);
     }
 
     public Text withForwarded(boolean newForwarded) {
-      return new Text(text, replyTo, files, markup, newForwarded, timer, previous, poll);
+      return new Text(
+          text, replyTo, files, markup, newForwarded, timer, previous, poll, formatItem);
     }
 
     public Text withTimer(Duration newTimer) {
-      return new Text(text, replyTo, files, markup, forwarded, newTimer, previous, poll);
+      return new Text(
+          text, replyTo, files, markup, forwarded, newTimer, previous, poll, formatItem);
     }
 
     public Text withPrevious(@Nullable Previous newPrevious) {
-      return new Text(text, replyTo, files, markup, forwarded, timer, newPrevious, poll);
+      return new Text(
+          text, replyTo, files, markup, forwarded, timer, newPrevious, poll, formatItem);
     }
 
     @Override
@@ -348,6 +376,11 @@ public sealed interface Content {
       return poll;
     }
 
+    /** Returns the item that makes this text an event or a call; see {@link TextFormat}. */
+    @Nullable Item formatItem() {
+      return formatItem;
+    }
+
     @Override
     public boolean equals(@Nullable Object other) {
       return other instanceof Text that
@@ -358,17 +391,21 @@ public sealed interface Content {
           && forwarded == that.forwarded
           && timer.equals(that.timer)
           && Objects.equals(previous, that.previous)
-          && Objects.equals(poll, that.poll);
+          && Objects.equals(poll, that.poll)
+          && Objects.equals(formatItem, that.formatItem);
     }
 
     @Override
     public int hashCode() {
-      return Objects.hash(text, replyTo, files, markup, forwarded, timer, previous, poll);
+      return Objects.hash(
+          text, replyTo, files, markup, forwarded, timer, previous, poll, formatItem);
     }
 
     @Override
     public String toString() {
-      return "Text" + Arrays.asList(text, replyTo, files, markup, forwarded, timer, previous, poll);
+      return "Text"
+          + Arrays.asList(
+              text, replyTo, files, markup, forwarded, timer, previous, poll, formatItem);
     }
   }
 

@@ -81,6 +81,17 @@ final class ContentItems {
         .flatMap(several -> Poll.parse(text, several == 1, event().orElse(null)));
   }
 
+  /** Returns item 15, if it makes this text an event. */
+  Optional<Item> eventItem(String text) {
+    return first(TextFormat.EVENT_ITEM).filter(item -> TextFormat.isEvent(text, item));
+  }
+
+  /** Returns item 17, if it makes this text an invitation to a call. */
+  Optional<Item> callItem(String text) {
+    return first(TextFormat.CALL_ITEM)
+        .filter(item -> !isForwarded() && TextFormat.isCall(text, item));
+  }
+
   private Optional<Poll.Event> event() {
     return first(EVENT, EVENT_BYTES)
         .filter(in -> Poll.Event.fits(in.getLong(0), in.getInt(Long.BYTES)))
@@ -96,9 +107,7 @@ final class ContentItems {
         .map(in -> shortResponse(target, in))
         .or(
             () ->
-                items.stream()
-                    .filter(item -> item.type() == RESPONSE)
-                    .findFirst()
+                first(RESPONSE)
                     .flatMap(
                         item -> generalResponse(target, ByteBuffer.wrap(item.value().view()))));
   }
@@ -176,6 +185,10 @@ final class ContentItems {
     }
     indexes[bytes.length] = index;
     return indexes;
+  }
+
+  private Optional<Item> first(int type) {
+    return items.stream().filter(item -> item.type() == type).findFirst();
   }
 
   /**
@@ -292,6 +305,10 @@ final class ContentItems {
       add(RESPONSE, out.put(subKey).put(hash).put(payload));
     }
     return this;
+  }
+
+  void add(Item item) {
+    items.add(item);
   }
 
   private void add(int type, ByteBuffer value) {

@@ -7,6 +7,7 @@ import dev.parley.client.content.Keyboard;
 import dev.parley.client.content.Markup;
 import dev.parley.client.content.Mention;
 import dev.parley.client.content.Poll;
+import dev.parley.client.content.TextFormat;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import java.time.Duration;
@@ -156,8 +157,8 @@ public record MessageView(
           disappearsAt);
     }
     Poll poll = text.poll();
-    // Polls ignore edits, which could change what people have voted for.
-    Posted edit = poll != null ? null : latestEdit(message, text, changes, facts);
+    Posted edit =
+        TextFormat.of(text).isEditable() ? latestEdit(message, text, changes, facts) : null;
     if (edit != null) {
       text =
           text.withText(edit.content().text()).withMarkup(((Content.Edit) edit.content()).markup());

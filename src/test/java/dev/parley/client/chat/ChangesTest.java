@@ -11,6 +11,7 @@ import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.ChatUsers.User;
+import dev.parley.client.content.Cards;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Markup;
 import dev.parley.client.content.Mention;
@@ -169,6 +170,22 @@ class ChangesTest {
         .containsExactly(
             tuple(Content.Type.DELETE, "", carol.address),
             tuple(Content.Type.TEXT, "the plan", bob.address));
+  }
+
+  @Test
+  void edits_of_an_event_and_of_a_call_are_refused_and_ignored() {
+    for (Content card :
+        List.of(Cards.event("📅 Training\nSaturday"), Cards.call("📞 Voice call"))) {
+      Hash id = alice.sends(bob.dialog, card);
+
+      assertThatThrownBy(() -> await(alice.chat.edit(bob.dialog, id, "Other", Markup.NONE)))
+          .hasMessageContaining("cannot edit");
+      alice.sends(bob.dialog, Content.Edit.of(id, "Other", Markup.NONE));
+    }
+
+    assertThat(bob.reads(alice.dialog))
+        .extracting(ChatMessage::text, ChatMessage::editedAt)
+        .containsExactly(tuple("📞 Voice call", null), tuple("📅 Training\nSaturday", null));
   }
 
   @Test

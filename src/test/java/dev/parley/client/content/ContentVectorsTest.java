@@ -86,6 +86,23 @@ class ContentVectorsTest {
     }
   }
 
+  static Stream<JsonNode> formats() throws IOException {
+    return StreamSupport.stream(vectors().get("formats").spliterator(), false);
+  }
+
+  @ParameterizedTest
+  @MethodSource("formats")
+  void a_text_has_the_format_that_the_example_says(JsonNode vector) {
+    Bytes control = Bytes.of(HexFormat.of().parseHex(vector.get("control").asText()));
+
+    Content.Text text =
+        (Content.Text) Content.of(Draft.of(vector.get("text").asText(), 0, control));
+
+    assertThat(TextFormat.of(text).name()).isEqualToIgnoringCase(vector.get("format").asText());
+    assertMarkup(text.markup(), vector);
+    assertThat(Content.of(text.toDraft())).isEqualTo(text);
+  }
+
   private static Poll poll(JsonNode json) {
     List<String> options = new ArrayList<>();
     json.get("options").forEach(option -> options.add(option.asText()));
