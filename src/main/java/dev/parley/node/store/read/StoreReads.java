@@ -389,6 +389,8 @@ public final class StoreReads {
         }
         MemberOp op = groups.op(chat, Hash.of(rows.value()));
         if (op == null) {
+          // A purge may have erased the group since the iterator was opened.
+          groups.requireMember(chat, asked.reader());
           throw new MalformedException("listed", "leads to no op");
         }
         page.add(op);
