@@ -192,7 +192,8 @@ final class ReuploadWriter {
 
   private Verdict checkAuthority(MemberOp op, List<MemberOp> ancestors) {
     if (!permissions.isAuthorizedByAdmin(op)) {
-      return rejectIf(!permissions.revokesOwnAdd(op), Refusal.STALE_PREV);
+      boolean isEffective = permissions.revokesOwnAdd(op) || permissions.locksOutFormerMember(op);
+      return rejectIf(!isEffective, Refusal.STALE_PREV);
     }
     ancestors.addAll(permissions.bufferedParents(op));
     return permissions.checkLimitedOps(op.chat(), ancestors);
@@ -200,13 +201,13 @@ final class ReuploadWriter {
 
   /**
    * Whether a group's admin leaves or steps down with a date in the future, until which his deletes
-   * would count. Another admin may re-upload that op, since her own ops can descend from it.
+   * would count, or anybody leaves the network so, which would postpone a retirement. Another admin
+   * may re-upload that op, since her own ops can descend from it.
    */
   private boolean isPostdatedResignation(MemberOp op) {
     boolean isVouchedFor = !caller.equals(op.author()) && permissions.isCallerAdmin(op.chat());
-    return op.kind() != ChatKind.NETWORK
-        && GroupOp.of(op).isGivingUp()
-        && groups.role(op.chat(), op.author()) == Role.ADMIN
+    return GroupOp.of(op).isGivingUp()
+        && (op.kind() == ChatKind.NETWORK || groups.role(op.chat(), op.author()) == Role.ADMIN)
         && writes.isAhead(op)
         && !isVouchedFor;
   }

@@ -7,6 +7,7 @@ import static dev.parley.node.http.roster.PrivateHttpNode.members;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Wait;
+import dev.parley.crypto.Consent;
 import dev.parley.node.http.HandedBack;
 import dev.parley.node.http.HttpTestNode;
 import dev.parley.node.http.HttpTestUser;
@@ -112,6 +113,15 @@ class ReuploadAttackTest {
 
   private MemberOp remove(HttpTestUser author, HttpTestUser target, Hash... prev) {
     return op(author, group, OpType.REMOVE, target, Role.MEMBER, Terms.NONE, List.of(prev));
+  }
+
+  private MemberOp lockOutOf(HttpTestUser member) {
+    return lockOutOf(member, network.leave(member, Terms.NONE).prev());
+  }
+
+  private MemberOp lockOutOf(HttpTestUser old, List<Hash> prev) {
+    Terms terms = Consent.leaveTerms(network.roster.id(), old.address(), network.stranger().key);
+    return op(old, network.roster, OpType.REMOVE, old, Role.MEMBER, terms, prev);
   }
 
   private MemberOp join(Link link, HttpTestUser newcomer) {
@@ -239,6 +249,44 @@ class ReuploadAttackTest {
     assertThat(reupload(mallory, stepDown, remove(mallory, mallory, promotion)))
         .containsExactly("stale_timestamp", "stale_timestamp");
     assertThat(reupload(ada, stepDown)).containsExactly("accepted");
+  }
+
+  @Test
+  void no_lock_out_that_would_postpone_her_retirement() {
+    ts = System.currentTimeMillis() + 365 * Hlc.DAY_MS;
+
+    assertThat(reupload(mallory, lockOutOf(mallory))).containsExactly("stale_timestamp");
+  }
+
+  @Test
+  void no_backdated_leave_of_a_replaced_key_which_only_an_admin_or_its_successor_may_reupload() {
+    HttpTestUser dora = network.member();
+    MemberOp leave = remove(dora, dora, makeAdmin(dora));
+    HttpTestUser successor = network.changeKey(dora);
+
+    assertThat(reupload(mallory, leave)).containsExactly("not_admin");
+    assertThat(reupload(successor, leave)).containsExactly("accepted");
+  }
+
+  @Test
+  void one_lock_out_of_a_former_member_and_more_only_from_an_admin() {
+    HttpTestUser dora = network.member();
+    MemberOp first = lockOutOf(dora);
+    MemberOp second = lockOutOf(dora);
+    network.send(dora, network.leave(dora, Terms.NONE.with(Term.ERASE)));
+    PrivateHttpNode.awaitRefusal(dora);
+
+    assertThat(reupload(mallory, first, second)).containsExactly("accepted", "not_member");
+    assertThat(dora.now().get("/conversations").json().getString("reason")).isEqualTo("replaced");
+    assertThat(reupload(network.admin, second)).containsExactly("accepted");
+  }
+
+  @Test
+  void no_lock_out_of_a_key_that_has_never_been_a_member() {
+    HttpTestUser stranger = network.stranger();
+    MemberOp lockOut = lockOutOf(stranger, heads(mallory, network.roster));
+
+    assertThat(reupload(mallory, lockOut)).containsExactly("not_member");
   }
 
   @Test
