@@ -19,11 +19,13 @@ import org.jspecify.annotations.Nullable;
  * The filter for blocked users. It hides their dialogs, names and group messages, and the groups to
  * which they have added the user, until the user accepts those. It also hides the messages of chats
  * that the user has deleted.
+ *
+ * @param users all keys of the blocked people
  */
 record Blocking(Address self, Set<Address> users, SharedSettings settings) {
 
   boolean hides(Address user) {
-    return users.contains(user) && !user.equals(self);
+    return users.contains(user);
   }
 
   boolean hidesDialog(Recipient chat) {

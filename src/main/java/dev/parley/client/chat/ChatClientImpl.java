@@ -134,8 +134,7 @@ public final class ChatClientImpl implements ChatClient {
   }
 
   private Future<Boolean> isAccepted(EncryptedClient asker, Recipient chat) {
-    return procedures.call(
-        () -> new CoMemberChats(asker).isAccepted(chat, storage.shared().read()));
+    return procedures.call(() -> new CoMemberChats(asker).isAccepted(chat, reader.blocking()));
   }
 
   /** Returns false if a chat is the message request of a stranger. */
@@ -682,9 +681,8 @@ public final class ChatClientImpl implements ChatClient {
   public Future<Void> unblock(Address user) {
     return procedures.run(
         () -> {
-          List<Address> keys = new ArrayList<>(storage.shared().read().blocked());
-          // Also unblocks the user's earlier signing keys, whose blocks extend to their successors.
-          keys.removeIf(one -> !client.knownKeyChanges().followers(List.of(one)).contains(user));
+          Set<Address> keys = reader.allKeysOf(Set.of(user));
+          keys.retainAll(storage.shared().read().blocked());
           keys.add(user);
           await(devices.setBlocked(keys, false));
         });

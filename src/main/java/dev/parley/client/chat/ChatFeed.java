@@ -351,7 +351,7 @@ final class ChatFeed {
       return;
     }
     StoreView view = reader.view();
-    if (view.isByStranger(arrived.chat(), record.author(), record.hlc())) {
+    if (view.isByNonMember(arrived.chat(), record.author(), record.hlc())) {
       events.add(new NotAllowedImpl(arrived.cursor()));
     } else {
       view.find(arrived.chat(), record.key())

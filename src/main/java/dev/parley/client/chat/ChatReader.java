@@ -13,6 +13,7 @@ import dev.parley.client.StorageException;
 import dev.parley.client.UnconfirmedException;
 import dev.parley.client.UnreachableException;
 import dev.parley.client.UntrustedResponseException;
+import dev.parley.client.conversation.ChatFacts;
 import dev.parley.client.conversation.ChatTimer;
 import dev.parley.client.conversation.Posted;
 import dev.parley.client.devices.SharedSettings;
@@ -26,9 +27,11 @@ import dev.parley.client.sync.CatchUp;
 import dev.parley.client.sync.DeviceSync;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.membership.People;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -83,7 +86,7 @@ final class ChatReader {
   /** Returns the current blocking filter, after applying any change of the shared settings. */
   synchronized Blocking blocking() {
     SharedSettings settings = storage.shared().read();
-    Set<Address> users = withNewKeys(settings.blocked());
+    Set<Address> users = allKeysOf(settings.blocked());
     if (lastRead == null || lastRead.settings() != settings || !lastRead.users().equals(users)) {
       eraseDeleted(settings, lastRead == null ? SharedSettings.NONE : lastRead.settings());
       lastRead = new Blocking(self, users, settings);
@@ -91,11 +94,20 @@ final class ChatReader {
     return lastRead;
   }
 
-  /** Adds the successor keys of blocked users, so that a key change does not evade a block. */
-  private Set<Address> withNewKeys(Set<Address> blocked) {
-    Set<Address> all = new TreeSet<>(blocked);
-    if (!blocked.isEmpty()) {
-      all.addAll(client.knownKeyChanges().followers(blocked));
+  /** Returns all keys of the people who have or had some keys, but none of the user's own. */
+  Set<Address> allKeysOf(Set<Address> keys) {
+    Set<Address> all = new TreeSet<>();
+    if (!keys.isEmpty()) {
+      People people = client.latestKnownKeyChanges().people();
+      Map<Address, List<Address>> earlier = people.earlierKeys();
+      keys.stream()
+          .map(people::currentKey)
+          .filter(person -> !person.equals(self))
+          .forEach(
+              person -> {
+                all.add(person);
+                all.addAll(earlier.getOrDefault(person, List.of()));
+              });
     }
     return all;
   }
@@ -297,7 +309,11 @@ final class ChatReader {
   }
 
   private void eraseConfirmed() {
-    tryToFetch(() -> storage.history().eraseExpired(self, confirmedNowMs()));
+    tryToFetch(
+        () ->
+            storage
+                .history()
+                .eraseExpired(self, chat -> sync.facts(chat, user -> false), confirmedNowMs()));
   }
 
   /**
@@ -342,9 +358,12 @@ final class ChatReader {
               await(client.groupState(group));
               catchUp(chat, false, MAX_PAGE, () -> Position.START);
             });
-    // A former member receives no more ops, so the last known group state decides.
-    if (failure == null || ApiException.hasCode(failure, "not_member")) {
-      storage.history().eraseHidden(group, sync.facts(chat, user -> false), confirmedNowMs());
+    ChatFacts facts = sync.facts(chat, user -> false);
+    if (failure == null) {
+      storage.history().eraseHidden(group, facts, confirmedNowMs());
+    } else if (ApiException.hasCode(failure, "not_member")) {
+      // A former member would miss a restore, and may return.
+      storage.history().eraseUnrestorable(group, facts, confirmedNowMs());
     }
   }
 }

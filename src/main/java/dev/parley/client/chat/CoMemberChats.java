@@ -3,7 +3,6 @@ package dev.parley.client.chat;
 import static dev.parley.client.Procedures.await;
 
 import dev.parley.client.Recipient;
-import dev.parley.client.devices.SharedSettings;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.network.KeyChanges;
 import dev.parley.client.network.NetworkClient;
@@ -32,11 +31,11 @@ record CoMemberChats(EncryptedClient client) {
   private static final int MAX_CHATS = 500;
 
   /** Whether the user sees a chat among the accepted ones, and not as a request. */
-  boolean isAccepted(Recipient chat, SharedSettings settings) {
-    if (chat instanceof Recipient.Peer peer && settings.blocked().contains(peer.address())) {
+  boolean isAccepted(Recipient chat, Blocking blocking) {
+    if (blocking.hidesDialog(chat)) {
       return false;
     }
-    return chat instanceof Recipient.Peer && settings.isAccepted(chat, 0)
+    return chat instanceof Recipient.Peer && blocking.settings().isAccepted(chat, 0)
         || await(client.isAccepted(chat))
         || among(List.of(chat)).contains(chat);
   }

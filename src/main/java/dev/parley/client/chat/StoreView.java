@@ -108,7 +108,7 @@ final class StoreView {
     boolean mayWrite =
         message.attempts().get(0).isChange() || facts(chat).mayWrite(posted.author(), posted.hlc());
     return mayWrite
-        && !facts(chat).isAfterRetirement(posted)
+        && facts(chat).counts(posted)
         && isMeantForUser(chat, message.read())
         && !posted.hasDisappeared(nowMs)
         && !blocking.hides(chat, message.read().message());
@@ -126,7 +126,7 @@ final class StoreView {
   }
 
   /** Whether a message is by somebody who may send nothing to its chat. */
-  boolean isByStranger(Recipient chat, Address author, long hlc) {
+  boolean isByNonMember(Recipient chat, Address author, long hlc) {
     return !facts(chat).mayRespond(author, hlc);
   }
 
@@ -212,7 +212,7 @@ final class StoreView {
       FullMessage message = stored.next();
       Posted posted = message.posted();
       boolean isOfShownKind = message.attempts().get(0).isShown();
-      if (isByStranger(chat, posted.author(), posted.hlc())) {
+      if (isByNonMember(chat, posted.author(), posted.hlc())) {
         strangers.add(
             new RejectedImpl(
                 posted.id().toHex(), "its author " + posted.author() + " may not write here"));

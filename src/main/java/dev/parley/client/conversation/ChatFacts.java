@@ -6,6 +6,7 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.membership.GroupState;
 import dev.parley.protocol.membership.People;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param self the local user
  * @param peer the other user of a dialog
  * @param group the group's state; while it is unknown, nobody is treated as an admin
- * @param blocked whether the local user has blocked a user
+ * @param blocked whether the local user has blocked any key of a person
  * @param wasRetired whether a key was retired before an HLC timestamp
  */
 public record ChatFacts(
@@ -67,14 +68,19 @@ public record ChatFacts(
   }
 
   /**
-   * Whether a record is dated after the retirement of its author, so that a thief has signed it.
+   * Whether a record counts, given the standing of its author: blocked, retired, purged or unknown
+   * to the roster. The checks of roles are with the rules of each type of content.
    */
-  public boolean isAfterRetirement(Posted record) {
-    return wasRetired.test(record.author(), record.hlc());
+  public boolean counts(Posted record) {
+    return Arrays.stream(Circumstance.values()).noneMatch(one -> one.excludes(record, this));
   }
 
-  boolean isPurged(Posted change) {
-    return !purgesOf(change.id(), change.author(), change.ts()).isEmpty();
+  public boolean isStranger(Address key) {
+    return roster.isStranger().test(key);
+  }
+
+  public boolean isPurged(Posted record) {
+    return !purgesOf(record.id(), record.author(), record.ts()).isEmpty();
   }
 
   /** Whether a user may take down the texts of another key, as an admin or as its current key. */
@@ -116,14 +122,6 @@ public record ChatFacts(
     return group == null
         ? mayWrite(user, hlc)
         : group.membership(user).hasOrHad(group.requireGroup()::maySend, hlc);
-  }
-
-  /**
-   * Whether a user's messages are hidden by a block. That applies only in groups; a dialog keeps
-   * its history.
-   */
-  boolean isHidden(Address user) {
-    return peer == null && blocked.test(people().currentKey(user));
   }
 
   private boolean isInDialog(Address user) {

@@ -21,7 +21,9 @@ record Deletes(Hash id, long hlc, Posted text, ChatFacts facts) {
   /** Returns the deletes that are authorized, and that no admin has undone. */
   List<Posted> inForce(Collection<Posted> changes) {
     List<Posted> restores =
-        ofType(Content.Type.RESTORE, changes).stream().filter(this::isByAdmin).toList();
+        ofType(Content.Type.RESTORE, changes).stream()
+            .filter(restore -> isByAdmin(restore) || isByNetworkAdmin(restore))
+            .toList();
     return ofType(Content.Type.DELETE, changes).stream()
         .filter(delete -> isInForce(delete, restores))
         .toList();
@@ -31,6 +33,7 @@ record Deletes(Hash id, long hlc, Posted text, ChatFacts facts) {
     return changes.stream()
         .filter(change -> change.content().type() == type)
         .filter(change -> change.content().targets().contains(id))
+        .filter(facts::counts)
         .toList();
   }
 
@@ -53,6 +56,16 @@ record Deletes(Hash id, long hlc, Posted text, ChatFacts facts) {
   }
 
   /**
+   * Whether a restore in a listed group is by an admin of the network. The node can appoint the
+   * group's own admins.
+   */
+  private boolean isByNetworkAdmin(Posted restore) {
+    return facts.group() != null
+        && facts.group().requireGroup().isListed()
+        && facts.roster().wasAdmin().test(restore.author(), Math.max(restore.hlc(), hlc));
+  }
+
+  /**
    * A restore undoes a delete that may be a thief's, since its key is no longer an admin's. A key
    * does not undo its own delete, or a thief's restore would take effect at the lock-out.
    */
@@ -62,7 +75,7 @@ record Deletes(Hash id, long hlc, Posted text, ChatFacts facts) {
         facts.wasRetired().test(delete.author(), Long.MAX_VALUE) || facts.isPurged(delete);
     return delete.hlc() < restore.hlc()
         && (isCopy
-            || isOut && !restore.author().equals(delete.author())
+            || (isOut || isByNetworkAdmin(restore)) && !restore.author().equals(delete.author())
             || !facts.wasAdmin(delete.author(), Math.max(restore.hlc(), hlc)));
   }
 }

@@ -69,7 +69,7 @@ public record MessageView(
 
   /** Computes the view of a message with several attempts, any of whose ids a purge may name. */
   public static MessageView of(
-      Posted message, List<Hash> ids, Collection<Posted> all, ChatFacts facts, long now) {
+      Posted message, List<Hash> ids, Collection<Posted> changes, ChatFacts facts, long now) {
     if (!message.isText()) {
       return new MessageView(
           State.SHOWN, message.content(), null, 0, ReactionsImpl.NONE, VotesImpl.NONE, false, 0, 0);
@@ -79,7 +79,6 @@ public record MessageView(
     if (message.hasDisappeared(now)) {
       return gone(State.DISAPPEARED, null, disappearsAt, 0);
     }
-    List<Posted> changes = all.stream().filter(one -> !facts.isAfterRetirement(one)).toList();
     List<Posted> deletes = Deletes.of(message, facts).inForce(changes);
     List<Takedown> takedowns = new ArrayList<>();
     deletes.forEach(delete -> takedowns.add(Takedown.of(delete)));
@@ -128,8 +127,8 @@ public record MessageView(
   }
 
   /** Whether new devices would show a deleted text, because purges cover all of its deletes. */
-  public static boolean hasLostItsDeletes(Posted text, Collection<Posted> all, ChatFacts facts) {
-    List<Posted> changes = all.stream().filter(one -> !facts.isAfterRetirement(one)).toList();
+  public static boolean hasLostItsDeletes(
+      Posted text, Collection<Posted> changes, ChatFacts facts) {
     List<Posted> deletes = Deletes.of(text, facts).inForce(changes);
     return !deletes.isEmpty()
         && deletes.stream().allMatch(facts::isPurged)
@@ -199,6 +198,7 @@ public record MessageView(
           && change.author().equals(message.author())
           && change.mayChange(message)
           && (!edit.text().isEmpty() || !text.files().isEmpty())
+          && facts.counts(change)
           && facts.mayWrite(change.author(), change.hlc())
           && (latest == null || Posted.BY_SIGNED_TIME.compare(change, latest) > 0)) {
         latest = change;
@@ -209,11 +209,11 @@ public record MessageView(
 
   private static Markup validMentions(Markup markup, Posted source, ChatFacts facts) {
     List<Mention> valid =
-        markup.mentions().stream().filter(one -> counts(one, source, facts)).toList();
+        markup.mentions().stream().filter(one -> isValid(one, source, facts)).toList();
     return Keyboard.set(Markup.of(markup.markdown(), valid), Keyboard.in(markup));
   }
 
-  private static boolean counts(Mention mention, Posted source, ChatFacts facts) {
+  private static boolean isValid(Mention mention, Posted source, ChatFacts facts) {
     return mention.isAll()
         ? facts.isAdminSince(source.author(), source.hlc())
         : facts.isMember(mention.user()) || facts.wasMember(mention.user(), source.hlc());

@@ -24,8 +24,7 @@ public record ReactionsImpl(List<Count> counts, List<Reactor> reactors) implemen
           && reaction.target().equals(text.id())
           && change.mayChange(text)
           && facts.mayRespond(change.author(), change.hlc())
-          && !facts.isPurged(change)
-          && !facts.isHidden(change.author())) {
+          && facts.counts(change)) {
         latest.merge(
             facts.people().currentKey(change.author()),
             change,

@@ -22,6 +22,7 @@ record VotesImpl(List<List<Address>> byOption, List<Integer> own) implements Vot
     List<Posted> applicable =
         changes.stream()
             .filter(one -> one.content().targets().contains(text.id()) && one.mayChange(text))
+            .filter(facts::counts)
             .toList();
     List<List<Address>> byOption = new ArrayList<>();
     poll.options().forEach(option -> byOption.add(new ArrayList<>()));
@@ -34,7 +35,7 @@ record VotesImpl(List<List<Address>> byOption, List<Integer> own) implements Vot
         continue;
       }
       List<Integer> options = content.options();
-      if (content.pollHash().equals(pollHash) && poll.allows(options) && counts(vote, facts)) {
+      if (content.pollHash().equals(pollHash) && poll.allows(options) && isByVoter(vote, facts)) {
         Address voter = facts.people().currentKey(vote.author());
         options.forEach(option -> byOption.get(option).add(voter));
         own = voter.equals(facts.self()) ? options : own;
@@ -43,13 +44,10 @@ record VotesImpl(List<List<Address>> byOption, List<Integer> own) implements Vot
     return new VotesImpl(byOption.stream().map(List::copyOf).toList(), own);
   }
 
-  private static boolean counts(Posted vote, ChatFacts facts) {
+  private static boolean isByVoter(Posted vote, ChatFacts facts) {
     Address author = vote.author();
-    boolean isEligible =
-        mayVote(facts, author)
-            || mayVote(facts, facts.people().currentKey(author))
-                && facts.wasMember(author, vote.hlc());
-    return isEligible && !facts.isHidden(author) && !facts.isPurged(vote);
+    return mayVote(facts, author)
+        || mayVote(facts, facts.people().currentKey(author)) && facts.wasMember(author, vote.hlc());
   }
 
   /**

@@ -67,9 +67,10 @@ public final class KeyChanges {
   private final Set<Address> superseded;
 
   /**
+   * @param from the link's HLC timestamp
    * @param joined the keys that have joined with their consent
    */
-  private record Replacement(Hash link, Address admin, Set<Address> joined) {}
+  private record Replacement(Hash link, long from, Address admin, Set<Address> joined) {}
 
   private KeyChanges(List<MemberOp> ops, GroupState state) {
     this.state = state;
@@ -134,13 +135,38 @@ public final class KeyChanges {
             .computeIfAbsent(old, key -> new ArrayList<>())
             .add(
                 new Replacement(
-                    link.id(), link.author(), joined.getOrDefault(link.id(), Set.of())));
-        if (!isHeldByAdmin(old)) {
-          retirements.merge(
-              old, Math.max(link.from(), state.membership(old).removedAt()), Math::min);
-        }
+                    link.id(),
+                    link.from(),
+                    link.author(),
+                    joined.getOrDefault(link.id(), Set.of())));
       }
     }
+    replacements.keySet().stream()
+        .filter(old -> !isHeldByAdmin(old))
+        .forEach(old -> retirements.merge(old, replacedAt(old), Math::min));
+  }
+
+  /**
+   * A replacement link takes effect when the key has lost its last add by an admin. A thief can
+   * postdate the key's own leave, so the next link caps its time.
+   */
+  private long replacedAt(Address old) {
+    return state.membership(old).grants().stream()
+        .filter(grant -> !isJoin(grant))
+        .mapToLong(
+            grant ->
+                grant.removed()
+                    ? grant.until()
+                    : Math.min(grant.until(), firstLinkSince(old, grant.from())))
+        .reduce(firstLinkSince(old, 0), Math::max);
+  }
+
+  private long firstLinkSince(Address old, long hlc) {
+    return replacements.getOrDefault(old, List.of()).stream()
+        .mapToLong(Replacement::from)
+        .filter(from -> from >= hlc)
+        .min()
+        .orElse(Long.MAX_VALUE);
   }
 
   private static Set<Hash> requests(List<MemberOp> ops, GroupState state) {
@@ -222,10 +248,22 @@ public final class KeyChanges {
 
   /** Whether a key is unknown or awaits approval, and is neither retired nor removed. */
   public boolean isStranger(Address key) {
-    return !isRetired(key)
-        && !isRemoved(key)
-        && state.membership(key).grants().stream()
-            .allMatch(grant -> requests.contains(grant.seniority().op()));
+    return !isRetired(key) && !isRemoved(key) && !wasAdmitted(key);
+  }
+
+  /** Whether a key is or was a member. An applicant is not, since anybody can become one. */
+  public boolean wasAdmitted(Address key) {
+    return state.membership(key).grants().stream()
+        .anyMatch(grant -> !requests.contains(grant.seniority().op()));
+  }
+
+  /** Whether the roster's ops are known. */
+  public boolean hasRoster() {
+    return state.group() != null;
+  }
+
+  public boolean wasAdminAt(Address key, long hlc) {
+    return state.membership(key).roleAt(hlc) == Role.ADMIN;
   }
 
   /** Whether a key is or was a node of the network. */

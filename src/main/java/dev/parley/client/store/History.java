@@ -31,6 +31,8 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.Spliterator;
 import java.util.Spliterators;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -124,7 +126,7 @@ public final class History {
     for (Hash target : message.posted().content().targets()) {
       StoredMessage changed = anyAttempt(message.chat(), target);
       if (changed == null) {
-        removeDeletedEdits(message, target);
+        removeDeletedEdits(message, target, facts);
       } else if (message.posted().content() instanceof Content.Delete
           || !changed.posted().isText()) {
         eraseIfDue(changed, facts, nowMs);
@@ -153,7 +155,7 @@ public final class History {
   }
 
   /** Removes the edits of a deleted text that may never arrive, since they reveal its content. */
-  private void removeDeletedEdits(StoredMessage change, Hash target) {
+  private void removeDeletedEdits(StoredMessage change, Hash target, ChatFacts facts) {
     Address author = change.posted().author();
     // Skips responses: many votes that arrive before their poll would otherwise take quadratic
     // time.
@@ -162,7 +164,7 @@ public final class History {
     }
     List<Content> latest =
         changesOf(change.chat(), target).stream()
-            .filter(one -> one.author().equals(author))
+            .filter(one -> one.author().equals(author) && facts.counts(one))
             .map(Posted::content)
             .toList();
     if (latest.stream().anyMatch(Content.Delete.class::isInstance)
@@ -180,7 +182,8 @@ public final class History {
     if (!posted.isText()) {
       boolean isErased =
           message.changes().stream()
-              .anyMatch(change -> change.erases() && change.author().equals(posted.author()));
+              .filter(change -> change.erases() && change.author().equals(posted.author()))
+              .anyMatch(facts::counts);
       long until = posted.directive().until();
       if (isErased && posted.directive().isErasable() || until != 0 && until <= nowMs) {
         remove(row);
@@ -235,10 +238,21 @@ public final class History {
   /**
    * Erases expired messages, and all other due data that needs no fresh group state from a node.
    */
-  public void eraseExpired(Address self, long nowMs) {
-
+  public void eraseExpired(Address self, Function<Recipient, ChatFacts> factsOf, long nowMs) {
     signed.removeExpired(nowMs);
-    eraseDue(row -> !awaitsAdmins(row, nowMs), ChatFacts.ofGroup(self, null, user -> false), nowMs);
+    Predicate<StoredMessage> isFinal = row -> !awaitsAdmins(row, nowMs);
+    List<Recipient> chats =
+        database.read(
+            () ->
+                rows.due(nowMs).stream()
+                    .filter(isFinal)
+                    .map(row -> Recipient.of(row.read().message(), self))
+                    .distinct()
+                    .toList());
+    for (Recipient chat : chats) {
+      ChatFacts facts = factsOf.apply(chat);
+      forEachDue(isFinal.and(isIn(chat.chat(self))), nowMs, row -> eraseIfDue(row, facts, nowMs));
+    }
   }
 
   /** Whether some message may have to be erased by a time. */
@@ -292,7 +306,31 @@ public final class History {
 
   /** Erases the messages of one of the {@link #groupsToCheck} that were taken down. */
   public void eraseHidden(Hash group, ChatFacts current, long nowMs) {
-    eraseDue(row -> row.chat().equals(group), current, nowMs);
+    forEachDue(isIn(group), nowMs, row -> eraseIfDue(row, current, nowMs));
+  }
+
+  /**
+   * Like {@link #eraseHidden}, but keeps the texts that an admin may have restored, and checks them
+   * again a day later.
+   */
+  public void eraseUnrestorable(Hash group, ChatFacts known, long nowMs) {
+    forEachDue(
+        isIn(group),
+        nowMs,
+        row -> {
+          FullMessage text = load(row);
+          MessageView view = text.view(known, nowMs);
+          if (view.admin() == null || known.isPurged(text.posted())) {
+            eraseIfDue(row, known, nowMs);
+          } else {
+            long end = view.disappearsAt() == 0 ? Long.MAX_VALUE : view.disappearsAt();
+            rows.setDue(row, Math.min(end, nowMs + Hlc.DAY_MS));
+          }
+        });
+  }
+
+  private static Predicate<StoredMessage> isIn(Hash chat) {
+    return row -> row.chat().equals(chat);
   }
 
   private boolean awaitsAdmins(StoredMessage due, long nowMs) {
@@ -301,16 +339,14 @@ public final class History {
         && tryLoad(due).filter(text -> !text.posted().hasDisappeared(nowMs)).isPresent();
   }
 
-  private void eraseDue(Predicate<StoredMessage> which, ChatFacts facts, long nowMs) {
+  private void forEachDue(
+      Predicate<StoredMessage> which, long nowMs, Consumer<StoredMessage> action) {
     Supplier<List<StoredMessage>> due = () -> rows.due(nowMs).stream().filter(which).toList();
     if (!database.read(due).isEmpty()) {
       database.change(
           () ->
               due.get()
-                  .forEach(
-                      row ->
-                          skipped.tryRun(
-                              row.chat(), row.id(), () -> eraseIfDue(row, facts, nowMs))));
+                  .forEach(row -> skipped.tryRun(row.chat(), row.id(), () -> action.accept(row))));
     }
   }
 

@@ -101,9 +101,19 @@ public final class DeviceSync {
     if (!(chat instanceof Recipient.Group group)) {
       return ChatFacts.of(self, chat, null, blocked).withRetirements(changes::wasRetiredBefore);
     }
-    return ChatFacts.ofGroup(self, client.knownGroupState(group.chat()), blocked)
+    ChatFacts facts = ChatFacts.ofGroup(self, client.knownGroupState(group.chat()), blocked);
+    // A node that claims to be foreign must not thereby let strangers into its listed groups.
+    boolean isListed = facts.group() != null && facts.group().requireGroup().isListed();
+    boolean isRosterBinding = changes.hasRoster() && (isListed || !client.isAtForeignNode());
+    return facts
         .withRetirements(changes::wasRetiredBefore)
-        .with(new RosterFacts(group.chat(), changes.people(), knownPurges()));
+        .with(
+            new RosterFacts(
+                group.chat(),
+                changes.people(),
+                knownPurges(),
+                key -> isRosterBinding && !changes.wasAdmitted(key),
+                changes::wasAdminAt));
   }
 
   /** Returns the purges that are in force according to the locally known roster. */

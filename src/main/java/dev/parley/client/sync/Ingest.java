@@ -10,6 +10,7 @@ import dev.parley.client.conversation.Posted;
 import dev.parley.client.devices.SharedSettings;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.e2ee.ReadMessage;
+import dev.parley.client.http.Retries;
 import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.client.store.History;
 import dev.parley.client.store.Position;
@@ -21,6 +22,7 @@ import dev.parley.protocol.Limits;
 import dev.parley.protocol.clock.Hlc;
 import dev.parley.protocol.membership.GroupState;
 import dev.parley.protocol.records.Message;
+import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -58,8 +60,23 @@ final class Ingest {
 
   /** Like {@link #take}, but stores all messages or none. */
   void takeOrThrow(Recipient chat, List<Message> records, Consumer<StoredChat> inTransaction) {
+    requireAuthors(chat, records);
     ingestDecrypted(
         chat, records.isEmpty() ? List.of() : await(client.openAll(chat, records)), inTransaction);
+  }
+
+  /** Fetches the roster if an author appears to be a stranger, since she may just have joined. */
+  private void requireAuthors(Recipient chat, List<Message> records) {
+    if (records.stream().map(Message::author).anyMatch(factsOf.apply(chat)::isStranger)) {
+      await(
+          client
+              .readKeyChanges()
+              .recover(
+                  failure ->
+                      Retries.isTemporary(failure)
+                          ? Future.failedFuture(failure)
+                          : Future.succeededFuture()));
+    }
   }
 
   /** Like {@link #takeOrThrow}, for messages that are already decrypted. */

@@ -172,6 +172,20 @@ class ErasingTest {
   }
 
   @Test
+  void a_former_member_keeps_what_an_admin_has_deleted_since_she_would_miss_a_restore() {
+    Recipient crew = alice.createsGroup(bob);
+    await(alice.chat.delete(crew, List.of(bob.says(crew, "good words"))));
+    bob.reads(crew);
+    await(bob.chat.groups().leave(crew.chat(bob.address)));
+
+    chatters.clock.advance(Duration.ofDays(7).plusMinutes(1));
+    bob.inbox();
+
+    assertThat(bob.files()).contains("good words");
+    assertThat(bob.storage.history().groupsToCheck(chatters.clock.millis())).isEmpty();
+  }
+
+  @Test
   void what_has_disappeared_is_erased_when_a_client_opens_the_history() {
     alice.sends(bob.dialog, Content.Text.of("secret").withTimer(Duration.ofMinutes(1)));
     bob.reads(alice.dialog);

@@ -7,11 +7,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.groups.Change;
+import dev.parley.client.network.Link;
 import dev.parley.client.network.LinkOptions;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.client.network.NewKey;
 import dev.parley.client.network.PrivateNetworkUsers;
 import dev.parley.client.store.ChatStorageImpl;
+import dev.parley.client.store.TestStorage;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
@@ -41,6 +44,7 @@ class StolenDeviceAttackTest {
   private ChatClientImpl ada;
   private ChatClientImpl ben;
   private ChatClientImpl dora;
+  private SigningKey bensKey;
   private SigningKey doraKey;
 
   private final SigningKey nextKey = SigningKey.random();
@@ -50,7 +54,9 @@ class StolenDeviceAttackTest {
   void start() {
     club = new PrivateNetworkUsers(directory.resolve("nodes"));
     ada = club.person("Ada", Role.ADMIN);
-    ben = club.person("Ben", Role.MEMBER);
+    bensKey = club.network.addPerson(Role.MEMBER);
+    ben = club.chat(bensKey, PrivateNetworkUsers.storage());
+    await(ben.encrypted().setName("Ben"));
     doraKey = club.network.addPerson(Role.MEMBER);
     dora = club.chat(doraKey, PrivateNetworkUsers.storage());
     await(dora.encrypted().setName("Dora"));
@@ -75,6 +81,12 @@ class StolenDeviceAttackTest {
     Map<Address, Role> roles = new HashMap<>();
     Stream.of(members).forEach(member -> roles.put(member.address(), Role.MEMBER));
     return await(admin.groups().create(ChatKind.GROUP, title, roles)).chat();
+  }
+
+  private static List<String> texts(ChatClientImpl reader, Recipient chat) {
+    return await(reader.messages(chat, MessageFilter.latest(20))).page().messages().stream()
+        .map(ChatMessage::text)
+        .toList();
   }
 
   private static List<NewKey> newKeys(ChatClientImpl user) {
@@ -177,6 +189,48 @@ class StolenDeviceAttackTest {
         .isEmpty();
     await(ada.network().remove(dora.address()));
     assertThat(club.people()).containsExactlyInAnyOrder(ada.address(), ben.address());
+  }
+
+  @Test
+  void a_block_applies_to_all_keys_of_a_person_and_ends_for_all_of_them() {
+    Recipient rowing = new Recipient.Group(group(ben, "Rowing", dora));
+    await(dora.send(rowing, "an insult"));
+    lockOut();
+    await(ben.encrypted().readKeyChanges());
+
+    await(ben.block(next.address()));
+    assertThat(texts(ben, rowing)).isEmpty();
+
+    await(ben.unblock(dora.address()));
+    assertThat(texts(ben, rowing)).containsExactly("an insult");
+    assertThat(await(ben.blocked())).isEmpty();
+  }
+
+  @Test
+  void the_texts_of_a_key_are_hidden_only_while_the_roster_has_never_admitted_it() {
+    Hash id = group(ben, "Rowing");
+    Recipient rowing = new Recipient.Group(id);
+    assertThat(texts(ben, rowing)).isEmpty();
+    ChatClientImpl helper = club.stranger();
+    await(helper.links().join(await(ada.links().forNetwork(LinkOptions.PERSON)).link()));
+    await(helper.publishKey());
+    ChatClientImpl otherDevice = club.chat(bensKey, TestStorage.withKeys(ben.storage().keys()));
+    await(otherDevice.groups().add(id, helper.address(), Role.MEMBER));
+    await(helper.send(rowing, "hello"));
+    assertThat(texts(ben, rowing)).containsExactly("hello");
+
+    Link link = await(ada.links().list(club.network.id())).get(0);
+    Change undo = Change.remove(link.address(), Role.INVITATION);
+    await(
+        ada.groups()
+            .sender()
+            .sendAfter(link.chat(), ChatKind.NETWORK, List.of(link.add()), undo, true));
+    await(ben.encrypted().readKeyChanges());
+    assertThat(texts(ben, rowing)).isEmpty();
+
+    await(ada.network().add(helper.address(), Role.MEMBER));
+    await(ben.encrypted().readKeyChanges());
+    assertThat(texts(ben, rowing)).containsExactly("hello");
   }
 
   @Test
