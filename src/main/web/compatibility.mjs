@@ -139,7 +139,6 @@ const OPTIONAL = {
     '.getDisplayMedia',
     '.hasBeenActive',
     '.lastChance',
-    '.notification',
     '.readText',
   ],
   'The page or a library tests for it, and has a fallback.': [

@@ -1,6 +1,7 @@
 // Checks the imports of the web client: node layers.mjs. Imports of types and `import()` count too.
 // - The engine imports only from the same or a lower layer, never from the UI, and without cycles.
 // - Only the registry imports from the folders of a feature.
+// - Only the rules and the store decide whether a record counts.
 import { readdirSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 
@@ -8,6 +9,13 @@ import { posix } from 'node:path';
 const LAYERS = ['base', 'browser', 'protocol', 'store', 'sync', 'features', 'views'];
 const IMPORT = /\b(?:from|import)[\s(]+'(\.[^']*)'/g;
 const SUFFIXES = ['', '.ts', '.tsx', '/index.ts', '/index.tsx'];
+
+/** Names from which a caller could assemble its own conditions, with the folders that must not use them. */
+const RESTRICTED = [
+  { name: /\bhasRow\b/, isBarred: file => !file.startsWith('engine/store/'), instead: 'shownOf' },
+  { name: /import \{[^}]*\bviewOf\b/, isBarred: file => /^(engine\/views|ui)\//.test(file), instead: 'shownOf' },
+  { name: /\bfacts\.(retiredSince|isBlocked)\b/, isBarred: file => !file.endsWith('/standing.ts'), instead: 'counts' },
+];
 
 const root = new URL('src/', import.meta.url);
 const files = readdirSync(root, { recursive: true })
@@ -60,7 +68,14 @@ function checkFeatures(file) {
       problems.push(`${file} imports ${target}, but only the registry may import a feature`);
 }
 
+function checkNames(file) {
+  const source = readFileSync(new URL(file, root), 'utf8');
+  for (const { name, isBarred, instead } of RESTRICTED)
+    if (isBarred(file) && name.test(source)) problems.push(`${file} must use ${instead} instead of ${name}`);
+}
+
 for (const file of files) {
+  checkNames(file);
   if (isEngine(file)) checkLayers(file, []);
   if (!isRegistry(file)) checkFeatures(file);
 }

@@ -1,7 +1,8 @@
 /** What the chat list and the chats show after somebody has changed keys. */
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { ada, admin, lockOutAndReturn, member, messageIn, node } from './club';
+import type { Parley, SearchFilter } from 'model';
+import { ada, admin, gone, inGeneral, lockOutAndReturn, member, messageIn, node } from './club';
 import { addressOf, browser, closeAll, dialog, openGroup, restored, rowOf, say } from './people';
 import { follow, newAdmin, newcomer } from './private-network';
 import { eventually, idle, until } from './wait.mjs';
@@ -30,6 +31,50 @@ test('the texts of the user’s former key are not unread', async () => {
 
   await idle(dora);
   assert.equal(dora.conversations.value.find(({ peer }) => peer?.name === 'Eva')?.unread, 0);
+});
+
+test('a block applies to all keys of a person, and stays lifted when a new device joins', async () => {
+  const [kai, lea] = [await member('Kai'), await member('Lea')];
+  const [chat, old] = [await inGeneral(lea), addressOf(kai)];
+  await say(await inGeneral(kai), 'An insult');
+  await messageIn(chat, 'An insult');
+  await lea.people.block(old);
+  await lockOutAndReturn(kai);
+  await until(async () => (await lea.people.lookUp(addressOf(kai))).blocked, 'that his new key is blocked');
+
+  await lea.people.unblock(addressOf(kai));
+  await messageIn(chat, 'An insult');
+  await idle(lea);
+  const laptop = await restored(lea, node);
+  await idle(laptop);
+  await idle(lea);
+  assert.deepEqual([lea.blocked.value, laptop.blocked.value], [[], []]);
+
+  await lea.people.block(addressOf(kai));
+  await gone(chat, 'An insult');
+});
+
+test('the filters of a search find what was written by and for an earlier key', async () => {
+  const [mia, nils] = [await member('Mia'), await member('Nils')];
+  const [hers, his] = [await inGeneral(mia), await inGeneral(nils)];
+  await say(hers, 'My old text');
+  await his.send({ text: '@Mia rows', mentions: [{ start: 0, end: 4, address: addressOf(mia) }] });
+  await messageIn(his, 'My old text');
+  await messageIn(hers, '@Mia rows');
+  await lockOutAndReturn(mia);
+  const author = await until(
+    () => his.members.value.find(one => one.person.address === addressOf(mia))?.person,
+    'her new key',
+  );
+  await Promise.all([idle(mia), idle(nils)]);
+  const found = async (one: Parley, filter: SearchFilter) => {
+    one.search('', filter);
+    await until(() => one.found.value?.searching === false, 'the end of the search');
+    return one.found.value!.messages.map(({ message: { content } }) => content.type === 'text' && content.text);
+  };
+
+  assert.deepEqual(await found(mia, { mentions: true }), ['@Mia rows']);
+  assert.deepEqual(await found(nils, { author }), ['My old text']);
 });
 
 test('a device that awaits its link still knows the club’s name', async () => {

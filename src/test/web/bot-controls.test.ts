@@ -10,6 +10,7 @@ import { Update } from 'engine/store/messages/update';
 import { newChat } from 'engine/sync/chats';
 import { env } from './environment';
 import { vectors } from './vectors';
+import { plainFacts } from './plain-facts';
 
 const json = (value: unknown): Uint8Array => utf8(JSON.stringify(value));
 const parse = (kind: number, rows: unknown) => parseKeyboard({ kind, rows: base64(json(rows)) });
@@ -77,7 +78,7 @@ test('a chat keeps the newest reply keyboard of each author, so that nobody remo
     ...{ id: `${index}`.repeat(64), author, ts: index + 1, hlc: `${(index + 1) << 16}` },
     ...{ type: TEXT, text: 'When?', control: base64(control), encrypted: true },
   }));
-  const facts = { self: ada, peer: bot, blocked: () => false, roster: undefined };
+  const facts = plainFacts(ada, { peer: bot });
 
   const after = await db.withRows(number, async rows => {
     const update = new Update(rows, chat, facts, 4, 1_000);

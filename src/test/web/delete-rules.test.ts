@@ -3,13 +3,13 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { hex, uint } from 'engine/base/bytes';
 import { DELETE, RESTORE, TEXT } from 'engine/protocol/content';
-import type { ChatFacts } from 'engine/protocol/conversation/chat-facts';
 import { messageView } from 'engine/protocol/conversation/message-view';
 import type { Op } from 'engine/protocol/group';
 import { hlcAt } from 'engine/protocol/records';
 import { resolve } from 'engine/protocol/rules/resolve';
 import type { Change } from 'engine/store/documents';
 import { mergeChanges } from 'engine/store/messages/stored';
+import { plainFacts } from './plain-facts';
 
 const [ADA, BEN] = [`0x${'a'.repeat(40)}`, `0x${'b'.repeat(40)}`];
 const [PROMOTED, DEMOTED] = [100, 200];
@@ -30,7 +30,7 @@ const group = resolve([
   opAt(PROMOTED, { op: 'add', target: BEN, role: 'admin', prev: [idAt(1)] }),
   opAt(DEMOTED, { op: 'add', target: BEN, role: 'member', prev: [idAt(PROMOTED)] }),
 ]);
-const FACTS: ChatFacts = { self: ADA, group, roster: undefined, blocked: () => false };
+const FACTS = plainFacts(ADA, { group });
 
 const recordAt = (ts: number, author: string) => ({ id: idAt(ts), author, ts, hlc: hlcAt(ts), encrypted: true });
 
@@ -57,5 +57,8 @@ test('void deletes before and after an admin’s term do not displace his valid 
 test('a thief’s restore does not take effect when the stolen key is retired', () => {
   const changes = [byBen(DELETE, PROMOTED + 1), byBen(RESTORE, PROMOTED + 2)];
 
-  assert.equal(stateAfter(changes, { ...FACTS, retired: { [BEN]: PROMOTED + 3 } }), 'hidden');
+  assert.equal(
+    stateAfter(changes, { ...FACTS, retiredSince: key => (key === BEN ? PROMOTED + 3 : undefined) }),
+    'hidden',
+  );
 });

@@ -22,6 +22,7 @@ import type { Change } from 'engine/store/documents';
 import { mergeChanges } from 'engine/store/messages/stored';
 import ICAL from 'ical.js';
 import type { Answer } from 'model';
+import { plainFacts } from './plain-facts';
 
 const idOf = (number: number): string => hex(uint(number, 32));
 const user = (digit: string): string => `0x${digit.repeat(40)}`;
@@ -80,7 +81,7 @@ const rsvp = (index: number, choice: Choice | undefined): Answer =>
 function viewAfter(responses: readonly Change[], blocked?: string): Occurrence[] {
   const content = { type: TEXT, ...eventFormat.encode(TRAINING) } as const;
   const text = { id: idOf(99), author: BEN, ts: POSTED, hlc: hlcAt(POSTED), type: TEXT, encrypted: true, content };
-  const facts = { self: CEM, group, roster: undefined, blocked: (one: string) => one === blocked };
+  const facts = plainFacts(CEM, { group, isBlocked: key => key === blocked });
   const stored = responses.reduce<readonly Change[]>((known, one) => mergeChanges(known, [one], facts), []);
   return occurrencesOf(TRAINING, messageView(text, stored, facts, POSTED).responses);
 }
@@ -156,8 +157,7 @@ test('an edit cannot turn a text into an event', () => {
     content: { type: EDIT, target: text.id, text: TRAINING.text },
   } as const;
 
-  const content = messageView(text, [edit], { self: CEM, group, roster: undefined, blocked: () => false }, POSTED)
-    .content as Text;
+  const content = messageView(text, [edit], plainFacts(CEM, { group }), POSTED).content as Text;
 
   assert.deepEqual([content.text, eventFormat.decode(content)], [TRAINING.text, undefined]);
 });

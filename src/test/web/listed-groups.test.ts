@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { forEachConcurrently } from 'engine/base/lists';
+import { JoinLink } from 'engine/features/network/link';
 import type { Chat, ChatId, Parley } from 'model';
 import type { Admin } from 'network';
 import { joinAll } from './crowd';
@@ -21,7 +22,8 @@ import {
   say,
   texts,
 } from './people';
-import { codeOf, isOutside, newAdmin, newcomer } from './private-network';
+import { apiOf, codeOf, isOutside, newAdmin, newcomer } from './private-network';
+import { reupload, signedOp } from './raw-records';
 import { sizeOf } from './size.mjs';
 import { eventually, idle, until } from './wait.mjs';
 
@@ -181,6 +183,55 @@ test('when somebody’s join of the network becomes void, the group gets a key t
   // The node removes the stranger too. If that comes between, there is a third key.
   assert.ok((await keysOf(stays)) > 1);
   assert.equal(await keysOf(stranger), 1);
+});
+
+test('the texts and deletes of a key that the roster has never admitted count only once it has', async () => {
+  const id = await ada.listed.create('group', 'Doors', true);
+  const link = await ada.links.forNetwork();
+  const asLink = (await apiOf(ada, node)).signedBy(JoinLink.parse(codeOf(link)).signer);
+  const { network: invitation } = await asLink.get<any>('/invitation');
+  const eve = await newcomer('Eve', link);
+  await eve.listed.join(id);
+  await ada.groups.add(id, [addressOf(eve)], 'admin');
+  const [chat, hers] = [await openGroup(ada, id), await openGroup(eve, id)];
+  await say(chat, 'The minutes');
+  await say(hers, '/open');
+  await sees(hers, 'The minutes');
+  await hers.delete([hers.messages.value[texts(hers).indexOf('The minutes')]!.id]);
+  const shown = (): string =>
+    texts(chat)
+      .filter(text => ['The minutes', 'deleted', '/open'].includes(text))
+      .join();
+  await until(() => shown() === 'deleted,/open', 'the delete');
+
+  // A revocation that does not descend from her join makes that unauthorized.
+  const asAda = await apiOf(ada, node);
+  const { chat_id: roster, op_id: add } = invitation;
+  const target = asLink.signer.address;
+  await reupload(
+    asAda,
+    await signedOp(asAda, roster, { op: 'remove', target, role: 'invitation', kind: 'network', prev: [add] }),
+  );
+  await until(() => shown() === 'The minutes', 'that nothing of her counts');
+
+  await admin.setRole(addressOf(eve), 'member');
+  await until(() => shown() === 'deleted,/open', 'that nothing was erased');
+});
+
+test('an admin of the network restores a text that a current admin of a listed group has deleted', async () => {
+  const id = await ada.listed.create('group', 'Minutes', true);
+  const ben = await colleague('Bernd');
+  await ben.listed.join(id);
+  await ada.groups.add(id, [addressOf(ben)], 'admin');
+  const [chat, his] = [await openGroup(ada, id), await openGroup(ben, id)];
+  await say(chat, 'The minutes');
+  await sees(his, 'The minutes');
+  await his.delete([his.messages.value[texts(his).indexOf('The minutes')]!.id]);
+  await sees(chat, 'deleted');
+
+  await chat.restore(chat.messages.value[texts(chat).indexOf('deleted')]!.id, false);
+
+  await until(() => !texts(his).includes('deleted') && texts(his).includes('The minutes'), 'the text');
 });
 
 test('a new account is back in its listed groups by itself, after a lock-out and after a replacement', async () => {

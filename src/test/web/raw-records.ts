@@ -1,6 +1,7 @@
-/** Ops with any date and any parents, as a modified client would sign them. */
-import { hlcAt, opContent, type OpFields, opId } from 'engine/protocol/records';
+/** Records with any date and any parents, as a modified client would sign them. */
+import { hlcAt, messageId, opContent, type OpFields, opId } from 'engine/protocol/records';
 import type { Api } from 'engine/sync/node/api';
+import { contentOfRecord, type Fields } from 'engine/sync/post';
 import type { ChatId } from 'model';
 
 export async function signedOp(author: Api, chat: ChatId, op: OpFields, ts = Date.now()) {
@@ -13,6 +14,26 @@ export async function signedOp(author: Api, chat: ChatId, op: OpFields, ts = Dat
     ...signature,
     chat_id: chat,
     op_id: opId(address, ts, content),
+    author: address,
+    origin,
+    ts,
+    hlc: hlcAt(ts),
+  };
+}
+
+/** A group message without items, as a node lists it. */
+export async function signedMessage(author: Api, chat: ChatId, fields: Fields, ts: number) {
+  const { peer_id: origin } = await author.node();
+  const content = contentOfRecord({ id: chat, kind: 'group' }, fields);
+  const { address } = author.signer;
+  const signature = await author.sign({ record: 'message', content }, ts, origin);
+  return {
+    ...fields,
+    ...signature,
+    control: undefined,
+    chat_id: chat,
+    kind: 'group',
+    msg_id: messageId(address, ts, content),
     author: address,
     origin,
     ts,

@@ -25,7 +25,7 @@ import { Database } from 'engine/store/database';
 import type { Message } from 'engine/store/documents';
 import { Messages } from 'engine/store/messages/messages';
 import { newOutgoing } from 'engine/store/messages/outgoing';
-import { textIn, viewOf } from 'engine/store/messages/stored';
+import { KEPT_VERSIONS, textIn, viewOf } from 'engine/store/messages/stored';
 import type { StoredBlock } from 'engine/store/schema';
 import { entriesOf, type Entry } from 'engine/store/search/blocks';
 import { filterOf } from 'engine/store/search/filter';
@@ -215,7 +215,7 @@ test('stacked marks are indexed in linear time', () => {
   assert.equal(filterFor(`Él${marks}ise`), filterFor('elise'));
 });
 
-test('10 000 reactions to one message take the room of one, and harm no other message', async context => {
+test('10 000 reactions to one message take the room of a few, and harm no other message', async context => {
   const { messages, rows, views } = await device(context);
   const [text, other] = [message(ADA, { type: TEXT, text: 'one' }), message(ADA, { type: TEXT, text: 'two' })];
   const flood = Array.from({ length: 10_000 }, (_, i) =>
@@ -227,7 +227,7 @@ test('10 000 reactions to one message take the room of one, and harm no other me
 
   assert.deepEqual(
     (await rows()).map(({ changes }) => changes?.length),
-    [1, undefined],
+    [KEPT_VERSIONS, undefined],
   );
   assert.deepEqual(
     (await views()).map(({ reactions }) => reactions.counts),
@@ -298,7 +298,7 @@ test('all of 1 000 votes count, and a page of them rewrites its poll once', asyn
     `${put.mock.callCount()} writes, ${opened.mock.callCount()} reads`,
   );
   const blocked = context.mock.fn(() => false);
-  const view = viewOf((await rows())[0]!, { ...messages.facts(CHAT), blocked }, env.now());
+  const view = viewOf((await rows())[0]!, { ...messages.facts(CHAT), isBlocked: blocked }, env.now());
   assert.deepEqual(
     votesIn(view)?.byOption.map(({ length }) => length),
     [500, 500],
@@ -335,7 +335,7 @@ test('a waiting edit expires, and a waiting delete stays, also through a new pas
   await db.seal(vault, { generation: vault.generation, salt: new Uint8Array(), box: new Uint8Array() });
 
   const later = env.now() + 40 * DAY;
-  context.mock.method(env, 'now', () => later);
+  context.mock.method(env.clock, 'deviceNow', () => later);
   await eraser.start();
   await messages.add(CHAT, [one, two]);
 
@@ -350,7 +350,7 @@ test("an admin's delete erases after 7 days, once the node has confirmed who is 
   assert.equal((await db.due(env.now() + 6 * DAY)).size, 0);
 
   const later = env.now() + 7 * DAY;
-  context.mock.method(env, 'now', () => later);
+  context.mock.method(env.clock, 'deviceNow', () => later);
   assert.deepEqual(await messages.review(CHAT, (await db.due(later)).get(number)!), [text.id]);
   assert.equal((await rows())[0]!.text, 'hidden');
   await messages.review(CHAT, [text.id], true);

@@ -24,12 +24,12 @@ async function termsOf({ add, replaces, successor, consent, elsewhere }: any) {
   });
 }
 
-async function opsOf(steps: any[]): Promise<Op[]> {
+async function opsOf(steps: any[]) {
   const ops: Op[] = [];
   const ids = new Map<string, string>();
-  const append = (author: string, fields: object): string => {
-    const ts = ops.length + 1;
-    const op_id = `${ts}`.padStart(64, '0');
+  const append = (author: string, fields: object, isPostdated = false): string => {
+    const op_id = `${ops.length}`.padStart(64, '0');
+    const ts = ops.length + (isPostdated ? 1_000 : 1);
     ops.push({ op_id, author: address(author), ts, hlc: hlcAt(ts), kind: 'network', ...fields } as Op);
     return op_id;
   };
@@ -37,19 +37,24 @@ async function opsOf(steps: any[]): Promise<Op[]> {
   for (const step of steps) {
     const { id, by, add, remove, role = 'member', prev } = step;
     const about = { op: add ? 'add' : 'remove', target: address(add ?? remove), role };
-    last = append(by, { ...about, prev: [ids.get(prev) ?? last], terms: await termsOf(step) });
+    last = append(by, { ...about, prev: [ids.get(prev) ?? last], terms: await termsOf(step) }, step.postdated);
     if (id) ids.set(id, last);
   }
-  return ops;
+  return { ops, ids };
 }
 
-for (const { name, ops: steps, next, out } of rosters)
+for (const { name, ops: steps, next, out, retired_at: retiredAt = {} } of rosters)
   test(name, async () => {
-    const ops = await opsOf([...founding, ...steps]);
+    const { ops, ids } = await opsOf([...founding, ...steps]);
     for (const order of [ops, [...ops].reverse()]) {
       const changes = keyChangesOf(NETWORK, order)!;
 
       for (const key of keys) assert.equal(changes.nextOf(address(key)).next, next[key] && address(next[key]), key);
       assert.deepEqual(new Set(keys.filter((key: string) => changes.isOut(address(key)))), new Set(out));
+      for (const [key, id] of Object.entries<string>(retiredAt))
+        assert.equal(
+          changes.retiredSince(address(key), ({ ts }) => ts),
+          ops.find(op => op.op_id === ids.get(id))!.ts,
+        );
     }
   });

@@ -2,6 +2,7 @@
 
 /** Selected by measured cost: `.ci/run` must stay within eight minutes on two cores. */
 const GATE = [
+  'any-order',
   'api',
   'bad-records',
   'browser/smoke',

@@ -17,6 +17,7 @@ import { endTransfer, transfersIn } from './features/devices/transfers';
 import { networkParts } from './network-parts';
 import { PendingLink } from './features/network/pending-link';
 import { MAX_FILE_BYTES } from './protocol/files/item';
+import { blockedPeople } from './store/persons';
 import { CONNECTING } from './store/status';
 import { unprocessedIn } from './sync/unprocessed';
 
@@ -85,10 +86,7 @@ export async function openParley(
     requests: computed(() => user()?.conversations.requests.value ?? []),
     blocked: computed(() => {
       const present = user();
-      const { person } = tables;
-      return present
-        ? person.ids.value.filter(id => person.getRequired(id).blocked).map(id => present.people.show(id, true))
-        : [];
+      return present ? blockedPeople(present.session).map(key => present.people.show(key, true)) : [];
     }),
     hidden: computed(() => user()?.conversations.hidden.value ?? []),
     opened: computed(() => user()?.openChat.view.value),

@@ -95,7 +95,7 @@ export abstract class Replica {
     const messages = (this.messages = new Messages(session));
     const chats = (this.chats = new Chats(session, groups, messages, end));
     const network = (this.network = new NetworkState(session));
-    const roster = (this.roster = new Roster(session, network, people, groups, chats));
+    const roster = (this.roster = new Roster(session, network, people, groups, messages));
     this.audiences = new Audiences(session, people, groups, roster);
     const keys = (this.chatKeys = new KeyStore(session));
     const grants = (this.grants = new GrantReader(session, keys, this.audiences));
@@ -104,7 +104,7 @@ export abstract class Replica {
     const reader = new Reader(session, opener, grants);
     const ingestShared = async (all: readonly Message[]) => (await this.map()).take(all);
     const arrived = (chat: ChatId, incoming: readonly Message[]): void => this.arrived?.(chat, incoming);
-    const ingest = new Ingest(session, groups, reader, opener, keys, grants, messages, ingestShared, arrived);
+    const ingest = new Ingest(session, groups, roster, reader, opener, keys, grants, messages, ingestShared, arrived);
     this.ingest = ingest;
     this.history = new History(session, groups, chats, ingest);
     this.sealer = new Sealer(session, people, this.audiences, keys, this.grantWriter, this.history);

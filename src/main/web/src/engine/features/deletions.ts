@@ -7,7 +7,7 @@ import type { ChatId, Deletion } from '../../model';
 import { tolerate } from '../base/errors';
 import { orderAfter } from '../protocol/cursors';
 import { hlcAt } from '../protocol/records';
-import { deleteAll, IN_TRANSIT_MS, isDeleted, withRecheck } from '../store/chat-state';
+import { deleteAll, IN_TRANSIT_MS, isCleared, withRecheck } from '../store/chat-state';
 import type { Deleted } from '../store/chat/deletion';
 import type { Chat } from '../store/documents';
 import type { Messages } from '../store/messages/messages';
@@ -23,7 +23,7 @@ function marked(chat: Chat, deleted: Deleted, outgoing: readonly string[]): Chat
       outgoing,
     },
     // A message may have arrived since the user deleted the chat.
-    unlisted: !last || isDeleted({ deleted }, last),
+    unlisted: !last || isCleared({ deleted }, last),
     untold: untold && chat.accepted,
     draft: '',
     draftMentions: undefined,

@@ -49,11 +49,11 @@ export interface UserContext {
   /** `watch` recomputes the calling signal at a time. */
   readonly clock: { watch(time: Time): void };
   readonly messages: Messages;
-  /** Applies a message's changes, including those in the outbox. */
+  /** What the user sees of a message, with its changes in the outbox; undefined if nothing. */
   readonly contents: {
-    view(chat: ChatId, message: Message): MessageView;
+    view(chat: ChatId, message: Message): MessageView | undefined;
     viewOfOutgoing(outgoing: Outgoing): MessageView;
-    message(chat: ChatId, message: Message): ShownMessage;
+    message(chat: ChatId, message: Message): ShownMessage | undefined;
   };
   readonly conversationOf: (chat: ChatId) => Conversation;
   /** Signs a message that bypasses the outbox. Returns a function that posts it, even from a closing tab. */

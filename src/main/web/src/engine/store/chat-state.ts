@@ -1,16 +1,8 @@
 /** Pure rules about a stored chat: which messages are deleted, new or unread, and what a new message changes. */
 import type { Address, Time } from '../../model';
-import { unbase64 } from '../base/bytes';
 import { DAY } from '../base/time';
-import { messageKind, MOVED, TEXT } from '../protocol/content';
-import {
-  type ChatFacts,
-  isAfterRetirement,
-  isForOthers,
-  isHidden,
-  isPurged,
-  mayWrite,
-} from '../protocol/conversation/chat-facts';
+import { messageKind, TEXT } from '../protocol/content';
+import type { ChatFacts } from '../protocol/conversation/chat-facts';
 import { compareHlc, hlcAt, laterHlc } from '../protocol/records';
 import type { Deleted } from './chat/deletion';
 import type { ListedUnread } from './chat/reading';
@@ -21,8 +13,8 @@ type Timestamped = Pick<Message, 'author' | 'hlc'>;
 /** Messages with an HLC timestamp this recent may still be in transit. */
 export const IN_TRANSIT_MS = 60_000;
 
-/** Whether a message is displayed. Of the undecrypted ones, only texts are. */
-export const isShown = ({ type, closed, erased }: Pick<Message, 'type' | 'closed' | 'erased'>): boolean =>
+/** Whether messages of a type get a row in their chat. Of the undecrypted ones, only texts do. */
+export const isOfShownType = ({ type, closed, erased }: Pick<Message, 'type' | 'closed' | 'erased'>): boolean =>
   closed ? type === TEXT : messageKind(type).shown !== 'no' && !erased?.hasDisappeared;
 
 const deletionKeyOf = ({ hlc, author }: Timestamped): string => `${hlc} ${author}`;
@@ -30,7 +22,8 @@ export const hlcOfDeletionKey = (key: string): string => key.replace(/ .*/, '');
 
 const deletionKeySets = new WeakMap<Deleted, ReadonlySet<string>>();
 
-export function isDeleted({ deleted }: Pick<Chat, 'deleted'>, message: Timestamped): boolean {
+/** Whether the user has deleted a message together with its chat. */
+export function isCleared({ deleted }: Pick<Chat, 'deleted'>, message: Timestamped): boolean {
   if (!deleted) return false;
   let keys = deletionKeySets.get(deleted);
   if (!keys) deletionKeySets.set(deleted, (keys = new Set(deleted.also)));
@@ -84,31 +77,15 @@ export const isUndecryptableForNewcomer = (chat: Chat, message: Pick<Message, 'h
 export const unreadAfter = (chat: Chat): string =>
   [chat.position, membershipStart(chat), chat.deleted?.upTo ?? '0'].reduce(laterHlc);
 
-export const isUnread = (chat: Chat, message: Timestamped & Pick<Message, 'type'>, self: Address): boolean =>
-  message.author !== self &&
+export const isUnread = (chat: Chat, message: Timestamped & Pick<Message, 'type'>, { isMine }: ChatFacts): boolean =>
   messageKind(message.type).isUnread === true &&
   compareHlc(message.hlc, unreadAfter(chat)) > 0 &&
-  !isDeleted(chat, message);
+  !isCleared(chat, message) &&
+  !isMine(message.author);
 
-const CHAT_ID_BYTES = 32;
-
-const isMalformedMove = ({ type, closed, control }: Message): boolean =>
-  type === MOVED && !closed && unbase64(control).length !== CHAT_ID_BYTES;
-
-/**
- * Whether the user sees a stored message. It is decided anew each time, since a later op or block can change the answer
- * either way.
- */
-export const isVisible = (chat: Pick<Chat, 'deleted'>, facts: ChatFacts, message: Message): boolean =>
-  isShown(message) &&
-  !isDeleted(chat, message) &&
-  !isHidden(facts, message.author) &&
-  !isForOthers(facts, message) &&
-  !isAfterRetirement(facts, message) &&
-  !isMalformedMove(message) &&
-  // Only a text leaves a placeholder.
-  (message.type === TEXT || !isPurged(facts, message)) &&
-  (!facts.group || mayWrite(facts, message.author, message.hlc));
+/** The unread messages that mention the user or reply to her, oldest first. */
+export const unreadMentions = (chat: Chat): readonly Timestamped[] =>
+  chat.mentions?.filter(({ hlc }) => compareHlc(hlc, unreadAfter(chat)) > 0) ?? [];
 
 /** Whether a text that arrives now belongs to a part of the chat that this device has shown as complete. */
 export const isLate = (chat: Chat, message: Message, self: Address): boolean =>

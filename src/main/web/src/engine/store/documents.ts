@@ -49,6 +49,8 @@ export interface Documents {
   nodes: NodeList;
   /** A singleton with the id `current`: how far the device's clock was behind the node's. */
   clockSkew: { readonly ms: number };
+  /** A singleton with the id `current`. */
+  admissions: Admissions;
   /** The verified roster ops that determine a network's nodes, by network id. */
   rosterOps: readonly Op[];
   /** A singleton with the id `current`. */
@@ -213,6 +215,14 @@ export interface StoredNetwork {
   readonly retired?: { readonly [key: Address]: Time | undefined } | undefined;
 }
 
+/** Whom the verified roster has admitted, so that the rules of a chat need not load and resolve its ops. */
+export interface Admissions {
+  /** The keys that are or were members; absent if the roster cannot be resolved. */
+  readonly members?: readonly Address[] | undefined;
+  /** The terms of the network's admins, in HLC timestamps. */
+  readonly admins: readonly { readonly user: Address; readonly from: string; readonly until?: string | undefined }[];
+}
+
 export interface StoredPurges {
   /** The purges that are in effect, according to the roster's ops. */
   readonly active: readonly ReceivedPurge[];
@@ -329,7 +339,7 @@ export interface Message {
   readonly attempts?: readonly MessageId[] | undefined;
   /** The id that the message had on this device before it was sent. */
   readonly local?: string | undefined;
-  /** The message's reactions, responses, edits and deletes, without superseded ones. */
+  /** The message's reactions, responses, edits and deletes, without most of the superseded ones. */
   readonly changes?: readonly Change[] | undefined;
   /** The ids of the text's superseded edits, which a delete must erase on the nodes too. */
   readonly replacedEdits?: readonly MessageId[] | undefined;
@@ -364,6 +374,7 @@ export interface Person {
   /** The user's own name for the person. */
   readonly nickname?: string | undefined;
   readonly checked?: Time | undefined;
+  /** Whether the user has blocked this key. Ask `isBlocked`, since a block applies to all keys of a person. */
   readonly blocked?: boolean | undefined;
   /** Whether the roster's signed ops say that the key is out of the network. */
   readonly out?: boolean | undefined;

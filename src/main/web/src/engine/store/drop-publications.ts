@@ -3,7 +3,7 @@
  * now pass for a signed text, so this runs before anything is shown. It is idempotent, and loaded lazily.
  */
 import { OBSOLETE } from '../protocol/content';
-import { isDeleted } from './chat-state';
+import { isCleared } from './chat-state';
 import type { Change, Chat, Message } from './documents';
 import type { Rows } from './rows';
 import type { Store } from './store';
@@ -17,7 +17,7 @@ const isUnsigned = (message: Message): boolean => 'publication' in message;
 
 /** Whether a row is an event that was kept when the user deleted its chat. */
 const isSpared = (chat: Chat, message: Message): boolean =>
-  'digest' in message && !chat.deleting && isDeleted(chat, message);
+  'digest' in message && !chat.deleting && isCleared(chat, message);
 
 export async function dropPublications({ db, tables }: Store): Promise<void> {
   const unsent = tables.outgoing.peekAll().filter(({ content }) => isObsolete(content));

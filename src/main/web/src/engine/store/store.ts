@@ -20,6 +20,7 @@ const LOADED: readonly DocumentType[] = [
   'clockSkew',
   'network',
   'purges',
+  'admissions',
   'chat',
   'coverage',
   'members',
@@ -200,6 +201,12 @@ export class Store {
   /** See {@link StoredNetwork.retired}. It keeps its object identity while it is unchanged. */
   readonly retiredKeys = computed((): StoredNetwork['retired'] => JSON.parse(this.retiredJson.value));
   private readonly retiredJson = computed(() => JSON.stringify(this.tables.network.get('current')?.retired ?? {}));
+  /** Whether the verified roster has never admitted a key. */
+  readonly isStranger = computedFor(key => this.admitted.value?.has(key) === false);
+  private readonly admitted = computed(() => {
+    const { members } = this.tables.admissions.get('current') ?? {};
+    return members && new Set(members);
+  });
   /** Maps the keys that this device knows to people. */
   readonly personMap = computed(
     () =>
@@ -229,6 +236,7 @@ export class Store {
       rosterOps: table('rosterOps'),
       network: table('network'),
       purges: table('purges'),
+      admissions: table('admissions'),
       joining: table('joining'),
       chat: table('chat'),
       coverage: table('coverage'),

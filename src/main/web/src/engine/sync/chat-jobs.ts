@@ -1,4 +1,5 @@
 /** Schedules a job per chat. Runs for one chat never overlap, and a failure in one chat does not block the others. */
+import { computed } from '@preact/signals';
 import type { ChatId } from '../../model';
 import type { Cancel } from '../base/environment';
 import { isTemporary } from './node/problems';
@@ -25,6 +26,19 @@ export class ChatJobs {
     const isRunning = this.running.has(chat);
     this.running.set(chat, isRunning);
     if (!isRunning) this.session.background(this.runOnce(chat));
+  }
+
+  /**
+   * Runs the job of a chat whenever its version changes. Returns a stop function.
+   * @param versionOf is reactive, and returns undefined while the job must not run
+   */
+  watch(versionOf: (chat: ChatId) => string | undefined): () => void {
+    const { ids } = this.session.store.tables.chat;
+    let known = new Map<ChatId, string | undefined>();
+    return computed(() => new Map(ids.value.map(id => [id, versionOf(id)]))).subscribe(versions => {
+      for (const [id, version] of versions) if (version !== undefined && version !== known.get(id)) this.run(id);
+      known = versions;
+    });
   }
 
   private async runOnce(chat: ChatId): Promise<void> {

@@ -234,17 +234,6 @@ export class Chats {
     );
   }
 
-  /** Updates the previews and the unread counts of groups, after somebody was blocked, unblocked or succeeded. */
-  async rederiveGroups(): Promise<void> {
-    for (const id of this.table.ids.peek())
-      if (this.table.peekRequired(id).oldest && !this.table.peekRequired(id).peer) await this.messages.rederive(id);
-  }
-
-  /** Derives all previews and counts again, after a key was retired or readmitted. */
-  async retirementsChanged(): Promise<void> {
-    for (const id of this.table.ids.peek()) if (this.table.peekRequired(id).oldest) await this.messages.rederive(id);
-  }
-
   /** Applies a read position of another person, or of the user on another device. */
   async read({ chat_id: id, author, position, hlc }: WireRead): Promise<void> {
     require(isHash(id) && isHlc(position) && isHlc(hlc), 'fields');

@@ -26,6 +26,7 @@ import { storeKeyRequests } from './e2ee/pending-requests';
 import { Undecrypted, type Waiting } from './e2ee/undecrypted';
 import type { Groups } from './groups';
 import type { Reader } from './reader';
+import type { Roster } from './roster';
 import type { Session } from './session';
 import { noteUnprocessed } from './unprocessed';
 
@@ -65,6 +66,7 @@ export class Ingest {
   constructor(
     private readonly session: Session,
     private readonly groups: Groups,
+    private readonly roster: Roster,
     private readonly reader: Reader,
     private readonly opener: Opener,
     private readonly keys: KeyStore,
@@ -99,12 +101,14 @@ export class Ingest {
     const incoming = listed.filter(wire => !known.has(positionOf(wire)));
     const genuine = await this.reader.verify(chat, incoming, pause);
     if (!chat.peer && genuine.length > 0) await this.requireOps(id, genuine);
+    if (genuine.length > 0) await this.roster.requireAuthors(chat.peer ? [] : genuine.map(({ author }) => author));
     const invalid = range ? incoming.filter(wire => !genuine.includes(wire)).map(positionOf) : [];
     const added: Message[] = [];
     const commit = async (some: readonly WireMessage[], listing: Omit<Listing, 'valid'>, extra?: typeof along) => {
       const opened = await this.reader.open(chat, some, pause);
       const valid = renewedPins ? opened.map(message => restrictRenewed({ ...message, renewedPins })) : opened;
-      const signed = this.signedCopiesOf(chat, some);
+      // No node has authorized a renewed record, so this device must not vouch for it by a re-upload.
+      const signed = renewedPins ? [] : this.signedCopiesOf(chat, some);
       added.push(...(await this.store(chat, valid, { ...extra, listing: { ...listing, valid }, signed })));
     };
 

@@ -25,10 +25,11 @@ import {
   TIMER,
 } from '../protocol/content';
 import { latestTimer } from '../protocol/conversation/chat-timer';
+import { mayRestore } from '../protocol/conversation/deletes';
 import type { Posted } from '../protocol/conversation/posted';
 import { MAX_ATTEMPTS } from '../protocol/conversation/repeats';
 import { MAX_CONTENT, seal } from '../protocol/e2ee/sealed';
-import { isByAdmin, mayAmend, NOW } from '../protocol/conversation/chat-facts';
+import { mayAmend, NOW } from '../protocol/conversation/chat-facts';
 import { isAmendment } from '../protocol/conversation/responses';
 import { encodeErasure, isErasure } from '../protocol/erasure';
 import { encryptedFiles } from '../protocol/files/item';
@@ -296,7 +297,7 @@ export class Outbox {
     const change = { author: facts.self, hlc };
     const isAllowed = (target: Message): boolean =>
       type === RESTORE
-        ? isByAdmin(facts, change, target)
+        ? mayRestore(facts, change, target)
         : (type === DELETE && target.author === facts.self) || mayAmend(facts, change, target);
     if (!(await this.targetsOf(outgoing)).every(isAllowed)) throw new Refusal({ code: 'not_admin' });
   }

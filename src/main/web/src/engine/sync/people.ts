@@ -13,6 +13,7 @@ import { pictureUrl } from '../protocol/profile-picture';
 import { identityDigest, isNewerIdentity } from '../protocol/records';
 import { checkIdentity, isBase64, type WireIdentity } from '../protocol/wire';
 import type { Person as Known } from '../store/documents';
+import { isBlocked } from '../store/persons';
 import { nameHistoryOf, NameMarks, withNameHistory } from './name-marks';
 import { hasCode } from './node/api';
 import type { Session } from './session';
@@ -77,9 +78,10 @@ export class People {
   private readonly shownPicture = computedFor(address => {
     if (!pictureOf(this.identity(address).value)) return undefined;
     if (this.isPurged(address)) return undefined;
-    const { blocked } = this.session.store.tables.person.getRequired(address);
     const isKnown = this.isColleague(address) || address === this.session.self || this.isContact(address);
-    return !blocked && (isKnown || this.isApplicant(address)) ? this.chosenPicture(address).value : undefined;
+    return !this.isBlocked(address) && (isKnown || this.isApplicant(address))
+      ? this.chosenPicture(address).value
+      : undefined;
   });
 
   private readonly rosterId = computed(() => this.session.store.tables.network.get('current')?.roster?.id);
@@ -136,7 +138,8 @@ export class People {
   /** Builds one key's view model. A blocked person's name is hidden, except in the list of blocked people. */
   show(address: Address, evenIfBlocked = false): Person {
     const known = this.session.store.tables.person.at(address).value;
-    const name = known?.blocked && !evenIfBlocked ? '' : this.shownName(address).value;
+    const blocked = this.isBlocked(address);
+    const name = blocked && !evenIfBlocked ? '' : this.shownName(address).value;
     const nameMark = name && this.marks.of(address).value;
     const picture = this.shownPicture(address).value;
     return {
@@ -152,7 +155,7 @@ export class People {
         known.checked >= (known.keyChanged ?? 0) &&
         !known.succession && { verified: known.checked }),
       ...(known?.succession && { replaced: true }),
-      ...(known?.blocked && { blocked: true }),
+      ...(blocked && { blocked: true }),
       ...(address === this.session.self && { isMe: true }),
       ...(this.isOutside(address).value && { outside: true }),
     };
@@ -168,8 +171,9 @@ export class People {
     return this.isInRoster(address).value === true;
   }
 
+  /** Whether the user has blocked any key of a person. It is reactive. */
   isBlocked(address: Address): boolean {
-    return this.session.store.tables.person.at(address).peek()?.blocked === true;
+    return isBlocked(this.session, address);
   }
 
   /** Stores an identity from a node, if its user signed it and no newer one is known. */

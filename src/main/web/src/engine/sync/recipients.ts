@@ -7,9 +7,10 @@ import { compareHlc, timeOf } from '../protocol/records';
 import type { Reading } from '../store/chat/reading';
 import type { Preview } from '../store/chat/summary';
 import type { Chat } from '../store/documents';
+import { isOwn } from '../store/persons';
 import { expiryMs } from '../store/retention';
 import { identityOf } from './people';
-import { isOwn, type Session } from './session';
+import type { Session } from './session';
 
 type Sent = Pick<Preview, 'hlc' | 'encrypted' | 'shared'>;
 

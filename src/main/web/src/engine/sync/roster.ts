@@ -1,6 +1,6 @@
 /** Verifies and tracks a private network's roster: its members, removed keys and successor keys. */
 import { signal } from '@preact/signals';
-import { required } from '../base/errors';
+import { required, tolerate } from '../base/errors';
 import { type GroupState, membershipsOf, type Op } from '../protocol/group';
 import { timeOf } from '../protocol/records';
 import { purgesIn, type VerifiedPurge } from '../protocol/rules/purges';
@@ -11,9 +11,9 @@ import { Queue } from '../base/queue';
 import { type KeyChanges, keyChangesOf, successorIn } from '../protocol/rules/key-changes';
 import { resolved } from '../protocol/rules/resolve';
 import { isAddress, type WireOp } from '../protocol/wire';
-import type { Group, Person } from '../store/documents';
+import type { Admissions, Group, Person } from '../store/documents';
 import { receivedAt } from '../store/group-log';
-import type { Chats } from './chats';
+import type { Messages } from '../store/messages/messages';
 import type { Groups } from './groups';
 import { listedPeople } from './network';
 import { isOpFailure } from './node/problems';
@@ -22,6 +22,11 @@ import type { Session } from './session';
 
 const PAGE = 100;
 const MAX_PAGES = 100;
+
+const adminTermsIn = ({ memberships }: GroupState): Admissions['admins'] =>
+  memberships
+    .filter(({ role }) => role === 'admin')
+    .map(({ user, from, until }) => ({ user, from: String(from), until: until?.toString() }));
 
 export class Roster {
   /** Counts the events that may have changed the network's settings. */
@@ -36,7 +41,7 @@ export class Roster {
     private readonly network: NetworkState,
     private readonly people: People,
     private readonly groups: Groups,
-    private readonly chats: Chats,
+    private readonly messages: Messages,
   ) {}
 
   get id(): ChatId | undefined {
@@ -64,6 +69,19 @@ export class Roster {
   async refresh(): Promise<void> {
     if (this.id)
       await this.verify().catch(e => (e instanceof Refusal && !isOpFailure(e) ? undefined : Promise.reject(e)));
+  }
+
+  /**
+   * Ensures that the roster is known before messages are stored, since it decides which of them count. It fetches new
+   * ops if an author appears to be a stranger.
+   */
+  async requireAuthors(authors: readonly Address[]): Promise<void> {
+    const { store, env } = this.session;
+    const isKnown = (): boolean =>
+      this.tables.admissions.at('current').peek() !== undefined && !authors.some(key => store.isStranger(key).peek());
+    if (!this.id || isKnown()) return;
+    await this.settled();
+    if (!isKnown()) await this.refresh().catch(tolerate(env));
   }
 
   /** Applies roster ops from the event stream. */
@@ -167,6 +185,13 @@ export class Roster {
     const listed: Address[] = [];
     for await (const page of listedPeople(this.session, id)) listed.push(...page.map(({ address }) => address));
     await this.storeMembers(id, listed);
+    const { admins = [] } = this.tables.admissions.at('current').peek() ?? {};
+    await this.messages.changeFacts(() => this.storeAdmissions({ admins }));
+  }
+
+  private async storeAdmissions(admissions: Admissions): Promise<void> {
+    if (JSON.stringify(admissions) !== JSON.stringify(this.tables.admissions.at('current').peek()))
+      await this.tables.admissions.change('current', () => admissions);
   }
 
   private async storeMembers(id: ChatId, members: readonly Address[]): Promise<void> {
@@ -181,14 +206,17 @@ export class Roster {
     if (!changes) return;
     const { ops } = roster;
     const state = required(resolved(ops), 'state');
-    await this.storeRetirements(roster, changes);
-    await this.storeJoinTime(state);
-    await this.storeMembers(
-      id,
-      [...state.byUser.keys()].filter(one => changes.isMember(one)),
-    );
-    this.admins.value = state.admins.join();
-    await this.updatePeople(changes, state);
+    await this.messages.changeFacts(async () => {
+      await this.storeRetirements(roster, changes);
+      await this.storeAdmissions({ members: changes.admitted, admins: adminTermsIn(state) });
+      await this.storeJoinTime(state);
+      await this.storeMembers(
+        id,
+        [...state.byUser.keys()].filter(one => changes.isMember(one)),
+      );
+      this.admins.value = state.admins.join();
+      await this.updatePeople(changes, state);
+    });
     await this.storePurges(purgesIn(state, ops, changes));
   }
 
@@ -205,7 +233,6 @@ export class Roster {
     const retired = Object.fromEntries(changes.claimed.sort().map(key => [key, changes.retiredSince(key, tookEffect)]));
     if (JSON.stringify(retired) === JSON.stringify(this.session.store.retiredKeys.peek())) return;
     await this.tables.network.change('current', old => ({ ...old, retired }));
-    await this.chats.retirementsChanged();
   }
 
   /** Stores the purges that are in effect, and queues the differences for `watchPurges`. */
@@ -227,7 +254,7 @@ export class Roster {
 
   /** Records which known people are admins, have left the network or have a successor key. */
   private async updatePeople(changes: KeyChanges, state: GroupState): Promise<void> {
-    const { session, people, chats } = this;
+    const { session, people } = this;
     const { person } = session.store.tables;
     const claims = changes.claimed.flatMap(old => {
       const succession = changes.successionOf(old);
@@ -246,7 +273,6 @@ export class Roster {
       left = left.filter(claim => !done.has(claim));
     }
     const edits = new Map<Address, Edit<'person'>>();
-    const blocked = new Set<Address>();
     // Ops without the user's key may predate a lock-out, when the old key was still a member.
     const isBack = (one: Address): boolean => changes.isMember(one) && changes.isMember(session.self);
     // Earlier joins cannot decide a conflict of names, so a new device need not store them.
@@ -269,28 +295,12 @@ export class Roster {
       )
         continue;
       edits.set(address, (old = known): Person => ({ ...old, ...derived }));
-      if (known.blocked && succession?.next !== known.succession?.next) blocked.add(address);
       if (known.nickname && succession?.isCosigned && !known.succession?.isCosigned)
         await people.change(required(succession.next, 'successor'), old => ({
           ...old,
           nickname: old.nickname ?? known.nickname,
         }));
     }
-    // Extend blocks to successor keys, transitively, so that a new key cannot evade a block.
-    for (const address of blocked) {
-      const { next } = changes.nextOf(address);
-      if (!next || next === session.self) continue;
-      blocked.add(next);
-      await people.change(next, old => ({ ...old, blocked: true }));
-    }
-    const nextKeys = (): string =>
-      person.ids
-        .peek()
-        .flatMap(one => person.at(one).peek()?.succession?.next ?? [])
-        .join();
-    const before = nextKeys();
     if (edits.size > 0) await person.changeAll(edits);
-    // A successor's deletes, and the blocks that it inherits, change what the chat list shows.
-    if (nextKeys() !== before) await chats.rederiveGroups();
   }
 }

@@ -2,18 +2,9 @@ import type { Address } from '../../model';
 import { Activity } from '../base/activity';
 import type { Environment } from '../base/environment';
 import { dialogId } from '../protocol/records';
-import type { Chat, Person } from '../store/documents';
+import type { Chat } from '../store/documents';
 import type { Store } from '../store/store';
 import type { Api } from './node/api';
-
-/** Whether a key was the user's before a lock-out. The roster's ops must confirm that it has left the network. */
-export const wasOwn = (person: Person | undefined): boolean => Boolean(person?.formerSelf && person.out);
-
-/** Whether an address is the user's, or was. */
-export const isOwn = ({ self, store }: Session, address: Address): boolean =>
-  address === self ||
-  wasOwn(store.tables.person.at(address).peek()) ||
-  store.personMap.peek().currentKey(address) === self;
 
 /** Whether a dialog belongs to a former key of the user. Nodes do not serve it to the current key. */
 export const isFormerDialog = ({ id, peer }: Pick<Chat, 'id' | 'peer'>, { self }: Session): boolean =>

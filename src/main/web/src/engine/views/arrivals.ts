@@ -2,11 +2,11 @@
 import type { Arrival, ChatId, MessageId } from '../../model';
 import { DAY } from '../base/time';
 import { messageKind } from '../protocol/content';
-import { isBeforeJoining, isShown, isVisible } from '../store/chat-state';
+import { counts } from '../protocol/conversation/standing';
+import { isBeforeJoining, isOfShownType } from '../store/chat-state';
 import type { Message } from '../store/documents';
 import type { Messages } from '../store/messages/messages';
 import { addressesUser } from '../store/messages/stored';
-import type { People } from '../sync/people';
 import type { Session } from '../sync/session';
 import type { Contents } from './contents';
 import type { Conversations } from './conversations';
@@ -26,7 +26,6 @@ export class Arrivals {
     private readonly session: Session,
     private readonly messages: Messages,
     private readonly contents: Contents,
-    private readonly people: People,
     private readonly conversations: Conversations,
     private readonly isOpen: (chat: ChatId) => boolean,
     private readonly tell: (arrival: Arrival) => void,
@@ -48,7 +47,7 @@ export class Arrivals {
   async announce(chat: ChatId, arrived: readonly Message[]): Promise<void> {
     const stored = this.session.store.tables.chat.peekRequired(chat);
     const isNew = (message: Message): boolean =>
-      isShown(message) && messageKind(message.type).shown === 'yes' && !isBeforeJoining(stored, message);
+      isOfShownType(message) && messageKind(message.type).shown === 'yes' && !isBeforeJoining(stored, message);
     const messages = arrived.filter(message => isNew(message) && this.session.env.now() - message.ts < MAX_AGE_MS);
     if (messages.length === 0) return;
     const seenElsewhere = new Promise<boolean>(resolve => {
@@ -70,15 +69,14 @@ export class Arrivals {
     if (!chat || number === undefined) return;
     const find = (message: MessageId) => db.message(number, message);
     const facts = await this.messages.loadFacts(id);
-    // The thief of a retired key can backdate his texts.
-    for (const arrived of messages.filter(({ author }) => !this.people.isBlocked(author) && !facts.retired?.[author])) {
+    for (const arrived of messages.filter(one => counts('notification', one, facts))) {
       // Reread the message, which may have been deleted meanwhile.
       const message = (await find(arrived.id)) ?? arrived;
       const view = this.contents.view(id, message);
+      if (view?.state !== 'shown') continue;
       const isAddressed = !chat.peer && (await addressesUser(view, facts, find));
-      const isHeard = !chat.muted || this.isOpen(id) || isAddressed;
-      if (isHeard && view.state === 'shown' && isVisible(tables.chat.peekRequired(id), facts, message))
-        this.tell({ chat, message: this.contents.message(id, message, view), addressesUser: isAddressed });
+      if (!chat.muted || this.isOpen(id) || isAddressed)
+        this.tell({ chat, message: this.contents.messageOf(message, view), addressesUser: isAddressed });
     }
   }
 }

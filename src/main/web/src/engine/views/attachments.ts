@@ -28,12 +28,12 @@ const has = (listed: Listed, message: Message): boolean =>
 export async function photosAround(
   pages: AsyncIterable<readonly Message[]>,
   around: MessageId | undefined,
-  isVisible: (message: Message) => boolean,
+  showsFiles: (message: Message) => boolean,
 ): Promise<Message[]> {
   const newestFirst: Message[] = [];
   let limit = around ? undefined : MAX_PER_SIDE;
   for await (const page of pages) {
-    for (const photo of page.filter(message => has('media', message) && isVisible(message)).reverse()) {
+    for (const photo of page.filter(message => has('media', message) && showsFiles(message)).reverse()) {
       newestFirst.push(photo);
       if (idOf(photo) === around) limit = newestFirst.length + MAX_PER_SIDE;
       if (newestFirst.length === limit) return newestFirst.reverse();
@@ -47,11 +47,11 @@ export async function photosAround(
 export async function firstWith(
   listed: Listed,
   pages: AsyncIterable<readonly Message[]>,
-  isVisible: (message: Message) => boolean,
+  showsFiles: (message: Message) => boolean,
 ): Promise<{ messages: Message[]; more: boolean }> {
   const found: Message[] = [];
   for await (const page of pages) {
-    found.push(...page.filter(message => has(listed, message) && isVisible(message)).reverse());
+    found.push(...page.filter(message => has(listed, message) && showsFiles(message)).reverse());
     if (found.length > PAGE) break;
   }
   return { messages: found.slice(0, PAGE), more: found.length > PAGE };

@@ -6,8 +6,9 @@ import { computed } from '@preact/signals';
 import type { Address, ChatId } from '../../model';
 import { makesContacts } from '../sync/chats';
 import { computedFor, computedList } from '../base/signals';
+import { isOwn } from '../store/persons';
 import type { People } from '../sync/people';
-import { isOwn, type Session } from '../sync/session';
+import type { Session } from '../sync/session';
 
 export class Contacts {
   private readonly acceptedPeer = computedFor(id =>

@@ -3,7 +3,7 @@ import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { Address, ChatId, Content, Message, MessageId, Person, Quote } from '../../model';
 import { hex, unbase64 } from '../base/bytes';
 import { append } from '../base/lists';
-import { computedList } from '../base/signals';
+import { computedFor, computedList } from '../base/signals';
 import { MOVED, type ShownType, type Text, TEXT, TIMER } from '../protocol/content';
 import { plain } from '../protocol/conversation/markdown';
 import { type MessageView, messageView } from '../protocol/conversation/message-view';
@@ -15,9 +15,11 @@ import type { Preview } from '../store/chat/summary';
 import type { Message as Stored, Outgoing } from '../store/documents';
 import type { Messages } from '../store/messages/messages';
 import { changedBy, isUnsigned, mapReferences, postedToBe } from '../store/messages/outgoing';
-import { idOf, MENTION_MARK, viewOf } from '../store/messages/stored';
+import { shownOf } from '../store/messages/shown';
+import { idOf, MENTION_MARK } from '../store/messages/stored';
+import { isOwn } from '../store/persons';
 import type { People } from '../sync/people';
-import { isOwn, type Session } from '../sync/session';
+import type { Session } from '../sync/session';
 import type { Clock } from './clock';
 
 type Fields = Pick<Stored, 'type' | 'closed'> & Partial<Pick<Stored, 'text' | 'control'>>;
@@ -44,6 +46,8 @@ export class Contents {
     for (const change of this.changes.value) changedBy(change).forEach(target => append(found, target, change));
     return found;
   });
+  /** A separate signal, so that views are not recomputed on every change of their chat. */
+  private readonly clearedAt = computedFor(id => this.session.store.tables.chat.get(id)?.deleted?.time);
   private readonly rewrites = signal(0);
   private readonly reader: Reader = {
     isSelf: user => isOwn(this.session, user),
@@ -81,11 +85,14 @@ export class Contents {
     );
   }
 
-  view(chat: ChatId, message: Stored, unsent = this.unsent(message)): MessageView {
+  /** Returns what the user sees of a stored message, with her unsent changes; undefined if nothing. Reactive. */
+  view(chat: ChatId, message: Stored, unsent = this.unsent(message)): MessageView | undefined {
     const pending = this.pending(message.id, unsent.filter(isUnderWay));
-    const view = viewOf(message, this.messages.facts(chat), this.session.env.now(), pending);
+    const { env, store } = this.session;
+    void this.clearedAt(chat).value;
+    const view = shownOf(store.tables.chat.peekRequired(chat), message, this.messages.facts(chat), env.now(), pending);
     // A text is hidden on time, although erasing it may have to wait for the node.
-    if (view.disappearsAt !== undefined) this.clock.watch(view.disappearsAt);
+    if (view?.disappearsAt !== undefined) this.clock.watch(view.disappearsAt);
     return view;
   }
 
@@ -100,8 +107,14 @@ export class Contents {
     );
   }
 
-  /** Converts a message, without the fields that depend on its conversation. */
-  message(chat: ChatId, message: Stored, view = this.view(chat, message), quoteOf?: QuoteOf): Message {
+  /** Converts a message; undefined if the user does not see it. */
+  message(chat: ChatId, message: Stored): Message | undefined {
+    const view = this.view(chat, message);
+    return view && this.messageOf(message, view);
+  }
+
+  /** Converts a message with its view, without the fields that depend on its conversation. */
+  messageOf(message: Stored, view: MessageView, quoteOf?: QuoteOf): Message {
     return {
       id: idOf(message),
       author: this.people.at(message.author).value,

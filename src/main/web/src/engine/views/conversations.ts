@@ -11,25 +11,26 @@ import type { Typing } from '../features/typing';
 import { TIMER } from '../protocol/content';
 import { type GroupState, membersOf } from '../protocol/group';
 import { keyOf } from '../protocol/identity';
-import { compareHlc, timeOf } from '../protocol/records';
+import { timeOf } from '../protocol/records';
 import { resolved } from '../protocol/rules/resolve';
 import {
   isBeforeJoining,
   isUndecryptableForNewcomer,
   isHeld,
-  isShown,
+  isOfShownType,
   listedUnreadOf,
   mutedUntil,
-  unreadAfter,
+  unreadMentions,
   unreadOf,
 } from '../store/chat-state';
 import { hasDeparted } from '../store/departures';
 import type { Chat, Outgoing } from '../store/documents';
 import { timerOf } from '../store/messages/outgoing';
 import { MAX_UNREAD } from '../store/messages/summary';
+import { isOwn } from '../store/persons';
 import type { Status } from '../store/status';
 import { identityOf, type People } from '../sync/people';
-import { isOwn, type Session } from '../sync/session';
+import type { Session } from '../sync/session';
 import type { Clock } from './clock';
 import type { Contacts } from './contacts';
 import type { Contents } from './contents';
@@ -77,7 +78,7 @@ export class Conversations {
   /** The newest message of each chat that waits to be sent. */
   private readonly outbox = computed(() => {
     const { outgoing } = this.session.store.tables;
-    const waiting = outgoing.all().filter(one => isShown(one.content) && !isHeld(this.chats.get(one.chat), one));
+    const waiting = outgoing.all().filter(one => isOfShownType(one.content) && !isHeld(this.chats.get(one.chat), one));
     return new Map(waiting.map((one): [ChatId, Outgoing] => [one.chat, one]));
   });
 
@@ -139,7 +140,7 @@ export class Conversations {
   private listByOrigin({ peer, addedBy, accepted }: Chat): List | undefined {
     const from = peer ?? (accepted ? undefined : addedBy);
     const person = from ? this.session.store.tables.person.get(from) : undefined;
-    if (person?.blocked) return peer ? undefined : 'hidden';
+    if (from && this.people.isBlocked(from)) return peer ? undefined : 'hidden';
     if (accepted || (from && (this.people.isColleague(from) || this.contacts.has(from)))) return 'accepted';
     // A colleague's chat does not turn into a request when that colleague leaves or changes keys.
     return person?.succession || (from && hasDeparted(this.session.store, from)) ? 'accepted' : 'requests';
@@ -189,7 +190,7 @@ export class Conversations {
       unread: Math.min(unread, MAX_UNREAD),
       unreadCapped: unread > MAX_UNREAD || listedUnreadOf(chat)?.isCapped === true,
       ...(chat.markedUnread && { markedUnread: true }),
-      mentioned: this.isMentioned(chat),
+      mentioned: chat.unread > 0 && unreadMentions(chat).length > 0,
       timer: this.timerToSend(id).value ?? timerOf(chat, this.session.env.now()),
       history: chat.history === true,
       encryption: this.encryptionOf(chat),
@@ -231,12 +232,6 @@ export class Conversations {
     const state = ops && resolved(ops);
     const vacancies = state ? vacanciesIn(state, ops, successors) : [];
     return vacancies.find(({ old, next }) => isNew(old) && !this.people.at(next).value.outside)?.old;
-  }
-
-  private isMentioned(chat: Chat): boolean {
-    const isUnread = (hlc: string): boolean => compareHlc(hlc, unreadAfter(chat)) > 0;
-    const { unread, mentions = [] } = chat;
-    return unread > 0 && mentions.some(({ author, hlc }) => isUnread(hlc) && !this.people.at(author).value.blocked);
   }
 
   private lineOf(chat: Chat): Line | undefined {

@@ -8,7 +8,7 @@ import { IN_TRANSIT_MS, withRecheck } from '../store/chat-state';
 import type { Previous } from '../protocol/items';
 import type { Message } from '../store/documents';
 import type { Messages } from '../store/messages/messages';
-import { viewOf } from '../store/messages/stored';
+import { shownOf } from '../store/messages/shown';
 import type { Status } from '../store/status';
 import { floorOf, isComplete, syncedFrom } from '../sync/history-state';
 import type { Session } from '../sync/session';
@@ -81,7 +81,8 @@ export class Gaps {
     const known = new Set(messages.map(({ id }) => id));
     const found = new Map<MessageId, MessageId>();
     for (const message of messages.filter(({ type }) => type === TEXT)) {
-      const view = viewOf(message, facts, this.parts.session.env.now());
+      const view = shownOf(tables.chat.peekRequired(this.chat), message, facts, this.parts.session.env.now());
+      if (!view) continue;
       const gapWith = (changes: Message['changes'] = []): Previous | undefined =>
         gapBefore(
           message,

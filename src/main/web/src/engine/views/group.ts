@@ -24,9 +24,10 @@ import { addressIn, historyIn, Term } from '../protocol/terms';
 import { hasDeparted } from '../store/departures';
 import type { AccessChange } from '../store/documents';
 import { admissionsOf, bannedJoins, isAboutMember } from '../store/group-log';
+import { isOwn } from '../store/persons';
 import type { Groups } from '../sync/groups';
 import type { People } from '../sync/people';
-import { isOwn, type Session } from '../sync/session';
+import type { Session } from '../sync/session';
 
 /** For how many members, and of how many of the latest events, the names are fetched. */
 const MAX_NAMED = 256;

@@ -1,6 +1,6 @@
 /** Searches the stored messages. The index says which may match, and only those are read. */
 import type { Signal } from '@preact/signals';
-import type { ChatId, Conversation, Found, SearchFilter, Time } from '../../model';
+import type { Address, ChatId, Conversation, Found, SearchFilter, Time } from '../../model';
 import { fragmentsOf, indexIn, wantedBy, wordsOf } from '../../search-words';
 import { required } from '../base/errors';
 import type { Successors } from '../features/succession/successors';
@@ -10,8 +10,8 @@ import { hlcOf, orderOf } from '../protocol/cursors';
 import { amendedText } from '../protocol/extensions';
 import { ALL } from '../protocol/items';
 import { timeOf } from '../protocol/records';
-import { isVisible } from '../store/chat-state';
 import type { Messages } from '../store/messages/messages';
+import { isOwn } from '../store/persons';
 import { candidatesIn, type Condition, messagesAt } from '../store/search/candidates';
 import { authorFragment, mentionFragment } from '../store/search/filter';
 import type { Session } from '../sync/session';
@@ -24,6 +24,13 @@ export interface MessageSearchParts {
   readonly messages: Messages;
   readonly contents: Contents;
   readonly successors: Successors;
+}
+
+/** Returns all keys that a person has had. */
+function keysOf(session: Session, key: Address): Address[] {
+  const { personMap, tables } = session.store;
+  if (!isOwn(session, key)) return personMap.peek().keysOf(key);
+  return [...new Set([session.self, ...tables.person.ids.peek().filter(one => isOwn(session, one))])];
 }
 
 const has = (words: readonly string[], wanted: string): boolean => words.some(word => indexIn(word, wanted) >= 0);
@@ -49,8 +56,8 @@ function conditionsOf({ session, contents }: MessageSearchParts, wanted: readonl
     fragmentsOf(word),
     ...named.filter(({ words }) => has(words, word)).map(({ user }) => [mentionFragment(user)]),
   ]);
-  if (filter.author) conditions.push([[authorFragment(filter.author.address)]]);
-  if (filter.mentions) conditions.push([session.self, ALL].map(user => [mentionFragment(user)]));
+  if (filter.author) conditions.push(keysOf(session, filter.author.address).map(key => [authorFragment(key)]));
+  if (filter.mentions) conditions.push([...keysOf(session, session.self), ALL].map(user => [mentionFragment(user)]));
   return conditions;
 }
 
@@ -80,12 +87,12 @@ export async function searchMessages(
   const { db, tables } = session.store;
   const found = (): Found => required(result.peek(), 'search');
   const { text, filter } = found();
-  const { author } = filter;
+  const authors = filter.author && keysOf(session, filter.author.address);
   const wanted = wantedBy(text);
   const conditions = conditionsOf(parts, wanted, filter);
   // A dialog is searched with those that it continues.
   const searched = chats
-    .filter(({ peer }) => !author || !peer || [peer.address, session.self].includes(author.address))
+    .filter(({ peer }) => !authors || !peer || authors.includes(peer.address) || authors.includes(session.self))
     .flatMap(chat => [chat.id, ...parts.successors.earlier(chat.id).peek()].map(id => ({ chat, id })));
   const isTooOld = (order: string): boolean => {
     const { capped, messages } = found();
@@ -105,14 +112,13 @@ export async function searchMessages(
     while (left.length > 0 && !isTooOld(required(left.at(-1), 'order'))) {
       const newest = left.splice(-MAX_MESSAGES).filter(order => !isTooOld(order));
       const messages = await messagesAt(db, number, newest.reverse());
-      const facts = await parts.messages.loadFacts(id);
+      await parts.messages.loadFacts(id);
       if (!isCurrent()) return;
-      const stored = tables.chat.peekRequired(id);
-      const hits = messages
-        .filter(message => isVisible(stored, facts, message) && (!author || message.author === author.address))
-        .filter(message => !filter.mentions || contents.view(id, message).mentionsUser)
-        .filter(message => matches(parts, contents.view(id, message), wanted))
-        .map(message => ({ chat, message: contents.message(id, message) }));
+      const hits = messages.flatMap(message => {
+        const view = (!authors || authors.includes(message.author)) && contents.view(id, message);
+        const isHit = view && (!filter.mentions || view.mentionsUser) && matches(parts, view, wanted);
+        return isHit ? { chat, message: contents.messageOf(message, view) } : [];
+      });
       if (hits.length > 0) result.value = withHits(found(), hits);
     }
   }

@@ -7,7 +7,6 @@ import { filesOf } from '../protocol/content';
 import { actionsOn } from '../protocol/conversation/actions';
 import { attachmentOf, encryptedFiles } from '../protocol/files/item';
 import { timeOf } from '../protocol/records';
-import { isVisible } from '../store/chat-state';
 import type { Messages } from '../store/messages/messages';
 import { idOf, postedOf } from '../store/messages/stored';
 import type { NetworkState } from '../sync/network';
@@ -40,10 +39,11 @@ async function* sentIn(parts: Parts, id: ChatId): AsyncGenerator<SentFiles[]> {
   for await (const page of store.db.pagesBack(store.tables.chat.requiredNumber(id))) {
     const facts = await parts.messages.loadFacts(id);
     yield page.flatMap(message => {
-      if (message.author !== self || isExpired(message.hlc) || !isVisible(chat, facts, message)) return [];
+      const view = message.author === self && !isExpired(message.hlc) && parts.contents.view(id, message);
+      if (!view) return [];
       const files = filesOf(message);
       const size = encryptedFiles(files).reduce((sum, file) => sum + file.size, 0);
-      if (size === 0 || !actionsOn(postedOf(message), parts.contents.view(id, message), facts).delete) return [];
+      if (size === 0 || !actionsOn(postedOf(message), view, facts).delete) return [];
       return {
         id: idOf(message),
         chat: parts.conversationOf(id),

@@ -39,7 +39,6 @@ export function ReportMessage({ chat, message, onClose }: Props & { chat: Chat; 
     await chat.report(message.id, { heading, includesFiles });
     if (blocks) {
       await people.block(author.address);
-      if (author.current) await people.block(author.current);
       if (chat.conversation.peek().peer) startOver({ at: 'list' });
     }
     showToast(t('report.done'));

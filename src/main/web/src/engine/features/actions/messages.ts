@@ -34,7 +34,7 @@ import {
   TIMER,
 } from '../../protocol/content';
 import { isOneEmoji } from '../../protocol/conversation/emoji';
-import type { MessageView } from '../../protocol/conversation/message-view';
+import { DISAPPEARED, type MessageView } from '../../protocol/conversation/message-view';
 import { attachmentOf } from '../../protocol/files/item';
 import { timeOf } from '../../protocol/records';
 import { backInList } from '../../store/chat-state';
@@ -63,7 +63,7 @@ export interface MessageParts extends GroupParts {
   readonly roster: Roster;
   readonly conversationOf: (chat: ChatId) => Conversation;
   readonly contents: {
-    view(chat: ChatId, message: Message): MessageView;
+    view(chat: ChatId, message: Message): MessageView | undefined;
     viewOfOutgoing(outgoing: Outgoing): MessageView;
     withNames(text: Text, forOthers: boolean): string;
   };
@@ -85,9 +85,10 @@ export class MessageActions {
     await this.parts.chats.accept(this.chat);
   }
 
+  /** A message that the user no longer sees is treated like one that has disappeared. */
   viewOf(target: Target): MessageView {
     const { contents } = this.parts;
-    return isStored(target) ? contents.view(this.chat, target) : contents.viewOfOutgoing(target);
+    return isStored(target) ? (contents.view(this.chat, target) ?? DISAPPEARED) : contents.viewOfOutgoing(target);
   }
 
   async react(target: Target, emoji: string): Promise<void> {

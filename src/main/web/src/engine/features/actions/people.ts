@@ -7,12 +7,15 @@ import { clean, isMisleading } from '../../protocol/names';
 import { keySigner, newPrivateKey } from '../../protocol/signing';
 import { addressIn } from '../../protocol/urls';
 import { checkIdentity, type WireIdentity } from '../../protocol/wire';
+import type { Person as Known } from '../../store/documents';
+import type { Messages } from '../../store/messages/messages';
 import { Api } from '../../sync/node/api';
 import { FRESH_MS, identityOf, type People } from '../../sync/people';
 import { acceptChat, acceptDialog, type AcceptParts } from './accept';
 
 interface PeopleParts extends AcceptParts {
   readonly people: People;
+  readonly messages: Messages;
   readonly conversationOf: (chat: ChatId) => Conversation;
   readonly contacts: { groupsWith(address: Address): ChatId[] };
 }
@@ -63,13 +66,15 @@ export class PeopleActions implements Model {
   }
 
   async block(address: Address): Promise<void> {
-    await this.present.people.change(address, old => ({ ...old, blocked: true }));
-    await this.present.chats.rederiveGroups();
+    const { messages, people } = this.present;
+    await messages.changeFacts(() => people.change(address, old => ({ ...old, blocked: true })));
   }
 
   async unblock(address: Address): Promise<void> {
-    await this.present.people.change(address, old => ({ ...old, blocked: false }));
-    await this.present.chats.rederiveGroups();
+    const { messages, session } = this.present;
+    const keys = session.store.personMap.peek().keysOf(address);
+    const unblocked = (old: Known | undefined) => (old?.blocked ? { ...old, blocked: false } : old);
+    await messages.changeFacts(() => session.store.tables.person.changeAll(new Map(keys.map(key => [key, unblocked]))));
   }
 
   commonGroups(address: Address): Conversation[] {

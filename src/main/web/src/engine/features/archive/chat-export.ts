@@ -4,10 +4,9 @@ import { TEXT, type Text } from '../../protocol/content';
 import { blocksOf, BOLD, CODE, ITALIC, STRIKE } from '../../protocol/conversation/markdown';
 import type { MessageView } from '../../protocol/conversation/message-view';
 import { ALL } from '../../protocol/items';
-import { isVisible } from '../../store/chat-state';
 import type { Message } from '../../store/documents';
 import type { Messages } from '../../store/messages/messages';
-import { viewOf } from '../../store/messages/stored';
+import { shownOf } from '../../store/messages/shown';
 import type { People } from '../../sync/people';
 import type { Session } from '../../sync/session';
 import type { Successors } from '../succession/successors';
@@ -52,10 +51,10 @@ async function* storedPagesOf({ session, messages }: ExportParts, id: ChatId): A
   for await (const page of db.allPages(tables.chat.requiredNumber(id))) {
     const chat = tables.chat.peekRequired(id);
     yield page.flatMap(message => {
-      if (message.type !== TEXT || message.closed || !isVisible(chat, facts, message)) return [];
-      const view = viewOf(message, facts, session.env.now());
+      const view = message.type === TEXT && !message.closed && shownOf(chat, message, facts, session.env.now());
+      if (!view) return [];
       const text = view.content?.type === TEXT ? view.content : undefined;
-      const isLeftOut = view.disappearsAt || view.state === 'disappeared' || (view.state === 'shown' && !text);
+      const isLeftOut = view.disappearsAt || (view.state === 'shown' && !text);
       return isLeftOut ? [] : [{ message, view, text }];
     });
   }

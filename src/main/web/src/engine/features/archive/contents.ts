@@ -6,7 +6,7 @@ import { DELETE, encodeContent, filesOf, LINKING, SHARED } from '../../protocol/
 import { encryptedFiles, storedFileName } from '../../protocol/files/item';
 import { indexesOf } from '../../protocol/files/pieces';
 import { encodeEntries, inMessages } from '../../protocol/shared-entries';
-import { isDeleted } from '../../store/chat-state';
+import { isCleared } from '../../store/chat-state';
 import { coveredPeriods } from '../../store/coverage';
 import type { Database } from '../../store/database';
 import type { Change, Message } from '../../store/documents';
@@ -75,7 +75,7 @@ export async function* messagesOf(
       if (message.closed || [LINKING, SHARED].includes(message.type)) return false;
       const { state, disappearsAt } = viewOf(message, facts, session.env.now());
       const isLasting = state !== 'disappeared' && !disappearsAt;
-      return (isLasting || which === 'all') && !isDeleted(tables.chat.peekRequired(id), message);
+      return (isLasting || which === 'all') && !isCleared(tables.chat.peekRequired(id), message);
     });
 }
 

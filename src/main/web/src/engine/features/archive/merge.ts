@@ -16,7 +16,7 @@ import { changeDocument, type Edit, type Found } from '../../store/database';
 import type { DocumentType, Message } from '../../store/documents';
 import { withLoggedOps } from '../../store/group-log';
 import { LIST } from '../../store/files';
-import { rosterFacts } from '../../store/messages/messages';
+import { factsOf } from '../../store/messages/facts';
 import { Update } from '../../store/messages/update';
 import { Rows } from '../../store/rows';
 import type { Write } from '../../store/schema';
@@ -147,16 +147,7 @@ export class Merge {
     require(number !== undefined, 'a record before its chat');
     const rows = new Rows(this.write, number);
     const [before, now] = [await rows.chat(), this.store.env.now()];
-    const blocked = (user: Address): boolean => this.store.tables.person.at(user).peek()?.blocked === true;
-    const roster = before.peer ? undefined : rosterFacts(this.store, id);
-    const facts = {
-      self: this.self,
-      peer: before.peer,
-      group: await this.stateOf(id),
-      blocked,
-      roster,
-      retired: this.store.retiredKeys.peek(),
-    };
+    const facts = factsOf({ self: this.self, store: this.store }, before, await this.stateOf(id));
     const update = new Update(rows, before, facts, now, WAITING_MS);
     await update.add(messages);
     for (const message of messages) if (message.erased) await update.erase(message.id, message.erased);

@@ -89,7 +89,8 @@ export class StoredCalls {
   }
 
   private storedCall(chat: ChatId, message: Stored): Call | undefined {
-    return this.callOf(chat, this.context.contents.message(chat, message));
+    const shown = this.context.contents.message(chat, message);
+    return shown && this.callOf(chat, shown);
   }
 
   /** Searches a chat for invitations: only its last message, if that is older than `maxAgeMs`. */

@@ -4,7 +4,7 @@
 import type { Address, ChatId, Settings, Time } from '../../../model';
 import { byteAt, fromUtf8, hex, Malformed, Reader, uint, unhex, utf8 } from '../../base/bytes';
 import { required } from '../../base/errors';
-import { hlcOfDeletionKey, isDeleted, keepsArchived, mutedUntil } from '../../store/chat-state';
+import { hlcOfDeletionKey, isCleared, keepsArchived, mutedUntil } from '../../store/chat-state';
 import { TIMER } from '../../protocol/content';
 import { latestTimer } from '../../protocol/conversation/chat-timer';
 import { bySignedTime } from '../../protocol/conversation/posted';
@@ -95,7 +95,7 @@ function withDeleted(chat: Chat, entry: Entry): Chat {
   );
   const isKnown = upTo === chat.deleted?.upTo && also.length === chat.deleted.also.length;
   const deleted = isKnown ? chat.deleted : { upTo, also, time: Math.max(entry.time, (chat.deleted?.time ?? 0) + 1) };
-  const last = chat.last && !isDeleted({ deleted }, chat.last) ? chat.last : undefined;
+  const last = chat.last && !isCleared({ deleted }, chat.last) ? chat.last : undefined;
   const hasJoinedSince = chat.role !== undefined && timeOf(chat.joined ?? '0') > entry.time;
   const next = {
     ...chat,

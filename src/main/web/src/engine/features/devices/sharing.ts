@@ -134,6 +134,8 @@ export class Sharing {
     this.stops.push(
       this.parts.session.env.every(CHECK_MS, () => exchange()),
       entries.subscribe(() => exchange()),
+      // Nodes must learn the new key of a blocked person.
+      this.parts.session.store.personMap.subscribe(() => exchange()),
       // Sync at once on connecting, so that a new device gets its blocks and chats without delay.
       connection.subscribe(() => exchange(0)),
       effect(() => {
@@ -171,11 +173,12 @@ export class Sharing {
 
   /** Reconciles documents and entries. This works offline, so an offline change gets its true timestamp. */
   private async compare(): Promise<void> {
-    const { chats, deletions, session } = this.parts;
+    const { deletions, messages, session } = this.parts;
     for (const mirror of this.mirrors) {
       await mirror.collect();
-      const applied = await mirror.apply(this.map.stored().filter(({ pending }) => pending));
-      if (applied.some(({ kind }) => kind === Kind.blocked)) await chats.rederiveGroups();
+      const applied = await messages.changeFacts(() =>
+        mirror.apply(this.map.stored().filter(({ pending }) => pending)),
+      );
       const deleted = applied
         .filter(({ kind }) => kind === Kind.deleted)
         .map(({ key }) => required(chatIn(key, session.self), 'chat'));

@@ -10,7 +10,7 @@ import { isMember, mayAmend, mayRespond, NOW, personOf } from '../../protocol/co
 import { stableIdOf } from '../../protocol/conversation/repeats';
 import { membersOf } from '../../protocol/group';
 import { compareHlc, timeOf } from '../../protocol/records';
-import { ARCHIVED_EMPTY, isVisible } from '../../store/chat-state';
+import { ARCHIVED_EMPTY } from '../../store/chat-state';
 import type { Message, Outgoing } from '../../store/documents';
 import { newOutgoing } from '../../store/messages/outgoing';
 import { acceptDialog } from '../actions/accept';
@@ -55,7 +55,7 @@ export class UserEvents implements Events {
   /** What is known of an event's occurrences without expanding them. */
   private readonly extentOf = computedFor(id => {
     const row = this.rowOf(id).value;
-    const { content, responses } = row ? this.context.contents.view(row.chat, row.message) : {};
+    const { content, responses } = (row && this.context.contents.view(row.chat, row.message)) ?? {};
     const event = content?.type === TEXT && eventFormat.decode(content);
     return event ? { count: event.count, endBound: endBoundOf(event, responses) } : undefined;
   });
@@ -110,7 +110,7 @@ export class UserEvents implements Events {
     return computed(() =>
       [...this.stored.byId.value.values()].flatMap(({ chat, message }) => {
         const facts = this.context.messages.facts(chat);
-        const isOwn = !facts.peer && personOf(facts, message.author) === facts.self;
+        const isOwn = !facts.peer && facts.isMine(message.author);
         return (isOwn && this.storedView(message.id).value) || [];
       }),
     );
@@ -213,12 +213,8 @@ export class UserEvents implements Events {
     const { contents, messages, people, conversationOf, isAccepted } = this.context;
     const facts = messages.facts(chatId);
     const isSent = 'author' in message;
-    if (isSent && !isVisible(this.tables.chat.getRequired(chatId), facts, message)) return undefined;
-    const {
-      content,
-      responses = [],
-      question,
-    } = isSent ? contents.view(chatId, message) : contents.viewOfOutgoing(message);
+    const view = isSent ? contents.view(chatId, message) : contents.viewOfOutgoing(message);
+    const { content, responses = [], question } = view ?? {};
     const event = content?.type === TEXT && currentEventOf(content, responses);
     if (!event) return undefined;
     const chat = conversationOf(chatId);
@@ -353,7 +349,7 @@ export class UserEvents implements Events {
 
   calendarFile(view: EventView): Blob {
     const message = this.sentMessage(view);
-    const { content, responses = [] } = this.context.contents.view(view.chat.id, message);
+    const { content, responses = [] } = this.context.contents.view(view.chat.id, message) ?? {};
     const { ts: created } = (content?.type === TEXT && content.repeats) || message;
     const source = { ...view.event, uid: stableIdOf(message), created, edits: latestEdits(responses) };
     return new Blob([calendarOf(source, view.occurrences, this.context.session.env.now())], { type: 'text/calendar' });

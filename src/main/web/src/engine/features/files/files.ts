@@ -7,8 +7,9 @@ import { required } from '../../base/errors';
 import { filesOf } from '../../protocol/content';
 import { type EncryptedFile, type FileItem, MAX_FILE_BYTES } from '../../protocol/files/item';
 import { timeOf } from '../../protocol/records';
-import { isDeleted } from '../../store/chat-state';
+import { isCleared } from '../../store/chat-state';
 import type { Message, Outgoing } from '../../store/documents';
+import type { Messages } from '../../store/messages/messages';
 import { bytesToSend, filesToSend } from '../../store/messages/outgoing';
 import { idOf } from '../../store/messages/stored';
 import type { Status } from '../../store/status';
@@ -117,14 +118,14 @@ export class Files {
   }
 
   /** Starts prefetching and evicting files in the leader tab. Returns a stop function. */
-  lead(isAccepted: (chat: ChatId) => boolean): () => void {
+  lead(messages: Messages, isAccepted: (chat: ChatId) => boolean): () => void {
     const { session, held, downloads, budget, isLive } = this;
     const fetched = (chat: ChatId, message: Message): void =>
       this.filesIn(chat, message).forEach(file => session.background(file.refresh()));
     // A message's files start to count against the budget once it is sent.
     const unsent = computed(() => this.tables.outgoing.all().filter(filesToSend).length);
     const stops = [
-      new Prefetcher({ session, downloads, held, budget, isLive, isAccepted, fetched }).start(),
+      new Prefetcher({ session, messages, downloads, held, budget, isLive, isAccepted, fetched }).start(),
       ...[budget.bytes, unsent].map(one => one.subscribe(() => session.background(budget.trim()))),
     ];
     return () => stops.forEach(stop => stop());
@@ -187,7 +188,7 @@ export class Files {
       this.tables.chat.requiredNumber(chat),
       this.sentAs.get(id) ?? id,
     );
-    if (!message || isDeleted(this.tables.chat.peekRequired(chat), message)) throw new Unavailable('gone');
+    if (!message || isCleared(this.tables.chat.peekRequired(chat), message)) throw new Unavailable('gone');
     const place = { chat, author: message.author, message: message.id, time: timeOf(message.hlc) };
     return this.sourceOf(partOf(filesOf(message)[index], part), place);
   }

@@ -4,7 +4,9 @@
  */
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { ChatId, MessageId } from '../../../model';
-import { isDeleted } from '../../store/chat-state';
+import { counts } from '../../protocol/conversation/standing';
+import type { Messages } from '../../store/messages/messages';
+import { shownOf } from '../../store/messages/shown';
 import { filesOf } from '../../protocol/content';
 import { isPrefetched } from '../../store/messages/stored';
 import { timeOf } from '../../protocol/records';
@@ -20,6 +22,7 @@ import { indexesOf, recordSize } from '../../protocol/files/pieces';
 
 interface Parts {
   readonly session: Session;
+  readonly messages: Messages;
   readonly downloads: Downloads;
   readonly held: StoredFiles;
   readonly budget: Budget;
@@ -66,10 +69,11 @@ export class Prefetcher {
 
   /** Prefetches the files of one message. Returns false if it should be retried. */
   private async fetchMessage(chat: ChatId, id: MessageId, signal: AbortSignal): Promise<boolean> {
-    const { db, tables } = this.parts.session.store;
-    const message = await db.message(this.chats.requiredNumber(chat), id);
-    if (!message || isDeleted(this.chats.peekRequired(chat), message)) return true;
-    if (tables.person.at(message.author).peek()?.blocked) return true;
+    const { session, messages } = this.parts;
+    const facts = await messages.loadFacts(chat);
+    const message = await session.store.db.message(this.chats.requiredNumber(chat), id);
+    if (!message || !counts('download', message, facts)) return true;
+    if (!shownOf(this.chats.peekRequired(chat), message, facts, session.env.now())?.content) return true;
     const time = timeOf(message.hlc);
     const sources = filesOf(message)
       .filter(isPrefetched)

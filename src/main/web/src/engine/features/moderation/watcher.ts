@@ -1,6 +1,6 @@
 /** The leader tab's jobs after purges. Each returns a stop function. */
+import { computed } from '@preact/signals';
 import { Queue } from '../../base/queue';
-import { computedList } from '../../base/signals';
 import { DAY } from '../../base/time';
 import { ChatJobs } from '../../sync/chat-jobs';
 import { isComplete } from '../../sync/history-state';
@@ -26,23 +26,16 @@ export function watchPurgedDeletes(context: JobContext, end: AbortSignal): () =>
     await (await import('./purged-deletes')).repeatPurgedDeletes(context, group);
     return undefined;
   });
-  const due = computedList(() => {
+  const latestPurge = computed(() => {
     const recent = purges
       .get('current')
       ?.active.filter(one => one.authors.length > 0 && session.env.now() - one.receivedAt < RECHECK_MS);
-    if (!recent?.length || status.value.state !== 'live' || status.value.catchingUp) return [];
-    const latest = Math.max(...recent.map(({ receivedAt }) => receivedAt));
-    // A member who becomes an admin has more to do.
-    return chats.ids.value.flatMap(id => {
-      const chat = chats.get(id);
-      return chat?.role && isComplete(session, chat) ? `${id} ${chat.role} ${latest}` : [];
-    });
+    const isLive = status.value.state === 'live' && !status.value.catchingUp;
+    return recent?.length && isLive ? Math.max(...recent.map(({ receivedAt }) => receivedAt)) : undefined;
   });
-  const started = new Set<string>();
-  return due.subscribe(all => {
-    for (const version of all.filter(one => !started.has(one))) {
-      started.add(version);
-      jobs.run(version.slice(0, version.indexOf(' ')));
-    }
+  return jobs.watch(id => {
+    const chat = latestPurge.value === undefined ? undefined : chats.get(id);
+    // A member who becomes an admin has more to do.
+    return chat?.role && isComplete(session, chat) ? `${chat.role} ${latestPurge.value}` : undefined;
   });
 }

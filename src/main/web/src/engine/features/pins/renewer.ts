@@ -63,7 +63,7 @@ export class PinRenewer {
   }
 
   /** Whether a text is erased for everybody. One that leaves no placeholder may be deleted for the user alone. */
-  private async isDeleted(id: MessageId): Promise<boolean> {
+  private async isErasedForEverybody(id: MessageId): Promise<boolean> {
     const { erased } = (await this.stored({ id })) ?? {};
     return erased !== undefined && !erased.hasDisappeared;
   }
@@ -141,7 +141,7 @@ export class PinRenewer {
   private async unpinErased(pins: readonly Pin[]): Promise<void> {
     const { session, groups } = this.parts;
     const erased = new Set<MessageId>();
-    for (const pin of pins) if (await this.isDeleted(pin.id)) erased.add(pin.id);
+    for (const pin of pins) if (await this.isErasedForEverybody(pin.id)) erased.add(pin.id);
     if (erased.size === 0 || this.chat.role !== 'admin') return;
     await new GroupWriter(session, groups).configure(this.chat.id, state => ({
       pins: encodePins(state.pins.filter(({ id }) => !erased.has(id))),

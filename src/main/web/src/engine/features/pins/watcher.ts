@@ -1,5 +1,4 @@
 import type { ChatId, Time } from '../../../model';
-import { computedList } from '../../base/signals';
 import { DAY, HOUR } from '../../base/time';
 import { pinsIn } from '../../protocol/group-info';
 import { upcomingDays } from '../../store/retention';
@@ -45,12 +44,5 @@ export function watchPins(parts: JobContext, end: AbortSignal): () => void {
   });
 
   // A new op may have changed the pins.
-  const versions = computedList(() =>
-    chats.ids.value.filter(isInSync).map(id => `${id} ${chats.getRequired(id).derivedFrom?.all}`),
-  );
-  let known = new Set<string>();
-  return versions.subscribe(all => {
-    for (const version of all) if (!known.has(version)) jobs.run(version.replace(/ .*/, ''));
-    known = new Set(all);
-  });
+  return jobs.watch(id => (isInSync(id) ? String(chats.getRequired(id).derivedFrom?.all) : undefined));
 }

@@ -2,7 +2,6 @@
  * Uploads the muted chats and blocked people, for which nodes must send no push. Every device does so on behalf of the
  * user's offline devices.
  */
-import type { Address, Time } from '../../../model';
 import type { Cancel } from '../../base/environment';
 import { reportIfUnexpected } from '../../base/errors';
 import { type Entry, Kind } from '../../protocol/shared-entries';
@@ -16,7 +15,7 @@ const MAX = 500;
 const RETRY_MS = 30_000;
 
 /** The body of `PUT /push`; undefined if the user has never muted or blocked. */
-export function mutesIn(entries: readonly Entry[], self: Address, now: Time): string | undefined {
+export function mutesIn(entries: readonly Entry[], { self, env, store }: Session): string | undefined {
   const all = entries
     .filter(({ kind }) => kind === Kind.muted || kind === Kind.blocked)
     .sort((a, b) => b.time - a.time);
@@ -24,10 +23,10 @@ export function mutesIn(entries: readonly Entry[], self: Address, now: Time): st
   const muted = all
     .filter(({ kind, value }) => kind === Kind.muted && /^0000[0-7].{11}$/.test(value))
     .map(({ key, value }) => ({ chat_id: chatIn(key, self), until_ts: parseInt(value, 16) }))
-    .filter(one => one.chat_id && one.until_ts > now);
-  const blocked = all.flatMap(
-    ({ kind, key, value }) => (kind === Kind.blocked && value === '01' && addressIn(key)) || [],
-  );
+    .filter(one => one.chat_id && one.until_ts > env.now());
+  const keys = all.flatMap(({ kind, key, value }) => (kind === Kind.blocked && value === '01' && addressIn(key)) || []);
+  // Only a person's current key can write.
+  const blocked = [...new Set(keys.map(key => store.personMap.peek().currentKey(key)))];
   return JSON.stringify({ muted: muted.slice(0, MAX), blocked: blocked.slice(0, MAX) });
 }
 
@@ -58,7 +57,7 @@ export class MuteUploader {
   }
 
   tell(entries: readonly Entry[]): void {
-    this.body = mutesIn(entries, this.session.self, this.session.env.now()) ?? '';
+    this.body = mutesIn(entries, this.session) ?? '';
     if (this.body) this.uploadToAll();
   }
 

@@ -53,12 +53,12 @@ export async function subscribe({ api, store }: Session, manager?: PushManager):
 }
 
 /** Uploads the mute list. This is best-effort: without it the node sends more pushes, which the service worker silences. */
-export async function uploadStoredMutes({ api, store, self }: Session): Promise<void> {
+export async function uploadStoredMutes(session: Session): Promise<void> {
+  const { api, store } = session;
   const { mutesIn } = await import('./mutes');
   const mutes = mutesIn(
     (await store.db.all('entry')).map(({ value }) => value),
-    self,
-    api.env.now(),
+    session,
   );
   if (mutes) await api.request('PUT', '/push', mutes).catch(tolerate(store.env));
 }

@@ -10,7 +10,8 @@ import { computedFor, computedList } from '../../base/signals';
 import { DAY } from '../../base/time';
 import { dialogId } from '../../protocol/records';
 import type { Succession } from '../../protocol/rules/key-changes';
-import { type Session, wasOwn } from '../../sync/session';
+import { wasOwn } from '../../store/persons';
+import type { Session } from '../../sync/session';
 
 /** How long a key that a lock-out has named stands in for its owner in her groups, while she awaits a link. */
 const STAND_IN_MS = 30 * DAY;

@@ -15,8 +15,8 @@ export interface Actions {
 }
 
 export function actionsOn(message: Posted, view: MessageView, facts: ChatFacts): Actions {
-  const isShown = message.type === TEXT && view.state === 'shown';
-  const isReadable = isShown && view.content !== undefined;
+  const isIntact = message.type === TEXT && view.state === 'shown';
+  const isReadable = isIntact && view.content !== undefined;
   const isFinal = view.content?.type === TEXT && !isEditable(view.content);
   const writes = mayWrite(facts, facts.self, NOW);
   const isOwn = message.author === facts.self;
@@ -24,8 +24,8 @@ export function actionsOn(message: Posted, view: MessageView, facts: ChatFacts):
   return {
     react: mayRespond(facts, facts.self, NOW) && isReadable,
     edit: writes && isReadable && isOwn && !isFinal,
-    delete: writes && isShown && (isOwn || personOf(facts, message.author) === facts.self || isAdmin),
-    restore: isAdmin && view.isRestorable === true,
+    delete: writes && isIntact && (isOwn || personOf(facts, message.author) === facts.self || isAdmin),
+    restore: view.isRestorable === true,
     forward: isReadable,
   };
 }

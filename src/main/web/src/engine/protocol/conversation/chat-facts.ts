@@ -1,7 +1,7 @@
 /** The inputs of the conversation rules: the chat's membership and the local user. */
 import type { Address, Time } from '../../../model';
 import { type GroupState, mayRespond as mayRespondIn, mayWrite as mayWriteIn, membershipsOf, roleOf } from '../group';
-import { laterHlc, timeOf } from '../records';
+import { laterHlc } from '../records';
 import type { PersonMap } from '../rules/person-map';
 import type { Purgeable, ReceivedPurge } from '../rules/purges';
 import { bySignedTime, type Posted } from './posted';
@@ -10,32 +10,32 @@ export interface ChatFacts {
   /** The local user. */
   readonly self: Address;
   /** The other user of a dialog. */
-  readonly peer?: Address | undefined;
-  /** The group's state. Absent in a dialog, and while the ops are unknown: then nobody is an admin. */
-  readonly group?: GroupState | undefined;
-  /** Whether a key was the user's on this device, before a lock-out or a replacement. */
-  readonly wasSelf?: (key: Address) => boolean;
-  /** Whether the reader has blocked a user. */
-  readonly blocked: (user: Address) => boolean;
+  readonly peer: Address | undefined;
+  /** The group's state. Undefined in a dialog, and while the ops are unknown: then nobody is an admin. */
+  readonly group: GroupState | undefined;
   /** Undefined in a dialog, over which the network's admins have no power. */
   readonly roster: RosterFacts | undefined;
-  /** Since when each retired key of a private network can no longer write, as far as this device knows. */
-  readonly retired?: { readonly [key: Address]: Time | undefined } | undefined;
+  /** Whether a key is the user's, or was. */
+  readonly isMine: (key: Address) => boolean;
+  /** Whether the user has blocked any key of a person. */
+  readonly isBlocked: (key: Address) => boolean;
+  /** Since when a retired key of a private network can no longer write, as far as this device knows. */
+  readonly retiredSince: (key: Address) => Time | undefined;
 }
 
 export interface RosterFacts {
   readonly people: PersonMap;
   /** Whether a key's owner has left the network, although a closed group may still list the key. */
   hasDeparted(key: Address): boolean;
+  /** Whether the verified roster has never admitted a key. False without such a roster. */
+  isStranger(key: Address): boolean;
+  /** Whether a key was an admin of the network at an HLC timestamp. */
+  wasAdmin(key: Address, hlc: string): boolean;
   purgesOf(message: Purgeable): readonly Pick<ReceivedPurge, 'id' | 'by' | 'until' | 'receivedAt'>[];
 }
 
 /** Returns the current key of the person who has or had a key. */
 export const personOf = ({ roster }: ChatFacts, key: Address): Address => roster?.people.currentKey(key) ?? key;
-
-/** Whether a record is dated after the retirement of its author, so that a thief has signed it. */
-export const isAfterRetirement = ({ retired }: ChatFacts, { author, hlc }: Pick<Posted, 'author' | 'hlc'>): boolean =>
-  retired?.[author] !== undefined && timeOf(hlc) > retired[author];
 
 export const isPurged = ({ roster }: ChatFacts, message: Purgeable): boolean =>
   roster !== undefined && roster.purgesOf(message).length > 0;
@@ -92,9 +92,6 @@ export const isForOthers = (facts: ChatFacts, message: { hlc: string; closed?: u
   facts.group !== undefined &&
   !(message.shared && facts.group.history) &&
   !isMember(facts, facts.self, message.hlc);
-
-/** Whether a user's messages are hidden by a block. That applies in groups; a dialog keeps its existing messages. */
-export const isHidden = (facts: ChatFacts, user: Address): boolean => facts.peer === undefined && facts.blocked(user);
 
 type Authored = Pick<Posted, 'author' | 'hlc'>;
 

@@ -5,11 +5,12 @@ import { type Content, type Edit, EDIT, type Text, TEXT } from '../content';
 import { amendedText, isEditable, type Question, questionOf } from '../extensions';
 import { ALL, type Mention } from '../items';
 import { timeOf } from '../records';
-import { type ChatFacts, isAdminSince, isAfterRetirement, isMember, mayWrite, NOW, personOf } from './chat-facts';
-import { deletesOf, isUndoneBy } from './deletes';
+import { type ChatFacts, isAdminSince, isMember, mayWrite, NOW, personOf } from './chat-facts';
+import { deletesOf, isUndoneBy, mayRestore } from './deletes';
 import { bySignedTime, type Erased, mayChange, type Posted } from './posted';
 import { NO_REACTIONS, type Reactions, reactionsTo } from './reactions';
 import { countedResponseOf, validResponses } from './responses';
+import { counts } from './standing';
 
 /** How long a device keeps a text that an admin has deleted. */
 export const ADMIN_DELAY_MS = 7 * DAY;
@@ -26,7 +27,7 @@ export interface MessageView {
   readonly admin?: Address | undefined;
   /** Whether the deletion rests on an admin's role, a succession or a purge, which must be checked before erasing. */
   readonly isRevocable?: true | undefined;
-  /** Whether an admin's restore would show the hidden message again. */
+  /** Whether the user's restore would show the hidden message again. */
   readonly isRestorable?: true | undefined;
   /** The signed time of the effective edit. */
   readonly editedAt?: Time | undefined;
@@ -45,20 +46,21 @@ export interface MessageView {
 
 const BARE = { reactions: NO_REACTIONS, mentionsUser: false };
 
+export const DISAPPEARED: MessageView = { state: 'disappeared', ...BARE };
+
 /**
  * Applies changes to a message, in linear time. They may be in any order, and those with another target are ignored.
  */
-export function messageView(message: Posted, received: readonly Posted[], facts: ChatFacts, now: Time): MessageView {
+export function messageView(message: Posted, changes: readonly Posted[], facts: ChatFacts, now: Time): MessageView {
   const { content, erased, author } = message;
   const text = content?.type === TEXT ? content : undefined;
   const end = Math.min(message.until ?? Infinity, text?.timer ? message.ts + text.timer * 1000 : Infinity);
   const disappearsAt = erased ? erased.disappearsAt : end === Infinity ? undefined : end;
   if (erased?.hasDisappeared || (disappearsAt !== undefined && disappearsAt <= now))
-    return { state: 'disappeared', disappearsAt, ...BARE };
+    return { ...DISAPPEARED, disappearsAt };
 
   const unchanged = { state: 'shown', ...(disappearsAt && { disappearsAt, eraseAt: disappearsAt }), ...BARE } as const;
   if (message.type !== TEXT) return { ...unchanged, content };
-  const changes = received.filter(one => !isAfterRetirement(facts, one));
   const deletes = deletesOf(message, changes, facts);
   const purges = facts.roster?.purgesOf(message) ?? [];
   if (deletes.length + purges.length === 0 && !erased)
@@ -81,10 +83,12 @@ export function messageView(message: Posted, received: readonly Posted[], facts:
   const isErasedElsewhere = deletes.some(
     ({ hlc, postedAfter = 0 }) => Math.max(timeOf(hlc), postedAfter) + ADMIN_DELAY_MS <= now,
   );
+  const restore = { author: facts.self, hlc: NOW };
   const isRestorable =
     purges.length === 0 &&
     !isErasedElsewhere &&
-    deletes.every(one => isUndoneBy({ author: facts.self, hlc: NOW }, one, message, facts));
+    mayRestore(facts, restore, message) &&
+    deletes.every(one => isUndoneBy(restore, one, message, facts));
   return {
     ...deleted,
     state: 'hidden',
@@ -131,8 +135,7 @@ function shown(
     responses,
     question,
     mentionsUser:
-      personOf(facts, message.author) !== facts.self &&
-      !!content.mentions?.some(({ user }) => personOf(facts, user) === facts.self || user === ALL),
+      !!content.mentions?.some(({ user }) => user === ALL || facts.isMine(user)) && !facts.isMine(message.author),
     disappearsAt,
     eraseAt: disappearsAt,
   };
@@ -148,6 +151,7 @@ function latestEdit(message: Posted, text: Text, changes: readonly Posted[], fac
       mayChange(change, message) &&
       (change.content.text || text.files) &&
       (!latest || bySignedTime(change, latest) > 0) &&
+      counts('edit', change, facts) &&
       mayWrite(facts, change.author, change.hlc)
     )
       latest = change;

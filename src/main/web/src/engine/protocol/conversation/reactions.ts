@@ -1,8 +1,9 @@
 import type { Address } from '../../../model';
 import { REACTION } from '../content';
-import { type ChatFacts, isHidden, isPurged, mayRespond, personOf, supersedes } from './chat-facts';
+import { type ChatFacts, mayRespond, personOf, supersedes } from './chat-facts';
 import { withoutSelectors } from './emoji';
 import { bySignedTime, mayChange, type Posted } from './posted';
+import { counts } from './standing';
 
 /** How many different emoji are shown. */
 export const MAX_EMOJI = 20;
@@ -34,10 +35,9 @@ export function reactionsTo(text: Posted, changes: readonly Posted[], facts: Cha
   for (const change of changes) {
     const { author, hlc, content } = change;
     if (content?.type !== REACTION || content.target !== text.id || !mayChange(change, text)) continue;
-    if (!mayRespond(facts, author, hlc) || isPurged(facts, change)) continue;
+    if (!mayRespond(facts, author, hlc) || !counts('reaction', change, facts)) continue;
     const user = personOf(facts, author);
-    if (!isHidden(facts, user) && supersedes(facts, change, latest.get(user)))
-      latest.set(user, { ...change, user, emoji: content.emoji });
+    if (supersedes(facts, change, latest.get(user))) latest.set(user, { ...change, user, emoji: content.emoji });
   }
   const reactors = [...latest.values()]
     .filter(({ emoji }) => emoji)
@@ -53,9 +53,9 @@ function count(reactors: readonly Reactor[], self: Address): Count[] {
     const before = byEmoji.get(key) ?? { emoji, count: 0, own: false };
     byEmoji.set(key, { emoji: before.emoji, count: before.count + 1, own: before.own || user === self });
   }
-  const counts = [...byEmoji.values()].sort((a, b) => b.count - a.count);
+  const sorted = [...byEmoji.values()].sort((a, b) => b.count - a.count);
   // The user's own reaction must stay visible, so that it can be removed.
-  const own = counts.findIndex(one => one.own);
-  if (own >= MAX_EMOJI) counts.copyWithin(MAX_EMOJI - 1, own, own + 1);
-  return counts.slice(0, MAX_EMOJI);
+  const own = sorted.findIndex(one => one.own);
+  if (own >= MAX_EMOJI) sorted.copyWithin(MAX_EMOJI - 1, own, own + 1);
+  return sorted.slice(0, MAX_EMOJI);
 }

@@ -3,18 +3,9 @@ import type { Address, CountedResponse, MessageId } from '../../../model';
 import { append } from '../../base/lists';
 import { type Content, type Response, RESPONSE } from '../content';
 import { type Question, responseKind } from '../extensions';
-import {
-  type ChatFacts,
-  isHidden,
-  isMember,
-  isPurged,
-  mayAmend,
-  mayRespond,
-  NOW,
-  personOf,
-  supersedes,
-} from './chat-facts';
+import { type ChatFacts, isMember, mayAmend, mayRespond, NOW, personOf, supersedes } from './chat-facts';
 import { bySignedTime, mayChange, type Posted } from './posted';
+import { counts, type RecordKind } from './standing';
 
 /** The maximum number of responses per author and target. Weekly responses reach it after more than nine years. */
 export const MAX_RESPONSES = 512;
@@ -57,10 +48,9 @@ export function validResponses(
   changes: readonly Posted[],
   facts: ChatFacts,
 ): PostedResponse[] {
-  const all = changes.filter(
-    (one): one is PostedResponse =>
-      one.content?.type === RESPONSE && one.content.target === text.id && mayChange(one, text),
-  );
+  const all = changes
+    .filter((one): one is PostedResponse => one.content?.type === RESPONSE && one.content.target === text.id)
+    .filter(one => mayChange(one, text) && counts(kindOf(one.content), one, facts));
   const latest = new Map<string, PostedResponse>();
   for (const response of all) {
     const key = `${personOf(facts, response.author)} ${slotOf(response.id, response.content)}`;
@@ -68,7 +58,7 @@ export function validResponses(
   }
   return [...latest.values()].sort(bySignedTime).filter(response => {
     const { content } = response;
-    const isAuthorized = isAmendment(content) ? mayAmend(facts, response, text) : isCounted(facts, response);
+    const isAuthorized = isAmendment(content) ? mayAmend(facts, response, text) : isByVoter(facts, response);
     // Check the content hash too: with a false repeat, an author can make the target's id refer to another text.
     return content.hash === question.hash && question.allows(content) && isAuthorized;
   });
@@ -80,12 +70,14 @@ export function countedResponseOf(response: PostedResponse, facts: ChatFacts): C
   return { kind, subKey, payload, ...(text && { text }), author, own: author === facts.self, time: response.ts };
 }
 
-/** Whether a response is tallied. That of a former member is not, or one who returns with a new key would vote twice. */
-function isCounted(facts: ChatFacts, response: PostedResponse): boolean {
-  const { author, hlc, content } = response;
+function kindOf({ kind }: Response): RecordKind {
+  const rules = responseKind(kind);
+  return rules?.isAmendment ? 'amendment' : rules?.endsWithDeparture ? 'answer' : 'vote';
+}
+
+/** A former member's response is not tallied, or one who returns with a new key would vote twice. */
+function isByVoter(facts: ChatFacts, { author, hlc }: PostedResponse): boolean {
   const person = personOf(facts, author);
-  if (isHidden(facts, person) || isPurged(facts, response)) return false;
-  if (responseKind(content.kind)?.endsWithDeparture && facts.roster?.hasDeparted(author)) return false;
   const mayVote = (key: Address): boolean => isMember(facts, key) && mayRespond(facts, key, NOW);
   return mayVote(author) || (mayVote(person) && isMember(facts, author, hlc));
 }

@@ -153,11 +153,14 @@ export class KeyChanges {
    */
   retiredSince(key: Address, timeOf: (op: Op) => Time): Time | undefined {
     const earliest = (ops: readonly Op[]): Time => ops.reduce((first, op) => Math.min(first, timeOf(op)), Infinity);
-    const links = this.isReplaced(key) ? this.linksReplacing(key).map(({ add }) => this.opOf(add)) : [];
-    const replaced = membershipsOf(this.state, key).reduce(
-      (last, { byLink, endedBy }) => (endedBy && !byLink ? Math.max(last, timeOf(endedBy)) : last),
-      earliest(links),
-    );
+    const links = this.isReplaced(key) ? this.linksReplacing(key) : [];
+    const firstLink = (since: bigint): Time =>
+      earliest(links.filter(({ from }) => from >= since).map(({ add }) => this.opOf(add)));
+    const replaced = membershipsOf(this.state, key).reduce((last, { byLink, from, endedBy }) => {
+      if (byLink || !endedBy) return last;
+      // A thief can postdate the key's own leave, so the next link caps its time.
+      return Math.max(last, Math.min(timeOf(endedBy), endedBy.author === key ? firstLink(from) : Infinity));
+    }, firstLink(0n));
     return this.isRetired(key) ? Math.min(earliest(this.leaves.get(key) ?? []), replaced) : undefined;
   }
 
@@ -229,6 +232,13 @@ export class KeyChanges {
 
   isMember(key: Address): boolean {
     return this.state.byUser.has(key) && !this.isOut(key);
+  }
+
+  /** The keys that are or were members. An applicant is not among them, since anybody can become one. */
+  get admitted(): Address[] {
+    return [...this.state.byUser].flatMap(([key, adds]) =>
+      adds.every(add => this.joinsWithApproval.has(add)) ? [] : key,
+    );
   }
 
   wasAdmin(key: Address): boolean {

@@ -47,6 +47,12 @@ export class PersonMap {
     return roots.sort()[0] ?? key;
   }
 
+  /** Returns all keys of the person who has or had a key, the current one first. */
+  keysOf(key: Address): Address[] {
+    const current = this.currentKey(key);
+    return [current, ...this.earlierKeys(current)];
+  }
+
   /** Returns the keys that a key has succeeded. */
   earlierKeys(key: Address): readonly Address[] {
     if (!this.predecessors) {

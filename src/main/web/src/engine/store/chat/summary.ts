@@ -15,7 +15,7 @@ export interface SummaryFields {
   readonly time: Time;
   /** In a dialog, the message that has set the timer, and any that were signed for a later time. */
   readonly timers?: readonly Pick<Posted, 'id' | 'ts' | 'content'>[] | undefined;
-  /** Each author's newest text that has set or removed a reply keyboard, oldest first. Only those of bots count. */
+  /** Each author's newest unerased text that sets or removes a reply keyboard, oldest first. Only those of bots count. */
   readonly replyKeyboards?: readonly Pick<Posted, 'id' | 'hlc' | 'author'>[] | undefined;
   /** Whether the chat has ever had a text that can be amended, such as an event. Other chats need not be searched. */
   readonly hasAmendable?: true | undefined;

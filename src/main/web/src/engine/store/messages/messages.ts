@@ -2,23 +2,24 @@
  * The single write path for messages on this device, after verification and decryption. Each call is one IndexedDB
  * transaction that also updates the chat's document. A change is stored in the row of its target.
  */
-import { batch } from '@preact/signals';
+import { batch, untracked } from '@preact/signals';
 import type { Address, ChatId, MessageId } from '../../../model';
 import type { Environment } from '../../base/environment';
 import { computedFor } from '../../base/signals';
 import { DAY } from '../../base/time';
 import { DELETE } from '../../protocol/content';
-import type { ChatFacts, RosterFacts } from '../../protocol/conversation/chat-facts';
+import type { ChatFacts } from '../../protocol/conversation/chat-facts';
 import { resolved } from '../../protocol/rules/resolve';
-import { isDeleted, isLate } from '../chat-state';
+import { isCleared, isLate } from '../chat-state';
 import { syncedAt } from '../coverage';
 import { changeDocument, type Found } from '../database';
-import { hasDeparted } from '../departures';
 import type { Chat, Message, SignedCopy } from '../documents';
 import { type Listing, updateInventory } from '../inventory';
+import { blockedPeople, wasOwn } from '../persons';
 import { retentionDays } from '../retention';
 import { putSigned } from '../signed';
 import type { Store, Written } from '../store';
+import { factsOf } from './facts';
 import { changedBy } from './outgoing';
 import { tombstoneOf } from './stored';
 import { Update } from './update';
@@ -39,13 +40,6 @@ interface Context {
   readonly store: Store;
 }
 
-/** Returns what the roster says about the messages of a group. Reactive. */
-export const rosterFacts = (store: Store, group: ChatId): RosterFacts => ({
-  people: store.personMap.value,
-  hasDeparted: key => hasDeparted(store, key),
-  purgesOf: message => store.purges.value.ofMessage(group, message),
-});
-
 export class Messages {
   private readonly peerOf = computedFor(id => this.session.store.tables.chat.get(id)?.peer);
   private readonly stateOf = computedFor(id => {
@@ -60,14 +54,8 @@ export class Messages {
    * loaded.
    */
   facts(id: ChatId): ChatFacts {
-    const { self, store } = this.session;
     const peer = this.peerOf(id).value;
-    const blocked = (user: string): boolean => store.tables.person.get(user)?.blocked === true;
-    const wasSelf = (key: string): boolean => store.tables.person.get(key)?.formerSelf === true;
-    const retired = store.retiredKeys.value;
-    return peer
-      ? { self, peer, wasSelf, blocked, retired, roster: undefined }
-      : { self, group: this.stateOf(id).value, wasSelf, blocked, retired, roster: rosterFacts(store, id) };
+    return factsOf(this.session, { id, peer }, peer ? undefined : this.stateOf(id).value);
   }
 
   /** Like `facts`, but first loads a group's ops from disk. */
@@ -90,9 +78,9 @@ export class Messages {
     const written = await this.update(chat, async update => {
       const { chat: old, rows } = update;
       // After an undo, the messages of the deletion must be fetched again.
-      const isKept = (one: Pick<Message, 'author' | 'hlc'>): boolean => !(old.deleting && isDeleted(old, one));
+      const isKept = (one: Pick<Message, 'author' | 'hlc'>): boolean => !(old.deleting && isCleared(old, one));
       if (listing) await updateInventory(rows.write, rows.number, { ...listing, valid: listing.valid.filter(isKept) });
-      for (const copy of signed) if (!isDeleted(old, copy.wire)) await putSigned(rows.write, copy);
+      for (const copy of signed) if (!isCleared(old, copy.wire)) await putSigned(rows.write, copy);
       await update.add(messages.map(one => (listing && isLate(old, one, self) ? { ...one, late: env.now() } : one)));
       if (edit) update.chat = edit(update.chat);
       const reached = cursor?.();
@@ -144,6 +132,39 @@ export class Messages {
       update.chat = edit(update.chat);
       update.rederive();
     });
+  }
+
+  /** Runs something that may block, retire, succeed or admit keys, and then derives the affected chats again. */
+  async changeFacts<T>(change: () => Promise<T>): Promise<T> {
+    const { tables } = this.session.store;
+    const [standings, strangers] = [this.standings(), this.strangersByGroup()];
+    const result = await change();
+    const [isForAll, strangersNow] = [this.standings() !== standings, this.strangersByGroup()];
+    for (const { id, oldest } of tables.chat.peekAll())
+      if (oldest && (isForAll || strangers.get(id) !== strangersNow.get(id))) await this.rederive(id);
+    return result;
+  }
+
+  /** The facts that can concern any chat, in a comparable form. */
+  private standings(): string {
+    const { store } = this.session;
+    return untracked(() => {
+      const people = store.personMap.value;
+      return JSON.stringify([
+        blockedPeople(this.session),
+        store.tables.person.peekAll().flatMap(person => (wasOwn(person) ? person.address : [])),
+        people.replaced.map(key => people.chain(key)).filter(chain => chain.length > 1),
+        store.retiredKeys.value,
+      ]);
+    });
+  }
+
+  /** The members of each group whom the roster lacks. A join of the network should not touch the other groups. */
+  private strangersByGroup(): Map<ChatId, string> {
+    const { store } = this.session;
+    const strangersIn = (id: ChatId): string =>
+      (store.tables.members.at(id).peek() ?? []).filter(key => store.isStranger(key).peek()).join();
+    return new Map(store.tables.chat.ids.peek().map(id => [id, strangersIn(id)]));
   }
 
   private async update(id: ChatId, work: (update: Update) => Promise<void>): Promise<Written | undefined> {

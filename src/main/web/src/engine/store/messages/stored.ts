@@ -15,19 +15,25 @@ import {
   type Text,
   withTarget,
 } from '../../protocol/content';
-import { type ChatFacts, isByAdmin, personOf } from '../../protocol/conversation/chat-facts';
+import { type ChatFacts, isByAdmin } from '../../protocol/conversation/chat-facts';
 import { plain } from '../../protocol/conversation/markdown';
 import { ADMIN_DELAY_MS, type MessageView, messageView } from '../../protocol/conversation/message-view';
 import { bySignedTime, compareIds, type Erased, type Posted } from '../../protocol/conversation/posted';
 import { formatLabel, knownExtensions } from '../../protocol/extensions';
 import { slotOf, withinResponseLimit } from '../../protocol/conversation/responses';
+import { isRetiredAt } from '../../protocol/conversation/standing';
 import { attachmentOf, type FileItem } from '../../protocol/files/item';
 import { clean } from '../../protocol/names';
-import { compareHlc } from '../../protocol/records';
+import { compareHlc, timeOf } from '../../protocol/records';
 import type { Preview } from '../chat/summary';
 import type { Change, Message } from '../documents';
 
 const PREVIEW_CHARS = 140;
+/**
+ * How many of an author's edits of a text are kept, and likewise of her reactions. The latest ones stop counting if the
+ * device learns later that she had been removed by then.
+ */
+export const KEPT_VERSIONS = 4;
 /** The size limit for prefetching pictures and voice messages. Larger ones are fetched when opened. */
 const MAX_PREFETCH_BYTES = 16 * 1024 * 1024;
 /** The placeholder for a mention in a stored preview, since the person's display name can change. */
@@ -68,7 +74,10 @@ export const postedOf = (message: Message): Posted => ({
   content: message.closed || message.erased ? undefined : contentIn(message),
 });
 
-/** @param pending the user's changes that are still in the outbox */
+/**
+ * Applies a message's changes, whether or not the user sees it. For display, use `shownOf`.
+ * @param pending the user's changes that are still in the outbox
+ */
 export const viewOf = (message: Message, facts: ChatFacts, now: Time, pending: readonly Posted[] = []): MessageView =>
   messageView(postedOf(message), [...(message.changes ?? []), ...pending], facts, now);
 
@@ -93,12 +102,13 @@ export const changeOf = (
 /**
  * Changes with the same key supersede each other. The key keeps a possibly invalid change from superseding a valid one.
  */
-const keyOf = ({ id, author, type, encrypted, isErasure = false, content }: Change): string =>
+const keyOf = ({ id, author, hlc, type, encrypted, isErasure = false, content }: Change, facts: ChatFacts): string =>
   [
     author,
     type,
     encrypted,
     isErasure,
+    isRetiredAt(facts, author, timeOf(hlc)),
     content.type === EDIT && content.text === '',
     content.type === RESPONSE && slotOf(id, content),
     dependsOnRole(type) && id,
@@ -113,7 +123,8 @@ const dependsOnRole = (type: number): boolean => type === DELETE || type === RES
 function withinDeleteLimit(changes: readonly Change[], facts: ChatFacts): readonly Change[] {
   const byAuthor = new Map<string, Change[]>();
   for (const one of changes)
-    if (dependsOnRole(one.type)) append(byAuthor, `${keyOf({ ...one, id: '' })} ${isByAdmin(facts, one, one)}`, one);
+    if (dependsOnRole(one.type))
+      append(byAuthor, `${keyOf({ ...one, id: '' }, facts)} ${isByAdmin(facts, one, one)}`, one);
   const byHlc = (a: Change, b: Change): number => compareHlc(a.hlc, b.hlc) || compareIds(a.id, b.id);
   const dropped = new Set([...byAuthor.values()].flatMap(all => all.sort(byHlc).slice(1, -1)));
   return changes.filter(one => !dropped.has(one));
@@ -128,17 +139,17 @@ export function mergeChanges(
   incoming: readonly Change[],
   facts: ChatFacts,
 ): readonly Change[] {
-  if (incoming.length === 0) return known;
-  const latest = new Map(known.map(change => [keyOf(change), change]));
-  let hasChanged = false;
-  for (const change of incoming) {
-    const other = latest.get(keyOf(change));
-    if (other && (other.id === change.id ? other.hlc === change.hlc : bySignedTime(change, other) <= 0)) continue;
-    latest.set(keyOf(change), change);
-    hasChanged = true;
-  }
-  if (!hasChanged) return known;
-  return withinResponseLimit(withinDeleteLimit([...latest.values()], facts));
+  const byId = new Map(known.map(change => [change.id, change]));
+  const news = incoming.filter(({ id, hlc }) => byId.get(id)?.hlc !== hlc);
+  if (news.length === 0) return known;
+  for (const change of news) byId.set(change.id, change);
+  const byKey = new Map<string, Change[]>();
+  for (const change of byId.values()) append(byKey, keyOf(change, facts), change);
+  const latest = [...byKey.values()].flatMap(all =>
+    all.sort(bySignedTime).slice(all[0]?.type === RESPONSE ? -1 : -KEPT_VERSIONS),
+  );
+  const isNew = new Set(news);
+  return latest.some(change => isNew.has(change)) ? withinResponseLimit(withinDeleteLimit(latest, facts)) : known;
 }
 
 /** Reduces an erased message to its tombstone. */
@@ -221,5 +232,5 @@ export async function addressesUser(
   if (mentionsUser || facts.peer || content?.type !== TEXT) return mentionsUser;
   if (content.notifiesAll) return true;
   const answered = content.replyTo && (await find(content.replyTo));
-  return !!answered && (personOf(facts, answered.author) === facts.self || facts.wasSelf?.(answered.author) === true);
+  return !!answered && facts.isMine(answered.author);
 }

@@ -1,10 +1,10 @@
 /**
- * Derives what the document of a chat says about its messages: the preview, the unread count, mentions and timers. It
- * does not matter in which order the messages were stored, or where they came from.
+ * Derives what the document of a chat says about its messages: the preview, the unread count, mentions, reply keyboards
+ * and timers. It adds what is new, and reads the stored messages again when that cannot tell the result.
  */
 import type { MessageId, Time } from '../../../model';
 import { required } from '../../base/errors';
-import { TEXT, TIMER } from '../../protocol/content';
+import { contentIn, TEXT, TIMER } from '../../protocol/content';
 import type { ChatFacts } from '../../protocol/conversation/chat-facts';
 import { latestTimer } from '../../protocol/conversation/chat-timer';
 import { isDeletedOrPurged } from '../../protocol/conversation/deletes';
@@ -13,9 +13,10 @@ import { bySignedTime } from '../../protocol/conversation/posted';
 import { orderAfter, orderOf } from '../../protocol/cursors';
 import { isAmendable } from '../../protocol/extensions';
 import { compareHlc, timeOf } from '../../protocol/records';
-import { accepts, backInList, isBeforeJoining, isShown, isUnread, isVisible, unreadAfter } from '../chat-state';
+import { accepts, backInList, isBeforeJoining, isOfShownType, isUnread, unreadAfter } from '../chat-state';
 import type { Chat, Message } from '../documents';
 import type { Rows } from '../rows';
+import { hasRow, shownOf } from './shown';
 import { addressesUser, previewOf, viewOf } from './stored';
 
 /** The cap on the unread count. */
@@ -33,6 +34,15 @@ export interface Saved {
   readonly due?: Time | undefined;
 }
 
+const newestOf = <T extends { readonly hlc: string }>(all: T[]): T[] =>
+  all.sort((a, b) => compareHlc(a.hlc, b.hlc)).slice(-KEPT);
+
+/** Whether a text was posted to set or remove a reply keyboard, and is not erased. */
+function hasReplyKeyboard(message: Message): boolean {
+  const content = message.type === TEXT && message.control && !message.closed ? contentIn(message) : undefined;
+  return content?.type === TEXT && Boolean(content.keyboard?.kind);
+}
+
 export class Summary {
   constructor(
     private readonly rows: Rows,
@@ -43,16 +53,17 @@ export class Summary {
 
   /** @param isStale whether something has changed that concerns the other messages too */
   async after(saved: readonly Saved[], isStale: boolean): Promise<Chat> {
+    let needsRecount = isStale;
     for (const one of saved) {
-      if (!one.before || !isShown(one.before)) this.noteNew(one.after);
+      if (!one.before || !isOfShownType(one.before)) this.noteNew(one.after);
       this.count(one);
       this.noteDecrypted(one);
-      await this.noteMention(one);
+      if (!(await this.noteMention(one))) needsRecount = true;
       this.noteTimer(one);
-      this.noteReplyKeyboard(one);
+      await this.noteReplyKeyboard(one);
       if (one.view.content?.type === TEXT && isAmendable(one.view.content)) this.change({ hasAmendable: true });
     }
-    if (isStale) await this.recount();
+    if (needsRecount) await this.recount();
     await this.choosePreview(saved, isStale);
     return this.chat;
   }
@@ -62,25 +73,24 @@ export class Summary {
     if (isNew) this.chat = { ...this.chat, ...fields };
   }
 
-  private isVisible(message: Message): boolean {
-    return isVisible(this.chat, this.facts, message);
+  private hasRow(message: Message): boolean {
+    return hasRow(this.chat, message, this.facts);
   }
 
   /** Whether a message has something to read. Unlike its view, this does not change when its timer expires. */
   private isReadable(message: Message): boolean {
-    return this.isVisible(message) && !message.erased && !isDeletedOrPurged(message, message.changes ?? [], this.facts);
+    return this.hasRow(message) && !message.erased && !isDeletedOrPurged(message, message.changes ?? [], this.facts);
   }
 
   private isUnread(message: Message | undefined): boolean {
-    if (!message || this.facts.wasSelf?.(message.author)) return false;
-    return isUnread(this.chat, message, this.facts.self) && this.isReadable(message);
+    return !!message && isUnread(this.chat, message, this.facts) && this.isReadable(message);
   }
 
   private noteNew(message: Message): void {
     const { id, hlc, author, local } = message;
     const { oldest = hlc, last, late = [], answered, accepted, listedUnread } = this.chat;
     this.change({ oldest: compareHlc(hlc, oldest) < 0 ? hlc : oldest });
-    if (!this.isVisible(message)) return;
+    if (!this.hasRow(message)) return;
     const isOwn = author === this.facts.self;
     this.change({
       accepted: accepted || (isOwn && accepts(this.chat, hlc)),
@@ -118,6 +128,13 @@ export class Summary {
   private async recount(): Promise<void> {
     const newer = await this.rows.after(orderAfter(unreadAfter(this.chat)), 2 * MAX_UNREAD);
     this.change({ unread: newer.filter(message => this.isUnread(message)).length });
+    // The mentions beyond these messages are kept as they are.
+    const end = newer[2 * MAX_UNREAD - 1]?.hlc;
+    const mentions = this.chat.mentions?.filter(({ hlc }) => end !== undefined && compareHlc(hlc, end) > 0) ?? [];
+    for (const message of newer)
+      if (await this.isMention(message)) mentions.push({ author: message.author, hlc: message.hlc });
+    if (JSON.stringify(newestOf(mentions)) !== JSON.stringify(this.chat.mentions ?? []))
+      this.change({ mentions: newestOf(mentions) });
     for (const { id } of this.chat.late ?? []) {
       const message = await this.rows.get(id);
       if (!message || !this.isReadable(message))
@@ -128,10 +145,10 @@ export class Summary {
   private async choosePreview(saved: readonly Saved[], isStale: boolean): Promise<void> {
     const { last } = this.chat;
     const latest = [...new Map(saved.map(({ after }) => [after.id, after])).values()];
-    const hasMoved = latest.some(one => one.id === last?.id && (one.hlc !== last.hlc || !this.isVisible(one)));
-    const fits = (one: Message): boolean => this.isVisible(one) && this.viewOf(one).state !== 'disappeared';
+    const hasMoved = latest.some(one => one.id === last?.id && (one.hlc !== last.hlc || !this.hasRow(one)));
+    const fits = (one: Message): boolean => shownOf(this.chat, one, this.facts, this.now) !== undefined;
     if (isStale || hasMoved) return this.preview(await this.rows.newest(fits));
-    const newer = latest.filter(one => (!last || orderOf(one) >= orderOf(last)) && this.isVisible(one));
+    const newer = latest.filter(one => (!last || orderOf(one) >= orderOf(last)) && this.hasRow(one));
     if (newer.length > 0) this.preview(newer.reduce((a, b) => (orderOf(a) > orderOf(b) ? a : b)));
   }
 
@@ -145,24 +162,38 @@ export class Summary {
     return viewOf(message, this.facts, this.now);
   }
 
-  /** A reply to one of the user's messages counts as a mention. */
-  private async noteMention({ after, view }: Saved): Promise<void> {
-    const { author, hlc } = after;
-    const { mentions = [] } = this.chat;
-    const others = mentions.filter(one => one.hlc !== hlc || one.author !== author);
+  /** Whether an unread message mentions the user, or replies to one of her messages. */
+  private async isMention(message: Message, view?: MessageView): Promise<boolean> {
     const find = async (id: MessageId) => this.rows.get((await this.rows.waiting(id)).storedAs ?? id);
-    const counts = this.isUnread(after) && (await addressesUser(view, this.facts, find));
-    if (counts === others.length < mentions.length) return;
-    const all = counts ? [...others, { author, hlc }].sort((a, b) => compareHlc(a.hlc, b.hlc)) : others;
-    this.change({ mentions: all.slice(-KEPT) });
+    // Only a text with items or an edit can address the user.
+    const mayAddress = message.control !== '' || message.changes !== undefined;
+    return mayAddress && this.isUnread(message) && addressesUser(view ?? this.viewOf(message), this.facts, find);
   }
 
-  private noteReplyKeyboard({ after, view: { content } }: Saved): void {
-    if (content?.type !== TEXT || !content.keyboard?.kind || !this.isVisible(after)) return;
-    const { id, hlc, author } = after;
-    const all = [...(this.chat.replyKeyboards ?? []), { id, hlc, author }].sort((a, b) => compareHlc(a.hlc, b.hlc));
-    const newest = all.filter(one => one === all.findLast(other => other.author === one.author));
-    this.change({ replyKeyboards: newest.slice(-KEPT) });
+  /** Adds a new mention. Returns false if the mentions must be found again. */
+  private async noteMention({ before, after, view }: Saved): Promise<boolean> {
+    const { mentions = [], unread } = this.chat;
+    // An unread reply may have been stored before this text of the user.
+    const isNewTarget = !before || before.attempts !== after.attempts;
+    if (unread > 0 && isNewTarget && !this.facts.peer && this.facts.isMine(after.author)) return false;
+    const { author, hlc } = before ?? after;
+    const wasListed = mentions.some(one => one.hlc === hlc && one.author === author);
+    if (!(await this.isMention(after, view))) return !wasListed;
+    if (!wasListed) this.change({ mentions: newestOf([...mentions, { author, hlc: after.hlc }]) });
+    return !wasListed || hlc === after.hlc;
+  }
+
+  /** The keyboards depend on no facts: whether such a text is shown is decided when it is read. */
+  private async noteReplyKeyboard({ after }: Saved): Promise<void> {
+    const { replyKeyboards = [] } = this.chat;
+    const known = replyKeyboards.find(({ author }) => author === after.author);
+    const setsKeyboard = hasReplyKeyboard(after);
+    if (known?.id !== after.id && !(setsKeyboard && compareHlc(after.hlc, known?.hlc ?? '0') > 0)) return;
+    const text = setsKeyboard
+      ? after
+      : await this.rows.newest(one => one.author === after.author && hasReplyKeyboard(one));
+    const own = text ? [{ id: text.id, hlc: text.hlc, author: text.author }] : [];
+    this.change({ replyKeyboards: newestOf([...replyKeyboards.filter(one => one !== known), ...own]) });
   }
 
   private noteTimer({ after: { id, ts }, view: { content } }: Saved): void {

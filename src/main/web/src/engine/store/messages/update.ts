@@ -14,18 +14,20 @@ import {
   TEXT,
   withTarget,
 } from '../../protocol/content';
-import { type ChatFacts, isAfterRetirement } from '../../protocol/conversation/chat-facts';
+import type { ChatFacts } from '../../protocol/conversation/chat-facts';
 import { erasedOf, type MessageView } from '../../protocol/conversation/message-view';
 import type { Erased } from '../../protocol/conversation/posted';
 import { areDuplicates, firstAttemptOf, MAX_ATTEMPTS } from '../../protocol/conversation/repeats';
+import { counts } from '../../protocol/conversation/standing';
 import { orderAfter } from '../../protocol/cursors';
 import { questionOf } from '../../protocol/extensions';
 import { compareHlc } from '../../protocol/records';
-import { isDeleted, isShown, isUnread, isVisible, unreadAfter } from '../chat-state';
+import { isCleared, isOfShownType, isUnread, unreadAfter } from '../chat-state';
 import type { Change, Chat, Message } from '../documents';
 import type { Rows, Waiting } from '../rows';
 import { eraseSigned } from '../signed';
 import type { Written } from '../store';
+import { hasRow } from './shown';
 import {
   authorsRecordsOf,
   changeOf,
@@ -108,7 +110,7 @@ export class Update {
       : [];
     const waiting = unread
       .filter(one => one.closed === 'waiting' && compareHlc(one.hlc, position) <= 0)
-      .filter(one => isUnread(chat, one, facts.self) && isVisible(chat, facts, one))
+      .filter(one => isUnread(chat, one, facts) && hasRow(chat, one, facts))
       .map(({ id, hlc }) => ({ id, hlc, since: now }));
     // The user may have read past these texts while sending no receipts.
     const hasUnseen = chat.skipped?.length || chat.late?.length;
@@ -126,11 +128,9 @@ export class Update {
     const changes = new Map<MessageId, Change[]>();
     const others = new Map<MessageId, Message>();
     const hasUndecrypted = await this.rows.hasUndecrypted();
-    for (const message of messages.filter(one => !isDeleted(this.chat, one))) {
+    for (const message of messages.filter(one => !isCleared(this.chat, one))) {
       const { id, type, closed } = message;
       const { stored } = messageKind(type);
-      // A thief's change must not supersede the owner's. His texts are only hidden, since a retirement can be undone.
-      if (stored !== 'row' && !closed && isAfterRetirement(this.facts, message)) continue;
       const content = !closed && stored !== 'row' ? contentIn(message) : undefined;
       const isSetting = stored === 'setting' && content && message.encrypted && this.chat.peer;
       if (closed || stored === 'row' || isSetting) {
@@ -139,7 +139,12 @@ export class Update {
       }
       others.delete(id);
       if (hasUndecrypted) await this.remove(id);
-      if (message.isErasure && type === DELETE && message.author === this.facts.self)
+      if (
+        message.isErasure &&
+        type === DELETE &&
+        message.author === this.facts.self &&
+        counts('delete', message, this.facts)
+      )
         await eraseSigned(this.rows.write, targetsOf(content));
       if (!content) continue;
       for (const target of targetsOf(content)) append(changes, target, changeOf(message, content, target, this.now));
@@ -165,7 +170,7 @@ export class Update {
     if (!before) return;
     await this.rows.delete(id);
     const after = tombstoneOf(before, { hasDisappeared: true });
-    if (isShown(before)) this.saved.push({ before, after, view: this.viewOf(after) });
+    if (isOfShownType(before)) this.saved.push({ before, after, view: this.viewOf(after) });
   }
 
   /** Stores one message. Returns whether `incoming`, the changes that arrived with it, were stored too. */
@@ -287,11 +292,7 @@ export class Update {
 
   private async addChanges(target: MessageId, incoming: readonly Change[]): Promise<void> {
     const message = await this.rows.get(target);
-    if (message?.erased)
-      return eraseSigned(
-        this.rows.write,
-        incoming.filter(one => !isDelete(one)).map(({ id }) => id),
-      );
+    if (message?.erased) return this.addToTombstone(message, incoming);
     if (message && message.type !== TEXT) return;
     const waiting = message ? undefined : await this.rows.waiting(target);
     const known = message?.changes ?? waiting?.changes ?? [];
@@ -301,6 +302,16 @@ export class Update {
     const next = this.withChanges(message, changes, [...known, ...incoming]);
     if (changes !== known || next.replacedEdits?.length !== message.replacedEdits?.length)
       await this.save(message, next);
+  }
+
+  /** An erased text keeps no changes. Its author's delete only replaces the name of the admin who was faster. */
+  private async addToTombstone(tombstone: Message, incoming: readonly Change[]): Promise<void> {
+    await eraseSigned(
+      this.rows.write,
+      incoming.filter(one => !isDelete(one)).map(({ id }) => id),
+    );
+    const changes = incoming.filter(one => isDelete(one) && one.author === tombstone.author);
+    if (tombstone.erased?.admin && changes.length > 0) await this.save(tombstone, { ...tombstone, changes });
   }
 
   /** @param seen the changes from which `changes` were chosen */

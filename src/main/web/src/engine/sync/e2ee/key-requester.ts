@@ -7,7 +7,7 @@ import { KEY_REQUEST } from '../../protocol/content';
 import { isForOthers, mayRespond, NOW } from '../../protocol/conversation/chat-facts';
 import { encodeKeyRequest, type KeyRequest, MAX_ANSWERS, MAX_REQUESTED_KEYS } from '../../protocol/e2ee/key-request';
 import { compareHlc, timeOf } from '../../protocol/records';
-import { isDeleted } from '../../store/chat-state';
+import { isCleared } from '../../store/chat-state';
 import type { Chat, KeyRequests, SentRequest } from '../../store/documents';
 import type { Messages } from '../../store/messages/messages';
 import { expiryMs } from '../../store/retention';
@@ -96,7 +96,7 @@ export class KeyRequester {
     const [now, cutoff] = [session.env.now(), cutoffOf(session)];
     return (await ingest.undecrypted.of(chat.id))
       .filter(one => timeOf(one.hlc) >= cutoff || chat.pinCheck?.renewed.includes(one.id))
-      .filter(one => (one.until ?? Infinity) > now && !isDeleted(chat, one))
+      .filter(one => (one.until ?? Infinity) > now && !isCleared(chat, one))
       .sort((a, b) => compareHlc(b.hlc, a.hlc));
   }
 

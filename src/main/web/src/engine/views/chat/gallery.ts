@@ -54,11 +54,11 @@ export class Gallery {
   }
 
   private showsFiles(message: Stored): boolean {
-    return this.scope.isVisible(message) && this.parts.contents.view(this.scope.id, message).state === 'shown';
+    return this.parts.contents.view(this.scope.id, message)?.state === 'shown';
   }
 
   private list(messages: readonly Stored[]): Message[] {
     for (const message of messages) this.listed.set(idOf(message), message);
-    return messages.map(message => this.parts.contents.message(this.scope.id, message));
+    return messages.flatMap(message => this.parts.contents.message(this.scope.id, message) ?? []);
   }
 }

@@ -42,8 +42,7 @@ export class Notices {
       ) ?? []
     ).filter(
       ({ author, content, time }) =>
-        time > deletedAt &&
-        (!['title', 'picture', 'description', 'pins'].includes(content.type) || !this.scope.isHidden(author.address)),
+        time > deletedAt && (!['title', 'picture', 'description', 'pins'].includes(content.type) || !author.blocked),
     );
     return [
       ...events,
@@ -97,7 +96,8 @@ export class Notices {
     const last = this.scope.view.later.value ? timeOf(stored.at(-1)?.hlc ?? '0') : Infinity;
     const shown = (name: string): string => (isMisleading(name) ? '' : name);
     return this.renamed.value.flatMap(address => {
-      const { formerNames = [], blocked } = this.parts.session.store.tables.person.getRequired(address);
+      const { formerNames = [] } = this.parts.session.store.tables.person.getRequired(address);
+      const blocked = this.parts.people.isBlocked(address);
       const author = this.parts.people.at(address).value;
       return formerNames.flatMap(({ name, until: time }, i): Message | [] => {
         if (blocked || time < timeOf(start) || time > last) return [];

@@ -24,8 +24,8 @@ export class Quotes implements QuoteSource {
     const message = this.scope.window.messages.value.find(one => one.id === id) ?? this.quotes.value.get(id);
     if (!message && !this.quotes.value.has(id)) this.parts.session.background(this.fetchQuote(id));
     if (!message) return { id, text: '' };
-    const { content } = this.parts.contents.view(this.scope.id, message);
-    if (content?.type !== TEXT || !this.scope.isVisible(message)) return { id, text: '', unavailable: true };
+    const content = this.parts.contents.view(this.scope.id, message)?.content;
+    if (content?.type !== TEXT) return { id, text: '', unavailable: true };
     const files = content.files?.map(attachmentOf);
     const text = formatPreview(content) ?? this.parts.contents.withNames(content);
     return { id: idOf(message), author: this.parts.people.at(message.author).value, text, ...(files && { files }) };
@@ -61,7 +61,7 @@ export class Quotes implements QuoteSource {
       (await (await import('../quoted')).fetchQuoted(session, history, this.scope.id, id, signal, progress));
     if (typeof found === 'string') return found;
     if (found.erased?.hasDisappeared) return 'gone';
-    if (found.closed || !this.scope.isVisible(found)) return 'unreadable';
+    if (found.closed || !this.parts.contents.view(this.scope.id, found)) return 'unreadable';
     if (!signal.aborted) await this.scope.window.show(found.id);
     return 'shown';
   }

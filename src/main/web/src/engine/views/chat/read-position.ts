@@ -3,11 +3,11 @@ import { required } from '../../base/errors';
 import { computedList } from '../../base/signals';
 import { orderAfter } from '../../protocol/cursors';
 import { compareHlc } from '../../protocol/records';
-import { isShown, isUnread, unreadAfter, unreadOf } from '../../store/chat-state';
+import { isOfShownType, isUnread, unreadAfter, unreadMentions, unreadOf } from '../../store/chat-state';
 import type { Chat as StoredChat, Message as Stored } from '../../store/documents';
 import { idOf } from '../../store/messages/stored';
+import { isOwn } from '../../store/persons';
 import { withShown } from '../../sync/history-state';
-import { isOwn } from '../../sync/session';
 import { STEP } from '../window';
 import type { ChatScope, Parts } from './scope';
 
@@ -24,7 +24,7 @@ export class ReadPosition {
 
   constructor(
     private readonly scope: ChatScope,
-    private readonly parts: Pick<Parts, 'chats' | 'session'>,
+    private readonly parts: Pick<Parts, 'chats' | 'contents' | 'messages' | 'session'>,
   ) {}
 
   /** Shows the newest messages, or the first unread ones if they are not among them. */
@@ -35,7 +35,7 @@ export class ReadPosition {
     const read = orderAfter(unreadAfter(chat));
     if (unreadOf(chat) >= STEP || unreadOf(chat) > chat.unread) await this.scope.window.fetchBackTo(read);
     const after = await session.store.db.messagesAfter(this.scope.number, read, 2 * STEP);
-    const first = after.find(message => this.scope.isVisible(message) && !isOwn(session, message.author));
+    const first = after.find(message => !isOwn(session, message.author) && this.isShown(message));
     // Show no unread divider above the first message of a short dialog. A group starts with its notices.
     const isFirstOfDialog = chat.position === '0' && chat.peer && after[0]?.author !== session.self;
     const isFarBack = after.length > STEP;
@@ -47,16 +47,17 @@ export class ReadPosition {
   appended(messages: readonly Stored[]): void {
     const chat = this.scope.peek();
     const isNew = (message: Stored): boolean =>
-      isUnread(chat, message, this.parts.session.self) && this.scope.isVisible(message);
+      isUnread(chat, message, this.parts.messages.facts(chat.id)) && this.isShown(message);
     if (messages.filter(isNew).length > FEW)
       this.firstUnread = idOf(this.scope.window.messages.peek().find(isNew) ?? required(messages[0], 'message'));
   }
 
+  private isShown(message: Stored): boolean {
+    return this.parts.contents.view(this.scope.id, message) !== undefined;
+  }
+
   async showMention(): Promise<MessageId | undefined> {
-    const chat = this.scope.peek();
-    const first = chat.mentions?.find(
-      one => compareHlc(one.hlc, unreadAfter(chat)) > 0 && !this.scope.isHidden(one.author),
-    );
+    const [first] = unreadMentions(this.scope.peek());
     if (!first) return undefined;
     const before = orderAfter(`${BigInt(first.hlc) - 1n}`);
     const near = await this.parts.session.store.db.messagesAfter(this.scope.number, before, STEP);
@@ -76,7 +77,7 @@ export class ReadPosition {
     const seen = messages.slice(0, messages.findLastIndex(one => upToRow.has(idOf(one))) + 1);
     // The read position advances over the user's own messages only if hidden messages are counted as unread.
     const incoming = seen.filter(
-      one => one.author !== session.self && isShown(one) && compareHlc(one.hlc, position) > 0,
+      one => one.author !== session.self && isOfShownType(one) && compareHlc(one.hlc, position) > 0,
     );
     const message = incoming.at(-1) ?? (unreadOf(chat) > 0 ? seen.at(-1) : undefined);
     const newest = seen.at(-1);

@@ -1,10 +1,9 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
-import type { Address, Chat, ChatId, Conversation } from '../../../model';
+import type { Chat, ChatId, Conversation } from '../../../model';
 import type { MessageActions } from '../../features/actions/messages';
 import type { Files } from '../../features/files/files';
 import type { Typing } from '../../features/typing';
-import { isVisible } from '../../store/chat-state';
-import type { Chat as StoredChat, Message as Stored } from '../../store/documents';
+import type { Chat as StoredChat } from '../../store/documents';
 import type { Drafts } from '../../store/drafts';
 import type { Messages } from '../../store/messages/messages';
 import type { Status } from '../../store/status';
@@ -37,7 +36,7 @@ export interface Parts {
   readonly finder: Search;
 }
 
-/** The shared state of a chat view's components: the chat's document, the message window, and visibility rules. */
+/** The shared state of a chat view's components: the chat's document and the message window. */
 export class ChatScope {
   /** The deletion time as a separate signal, so that messages are not recomputed on every change of the chat. */
   readonly deletedAt = computed(() => this.get().deleted?.time ?? 0);
@@ -47,7 +46,7 @@ export class ChatScope {
     readonly id: ChatId,
     readonly window: Window,
     readonly view: Pick<Chat, 'messages' | 'earlier' | 'later' | 'members'>,
-    private readonly parts: Pick<Parts, 'session' | 'messages' | 'group'>,
+    private readonly parts: Pick<Parts, 'session'>,
   ) {}
 
   private get chats() {
@@ -70,17 +69,5 @@ export class ChatScope {
 
   change(edit: (old: StoredChat) => StoredChat): Promise<unknown> {
     return this.chats.change(this.id, old => old && edit(old));
-  }
-
-  /**
-   * Whether an author's messages are hidden, as those of blocked people are in groups. A dialog is unlisted instead.
-   */
-  isHidden(author: Address): boolean {
-    return this.parts.group !== undefined && this.parts.session.store.tables.person.get(author)?.blocked === true;
-  }
-
-  isVisible(message: Stored): boolean {
-    void this.deletedAt.value;
-    return isVisible(this.peek(), this.parts.messages.facts(this.id), message);
   }
 }

@@ -6,7 +6,7 @@ import type { QuoteSource } from '../../features/feature';
 import { DAY } from '../../base/time';
 import { DELETE } from '../../protocol/content';
 import { laterHlc, timeOf } from '../../protocol/records';
-import { isHeld, isShown } from '../../store/chat-state';
+import { isHeld, isOfShownType } from '../../store/chat-state';
 import type { Message as Stored, Outgoing } from '../../store/documents';
 import { progressOf } from '../delivery';
 import { Gaps } from '../gaps';
@@ -35,15 +35,17 @@ export class Timeline {
   readonly messages = computed<readonly Message[]>(() => {
     const { outgoing } = this.parts.session.store.tables;
     const chat = this.scope.peek();
-    const stored = this.scope.window.messages.value.filter(message => this.scope.isVisible(message));
+    const stored = this.scope.window.messages.value.filter(message => this.rowOf(message).value);
     const sent = new Set(stored.map(message => message.local));
     const past = stored.flatMap(message => {
-      const shown = this.viewOf(message).value;
+      const shown = this.rowOf(message).value;
       return shown && this.gaps.before.value.has(message.id) ? [missingBefore(shown), shown] : (shown ?? []);
     });
     const waiting = outgoing
       .all()
-      .filter(one => one.chat === this.scope.id && isShown(one.content) && !sent.has(one.id) && !isHeld(chat, one));
+      .filter(
+        one => one.chat === this.scope.id && isOfShownType(one.content) && !sent.has(one.id) && !isHeld(chat, one),
+      );
     const lines = this.notices.among(stored);
     const all = lines.length > 0 ? [...past, ...lines].sort((a, b) => a.time - b.time) : past;
     return this.scope.view.later.value ? all : [...all, ...waiting.map(one => this.showOutgoing(one))];
@@ -63,7 +65,7 @@ export class Timeline {
     this.gaps.close();
   }
 
-  private viewOf(message: Stored): ReadonlySignal<Message | undefined> {
+  private rowOf(message: Stored): ReadonlySignal<Message | undefined> {
     if (!this.views.has(message)) {
       // A signal per message, so that an outbox change does not recompute the other messages.
       const unsent = computed(() => this.parts.contents.unsent(message));
@@ -78,8 +80,8 @@ export class Timeline {
   private showStored(message: Stored, unsent: readonly Outgoing[]): Message | undefined {
     const { contents } = this.parts;
     const view = contents.view(this.scope.id, message, unsent);
-    if (view.state === 'disappeared') return undefined;
-    const shown = contents.message(this.scope.id, message, view, id => this.quotes.quote(id));
+    if (!view) return undefined;
+    const shown = contents.messageOf(message, view, id => this.quotes.quote(id));
     if (view.state !== 'shown') return shown;
     const { problem, content } = unsent.findLast(one => one.problem) ?? {};
     const change = content?.type === DELETE ? 'delete' : 'edit';

@@ -10,8 +10,9 @@ import { reportIfUnexpected, required, tolerate } from '../../base/errors';
 import { DAY } from '../../base/time';
 import { subscribe, uploadStoredMutes } from '../../features/push/subscription';
 import { targetsOf, TEXT } from '../../protocol/content';
-import { mayWrite } from '../../protocol/conversation/chat-facts';
+import { type ChatFacts, mayWrite } from '../../protocol/conversation/chat-facts';
 import type { Posted } from '../../protocol/conversation/posted';
+import { counts } from '../../protocol/conversation/standing';
 import { clean } from '../../protocol/names';
 import { dialogId, pathOf, timeOf } from '../../protocol/records';
 import { keyChangesOf } from '../../protocol/rules/key-changes';
@@ -19,8 +20,10 @@ import { keySigner } from '../../protocol/signing';
 import { isAddress, isHash, isHlc, require, type WireMessage } from '../../protocol/wire';
 import { isUnread, mutedUntil } from '../../store/chat-state';
 import type { Chat } from '../../store/documents';
-import { rosterFacts } from '../../store/messages/messages';
-import { addressesUser, postedOf, viewOf } from '../../store/messages/stored';
+import { factsOf } from '../../store/messages/facts';
+import { shownOf } from '../../store/messages/shown';
+import { addressesUser, postedOf } from '../../store/messages/stored';
+import { isOwn } from '../../store/persons';
 import { Store } from '../../store/store';
 import { Tabs } from '../../store/tabs';
 import { newChat, withMembership } from '../../sync/chats';
@@ -33,7 +36,7 @@ import { Api, Unreachable } from '../../sync/node/api';
 import { HEAD_START_MS, othersIn } from '../../sync/node/failover';
 import { People } from '../../sync/people';
 import { Reader } from '../../sync/reader';
-import { isOwn, type Session } from '../../sync/session';
+import type { Session } from '../../sync/session';
 import { Contacts } from '../contacts';
 import { contentOf } from '../contents';
 import { OverlayDatabase } from './overlay-database';
@@ -237,9 +240,19 @@ export class PushReader {
 
   private async isKnown(user: Address): Promise<boolean> {
     if (new Contacts(this.session, this.people).has(user)) return true;
-    const roster = this.tables.network.get('current')?.roster;
     // Query the node too, since the person may have joined after the client was last open.
-    return this.people.isColleague(user) || (!!roster && !!(await listedPerson(this.session, roster.id, user)));
+    return this.people.isColleague(user) || this.isListed(user);
+  }
+
+  /** Takes the node's word for a person who has joined since the client was last open. That is not stored. */
+  private async admitIfListed(user: Address): Promise<void> {
+    if (!this.session.store.isStranger(user).peek() || !(await this.isListed(user))) return;
+    await this.tables.admissions.change('current', old => old && { ...old, members: [...(old.members ?? []), user] });
+  }
+
+  private async isListed(user: Address): Promise<boolean> {
+    const roster = this.tables.network.get('current')?.roster;
+    return !!roster && !!(await listedPerson(this.session, roster.id, user));
   }
 
   private async invitationTo({
@@ -260,7 +273,7 @@ export class PushReader {
     isMuted: boolean,
   ): Promise<PushNotification['message'] | undefined> {
     const { session, people, groups } = this;
-    const { self, store, api } = session;
+    const { store, api } = session;
     const path = `${pathOf(chat)}/messages?order=asc&limit=${MAX_MESSAGES}&from_ts=${timeOf(hlc)}`;
     const page = await api.get<{ messages: WireMessage[] }>(path);
     const wanted = page.messages.slice(0, MAX_MESSAGES).filter(one => one.msg_id === id || one.msg_type !== TEXT);
@@ -268,8 +281,7 @@ export class PushReader {
     const [opener, grants] = [new Opener(session, keys), new GrantReader(session, keys)];
     const reader = new Reader(session, opener, grants);
     const group = chat.peer ? undefined : await groups.state(chat.id);
-    const roster = group && rosterFacts(store, chat.id);
-    const facts = { self, peer: chat.peer, group, roster, blocked: (user: Address) => people.isBlocked(user) };
+    const facts = factsOf(session, chat, group);
     let all = await reader.open(chat, await reader.verify(chat, wanted));
     for (
       let pages = 0;
@@ -280,17 +292,17 @@ export class PushReader {
       all = await opener.open(chat, all);
     }
     const fetched = all.findLast(one => one.id === id && one.hlc === hlc);
-    if (!fetched) return isMuted ? undefined : this.erasedAmong(all.map(postedOf), required(id, 'id'));
+    if (!fetched) return isMuted ? undefined : this.erasedAmong(all.map(postedOf), required(id, 'id'), facts);
     // The local database may have a delete that the node omits.
     const find = (one: string) => store.db.message(this.tables.chat.requiredNumber(chat.id), one);
     const stored = await find(fetched.id);
     const message = stored && !stored.closed ? stored : fetched;
-    if (!isUnread(chat, message, self) || people.isBlocked(message.author)) return undefined;
-    if (store.retiredKeys.peek()?.[message.author]) return undefined;
+    await this.admitIfListed(message.author);
+    if (!isUnread(chat, message, facts) || !counts('notification', message, facts)) return undefined;
 
     require(mayWrite(facts, message.author, message.hlc), 'a member');
-    const view = viewOf(message, facts, session.env.now(), all.map(postedOf));
-    if (view.state === 'disappeared' || (isMuted && !(await addressesUser(view, facts, find)))) return undefined;
+    const view = shownOf(chat, message, facts, session.env.now(), all.map(postedOf));
+    if (!view || (isMuted && !(await addressesUser(view, facts, find)))) return undefined;
     await people.askAll([message.author]);
     return {
       id: message.id,
@@ -306,10 +318,11 @@ export class PushReader {
   private async erasedAmong(
     messages: readonly Posted[],
     id: MessageId,
+    facts: ChatFacts,
   ): Promise<PushNotification['message'] | undefined> {
     const erasure = messages.find(({ isErasure, content }) => isErasure && targetsOf(content).includes(id));
     require(erasure !== undefined, 'the message');
-    if (this.people.isBlocked(erasure.author)) return undefined;
+    if (!counts('notification', erasure, facts)) return undefined;
     await this.people.askAll([erasure.author]);
     return { id, author: this.people.show(erasure.author), time: timeOf(erasure.hlc), content: { type: 'deleted' } };
   }

@@ -1,7 +1,6 @@
 package dev.parley.client.conversation;
 
 import static dev.parley.client.conversation.Story.name;
-import static dev.parley.client.conversation.Story.number;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -69,7 +68,9 @@ class StoriesTest {
   private static void check(Story story, List<Object> order, long intervalMs) {
     JsonNode expected = story.json();
     List<Object> steps =
-        order.stream().map(one -> one instanceof StoredMessage it ? number(it.id()) : one).toList();
+        order.stream()
+            .map(one -> one instanceof StoredMessage it ? story.number(it.id()) : one)
+            .toList();
     try (StoryDevice device = new StoryDevice(story)) {
       List<MemberOp> ops = story.ops();
       ops.subList(0, ops.size() - expected.path("ops").size()).forEach(op -> device.receive(op, 0));
@@ -78,11 +79,11 @@ class StoriesTest {
       }
 
       List<ChatMessage> messages = device.messages();
-      assertThat(Json.decodeValue(Json.encode(describe(messages))))
+      assertThat(Json.decodeValue(Json.encode(describe(messages, story))))
           .as("after %s", steps)
           .isEqualTo(Json.decodeValue(expected.get("view").toString()));
       for (ChatMessage message : messages) {
-        JsonNode can = expected.path("can").get(String.valueOf(number(message.id())));
+        JsonNode can = expected.path("can").get(String.valueOf(story.number(message.id())));
         if (can != null) {
           assertThat(describe(ChatMessages.actions(message))).isEqualTo(can.asText());
         }
@@ -91,12 +92,16 @@ class StoriesTest {
       assertThat(device.group().map(GroupDetails::description).orElse(""))
           .isEqualTo(expected.path("description").asText());
       assertThat(device.group().map(GroupDetails::pins).orElse(List.of()))
-          .map(Story::number)
+          .map(story::number)
           .isEqualTo(Story.map(expected.path("pins"), JsonNode::asInt));
       List<Integer> erased = Story.map(expected.path("erased"), JsonNode::asInt);
       for (StoredMessage message : story.messages()) {
-        int number = number(message.id());
-        if (erased.contains(number) || !isWithdrawnEdit(message.posted(), story)) {
+        int number = story.number(message.id());
+        // A restore of an erased text has no effect, so a store may drop it.
+        boolean isOptional =
+            message.posted().content() instanceof Content.Restore
+                || isWithdrawnEdit(message.posted(), story);
+        if (erased.contains(number) || !isOptional) {
           assertThat(device.hasErased(message.id()))
               .as("%d is erased after %s", number, steps)
               .isEqualTo(erased.contains(number));
@@ -138,20 +143,20 @@ class StoriesTest {
         .collect(Collectors.joining(" "));
   }
 
-  private static List<Map<String, Object>> describe(List<ChatMessage> rows) {
-    return rows.stream().map(StoriesTest::describe).toList();
+  private static List<Map<String, Object>> describe(List<ChatMessage> rows, Story story) {
+    return rows.stream().map(row -> describe(row, story)).toList();
   }
 
-  private static Map<String, Object> describe(ChatMessage row) {
+  private static Map<String, Object> describe(ChatMessage row, Story story) {
     MessageView view = ChatMessages.view(row);
     Map<String, Object> json = new LinkedHashMap<>();
-    json.put("id", number(row.id()));
+    json.put("id", story.number(row.id()));
     json.put("admin", view.admin() == null ? null : name(view.admin()));
     json.put("edited", view.editedAt());
     json.put("erase", view.eraseAt());
     json.put(
         "missing",
-        row.missingBefore() ? number(((Content.Text) row.content()).previous().id()) : null);
+        row.missingBefore() ? story.number(((Content.Text) row.content()).previous().id()) : null);
     json.put("mentions_reader", view.mentionsUser());
     json.put(
         "reactions",
@@ -167,7 +172,7 @@ class StoriesTest {
       json.put("state", view.state().name().toLowerCase(Locale.ROOT));
     } else if (view.content() instanceof Content.Text text) {
       json.put("text", text.text());
-      json.put("reply_to", text.replyTo() == null ? null : number(text.replyTo()));
+      json.put("reply_to", text.replyTo() == null ? null : story.number(text.replyTo()));
       json.put("file", !text.files().isEmpty());
       json.put("forwarded", text.forwarded());
       json.put("markdown", text.markup().markdown());

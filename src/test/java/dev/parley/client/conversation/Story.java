@@ -49,6 +49,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A story of the documentation, as the records that a device would have. */
 record Story(JsonNode json) {
@@ -100,8 +101,26 @@ record Story(JsonNode json) {
     return Hash.of(ByteBuffer.allocate(Hash.LENGTH).putInt(Hash.LENGTH - 4, number).array());
   }
 
-  static int number(Hash id) {
-    return ByteBuffer.wrap(id.view()).getInt(Hash.LENGTH - 4);
+  /** A first attempt has the id that its repeat derives for it. */
+  private Hash messageId(int number) {
+    for (JsonNode message : json.get("messages")) {
+      if (message.has("repeats") && message.get("repeats").get(0).asInt() == number) {
+        return firstAttemptOf(message).id(user(message.get("author").asText()));
+      }
+    }
+    return id(number);
+  }
+
+  private static Repeats.Attempt firstAttemptOf(JsonNode repeat) {
+    JsonNode first = repeat.get("repeats");
+    return new Repeats.Attempt(id(first.get(0).asInt()), first.get(1).asLong());
+  }
+
+  int number(Hash id) {
+    return map(json.get("messages"), message -> message.get("id").asInt()).stream()
+        .filter(number -> messageId(number).equals(id))
+        .findFirst()
+        .orElse(ByteBuffer.wrap(id.view()).getInt(Hash.LENGTH - 4));
   }
 
   static <T> List<T> map(JsonNode array, Function<JsonNode, T> convert) {
@@ -151,19 +170,30 @@ record Story(JsonNode json) {
     return ops;
   }
 
-  /** A roster with the story's successions, in which everybody may purge. */
+  /** A roster with the story's successions and retirements, in which purges are by admins. */
   List<MemberOp> roster() {
-    if (!json.has("successors") && !json.has("purges")) {
+    if (Stream.of("successors", "retired", "purges", "strangers", "network_admins")
+        .noneMatch(json::has)) {
       return List.of();
     }
+    List<String> admins = map(json.path("network_admins"), JsonNode::asText);
+    admins.addAll(map(json.path("purges"), purge -> purge.get("by").asText()));
+    List<String> members = new ArrayList<>(USERS);
+    members.removeAll(map(json.path("strangers"), JsonNode::asText));
     List<MemberOp> ops = new ArrayList<>();
     ops.add(
         MemberOp.create(
             ChatKind.NETWORK, Bytes.of(new byte[Limits.NONCE_BYTES]), "", signed(ROOT, 1)));
-    KEYS.forEach(
-        key ->
-            ops.add(
-                after(ops, OpType.ADD, key.address(), Role.ADMIN, Terms.NONE, signed(ROOT, 1))));
+    for (String name : members) {
+      Role role = admins.contains(name) ? Role.ADMIN : Role.MEMBER;
+      ops.add(after(ops, OpType.ADD, user(name), role, Terms.NONE, signed(ROOT, 1)));
+    }
+    for (Map.Entry<String, JsonNode> retired : json.path("retired").properties()) {
+      Address key = user(retired.getKey());
+      Terms lockOut = Terms.NONE.with(Term.SUCCESSOR, ROOT);
+      Signed signed = signed(key, retired.getValue().asLong());
+      ops.add(after(ops, OpType.REMOVE, key, Role.MEMBER, lockOut, signed));
+    }
     for (Map.Entry<String, JsonNode> step : json.path("successors").properties()) {
       Address old = user(step.getKey());
       SigningKey next = KEYS.get(USERS.indexOf(step.getValue().asText()));
@@ -218,14 +248,15 @@ record Story(JsonNode json) {
   }
 
   private MemberOp op(JsonNode op, Map<String, Hash> ids) {
-    ChatKind kind = ChatKind.valueOf(upper(json.get("chat").asText()));
+    String chat = json.get("chat").asText();
+    ChatKind kind = chat.equals("channel") ? ChatKind.CHANNEL : ChatKind.GROUP;
     OpType type = OpType.valueOf(upper(op.get("op").asText()));
     Bytes nonce = Bytes.of(new byte[Limits.NONCE_BYTES]);
     long ts = op.get("ts").asLong();
-    Terms terms =
-        type == OpType.CREATE && kind == ChatKind.CHANNEL
-            ? Terms.NONE.with(Term.RESPONSES)
-            : Terms.NONE;
+    Terms terms = Terms.NONE;
+    if (type == OpType.CREATE && !chat.equals("group")) {
+      terms = terms.with(kind == ChatKind.CHANNEL ? Term.RESPONSES : Term.LISTED);
+    }
     if (op.has("description")) {
       terms =
           terms.with(
@@ -272,10 +303,10 @@ record Story(JsonNode json) {
   private StoredMessage message(JsonNode message) {
     long ts = message.get("ts").asLong();
     Address author = user(message.get("author").asText());
-    Draft draft = content(message).toDraft();
+    Draft draft = draft(message);
     Message record =
         Message.stored(
-            id(message.get("id").asInt()),
+            messageId(message.get("id").asInt()),
             chat().chat(reader()),
             isDialog() ? ChatKind.DM : ops().get(0).kind(),
             isDialog() ? otherThan(author) : null,
@@ -294,6 +325,16 @@ record Story(JsonNode json) {
         new ReadMessage(record, record, protection(message)), message.path("received").asLong(ts));
   }
 
+  private Draft draft(JsonNode message) {
+    Draft draft = content(message).toDraft();
+    if (message.has("item")) {
+      String item = FILE.get(message.get("item").asText()).asText();
+      Bytes control = Bytes.of(HexFormat.of().parseHex(draft.control().toHex() + item));
+      draft = Draft.of(draft.text(), draft.type(), control);
+    }
+    return message.has("repeats") ? Repeats.naming(firstAttemptOf(message), draft) : draft;
+  }
+
   private static Protection protection(JsonNode message) {
     if (message.has("unreadable")) {
       return new Protection.Unreadable(Protection.Reason.NO_KEY);
@@ -303,7 +344,7 @@ record Story(JsonNode json) {
 
   private Content content(JsonNode message) {
     String text = message.path("text").asText();
-    Hash target = id(message.path("target").asInt());
+    Hash target = messageId(message.path("target").asInt());
     Duration timer = Duration.ofSeconds(message.path("timer").asLong());
     Markup markup =
         Markup.of(
@@ -320,8 +361,9 @@ record Story(JsonNode json) {
       case EDIT -> Content.Edit.of(target, text, markup);
       case DELETE ->
           new Content.Delete(
-              map(message.get("targets"), one -> id(one.asInt())), message.has("copy"));
-      case RESTORE -> new Content.Restore(map(message.get("targets"), one -> id(one.asInt())));
+              map(message.get("targets"), one -> messageId(one.asInt())), message.has("copy"));
+      case RESTORE ->
+          new Content.Restore(map(message.get("targets"), one -> messageId(one.asInt())));
       case TIMER -> new Content.Timer(timer);
       default ->
           (message.has("poll")

@@ -81,6 +81,7 @@ final class StoryDevice implements AutoCloseable {
       history.add(List.of((StoredMessage) record), facts(), nowMs);
     }
     sync.schedulePurgedTexts();
+    history.eraseExpired(client.address(), any -> facts(), nowMs);
     history.eraseHidden(chatId, facts(), nowMs);
   }
 

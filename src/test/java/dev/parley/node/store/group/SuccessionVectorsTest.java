@@ -71,6 +71,7 @@ class SuccessionVectorsTest {
     assertThat(KEYS.keySet().stream().filter(name -> changes.isOut(KEYS.get(name).address())))
         .containsExactlyInAnyOrderElementsOf(
             roster.get("out").valueStream().map(JsonNode::asText).toList());
+    roster.path("retired_at").forEachEntry((key, op) -> assertRetiredAt(changes, key, op));
     for (int seed = 0; seed < 2; seed++) {
       StoreOptions options =
           StoreOptions.at(directory.resolve("s" + seed)).withNetwork(create.chat());
@@ -83,10 +84,17 @@ class SuccessionVectorsTest {
     }
   }
 
+  private void assertRetiredAt(KeyChanges changes, String name, JsonNode opName) {
+    Hash id = ids.get(opName.asText());
+    long hlc = ops.stream().filter(op -> op.key().equals(id)).findAny().orElseThrow().hlc();
+    assertThat(changes.wasRetiredBefore(KEYS.get(name).address(), hlc)).isFalse();
+    assertThat(changes.wasRetiredBefore(KEYS.get(name).address(), hlc + 1)).isTrue();
+  }
+
   private void append(JsonNode vector) {
     MemberOp last = ops.get(ops.size() - 1);
     boolean isAdd = vector.has("add");
-    long ts = START_MS + ops.size();
+    long ts = START_MS + ops.size() + (vector.has("postdated") ? 1_000 : 0);
     MemberOp op =
         MemberOp.of(
             last.chat(),
