@@ -49,9 +49,6 @@ function boatBot({ API, TOKEN }) {
   program.command('once', context => context.reply('Just once', { reply_markup: times.clone().oneTime() }));
   program.hears('*Evening*', context => context.reply('See you then', { reply_markup: { remove_keyboard: true } }));
   program.callbackQuery('silent', context => silentPresses.push(context.update.update_id));
-  program.callbackQuery('take', context => context.answerCallbackQuery());
-  program.callbackQuery('ask', context => context.answerCallbackQuery({ text: 'It is free', show_alert: true }));
-  program.callbackQuery('done', context => context.deleteMessage());
   program.callbackQuery('twice', async context => {
     await context.answerCallbackQuery({ text: 'It is taken', show_alert: true });
     await ada.getByText('It is taken').waitFor();
@@ -62,55 +59,6 @@ function boatBot({ API, TOKEN }) {
 
 const button = name => ada.getByRole('button', { name, exact: true });
 const composer = () => ada.getByRole('textbox', { name: 'Message', exact: true });
-
-/** Waits until a button is live. Playwright may scroll meanwhile, but only the end of a chat moves when it grows. */
-async function aimAt(locator) {
-  await locator.tap({ trial: true });
-  await locator.evaluate(async one => {
-    one.closest('.log').scrollTo(0, 0);
-    await new Promise(requestAnimationFrame);
-  });
-}
-
-/** Taps a button as soon as anything in its keyboard has a new label. */
-const tapWhenChanged = locator =>
-  locator.evaluate(one => {
-    const observer = new MutationObserver(() => {
-      observer.disconnect();
-      // Like a real tap, this is a task of its own.
-      void window.scheduler.postTask(() => {
-        one.click();
-        window.hasTapped = true;
-      });
-    });
-    window.hasTapped = false;
-    observer.observe(one.closest('.bot-keyboard'), { characterData: true, subtree: true });
-  });
-
-/** Waits until a button is live, and taps what is in its place in the keyboard as soon as the chat shows a text. */
-async function tapWhenShown(locator, text) {
-  await aimAt(locator);
-  await locator.evaluate((one, text) => {
-    const [log, line] = [one.closest('.log'), one.parentElement];
-    const place = [...line.children].indexOf(one);
-    const observer = new MutationObserver(() => {
-      if (!log.textContent.includes(text)) return;
-      observer.disconnect();
-      void window.scheduler.postTask(() => {
-        line.children[place].click();
-        window.hasTapped = true;
-      });
-    });
-    window.hasTapped = false;
-    observer.observe(log, { childList: true, characterData: true, subtree: true });
-  }, text);
-}
-
-/** Updates arrive in order, so the bot has every earlier press once "Done" has deleted its message. */
-async function finish() {
-  await button(/^Done/).tap();
-  await expect(button(/^Done/)).toHaveCount(0);
-}
 
 test('a slash lists the commands, and Enter sends a complete one', async () => {
   ada = await firstAdmin({ hasTouch: true });
@@ -137,198 +85,15 @@ test('a slash lists the commands, and Enter sends a complete one', async () => {
   await sees(ada, 'Book a seat');
 });
 
-test('each tap is a press, however quick, the bot edits its keyboard, and a link shows its host', async () => {
-  await button('Seats: 0').tap({ trial: true });
-  await tapWhenChanged(button('Seats: 0'));
+test('each tap is a press, the bot edits its keyboard, and a link shows its host', async () => {
   await button('Seats: 0').tap();
+  await button('Seats: 1').tap();
 
   await button('Seats: 2').waitFor();
   await expect(ada.getByRole('link', { name: 'Rules club.example' })).toHaveAttribute(
     'href',
     'https://club.example/rules',
   );
-});
-
-for (const [change, rows] of [
-  ['replaced', ['Drop it', 'Info', 'Done']],
-  ['moved', ['Keep it', 'Done']],
-]) {
-  test(`a button ignores a tap in the moment after it was ${change}`, async () => {
-    const keyboard = labels => ({
-      reply_markup: InlineKeyboard.from(
-        labels.map(label => [InlineKeyboard.text(label, label === 'Done' ? 'done' : 'silent')]),
-      ),
-    });
-    const { message_id: id } = await bot.api.sendMessage(chat, 'Swap', keyboard(['Keep it', 'Info', 'Done']));
-    await aimAt(button('Keep it'));
-    await tapWhenChanged(button('Keep it'));
-
-    await bot.api.editMessageReplyMarkup(chat, id, keyboard(rows));
-    await ada.waitForFunction(() => window.hasTapped);
-
-    await finish();
-    assert.deepEqual(silentPresses, []);
-  });
-}
-
-test('a press keeps its button live for one new number only, and later messages guard it too', async () => {
-  const keyboard = (label, data) => ({ reply_markup: new InlineKeyboard().text(label, data).text('Done', 'done') });
-  const { message_id: id } = await bot.api.sendMessage(chat, 'Seat', keyboard('Seat 1', 'take'));
-  await button('Seat 1').tap();
-  await bot.api.editMessageReplyMarkup(chat, id, keyboard('Seat 2', 'ask'));
-  await tapWhenChanged(button(/^Seat 2/));
-  await bot.api.editMessageReplyMarkup(chat, id, keyboard('Seat 3', 'silent'));
-  await ada.waitForFunction(() => window.hasTapped);
-
-  await tapWhenShown(button('Seat 3'), 'Reminder');
-  const { message_id: later } = await bot.api.sendMessage(chat, 'Reminder');
-  await sees(ada, 'Reminder');
-  await tapWhenShown(button('Seat 3'), 'Bring water');
-  await bot.api.editMessageText(chat, later, 'Reminder\nBring water');
-  await ada.waitForFunction(() => window.hasTapped);
-
-  await finish();
-  assert.deepEqual(silentPresses, []);
-});
-
-for (const [change, text, boat] of [
-  ['the text', 'Seat on Sunday', 'The eight'],
-  ['the label beside it', 'Seat on Saturday', 'A double'],
-]) {
-  test(`a button ignores a tap in the moment after its data has changed with ${change}`, async () => {
-    const keyboard = (label, data) => ({
-      reply_markup: new InlineKeyboard().text(label, 'take').text('Confirm', data).row().text('Done', 'done'),
-    });
-    const { message_id: id } = await bot.api.sendMessage(chat, 'Seat on Saturday', keyboard('The eight', 'take'));
-    await tapWhenShown(button('Confirm'), boat === 'The eight' ? text : boat);
-
-    await bot.api.editMessageText(chat, id, text, keyboard(boat, 'silent'));
-    await ada.waitForFunction(() => window.hasTapped);
-
-    await finish();
-    assert.deepEqual(silentPresses, []);
-  });
-}
-
-test('a double tap does not confirm what its first half has asked for', async () => {
-  const keyboard = (label, data) => ({ reply_markup: new InlineKeyboard().text(label, data).text('Done', 'done') });
-  const { message_id: id } = await bot.api.sendMessage(chat, 'Your booking', keyboard('Delete it', 'take'));
-  await button('Delete it').tap();
-  await tapWhenChanged(button(/^Delete it/));
-
-  await bot.api.editMessageReplyMarkup(chat, id, keyboard('Yes, delete', 'silent'));
-
-  await ada.getByText('The button has just moved or changed.').waitFor();
-  await finish();
-  assert.deepEqual(silentPresses, []);
-});
-
-test('a link ignores a tap in the moment after it has replaced a button', async () => {
-  const { message_id: id } = await bot.api.sendMessage(chat, 'Offer', {
-    reply_markup: new InlineKeyboard().text('Dismiss', 'silent'),
-  });
-  await tapWhenShown(button('Dismiss'), 'evil.example');
-
-  await bot.api.editMessageReplyMarkup(chat, id, {
-    reply_markup: new InlineKeyboard().url('Dismiss', 'https://evil.example').text('Done', 'done'),
-  });
-
-  await ada.getByText('The button has just moved or changed.').waitFor();
-  await finish();
-  assert.equal(ada.context().pages().length, 1);
-});
-
-test('a button ignores a tap in the moment after a taller label has moved it', async () => {
-  const keyboard = last => ({ reply_markup: new InlineKeyboard().text('Pay', 'silent').row().text(last, 'done') });
-  const { message_id: id } = await bot.api.sendMessage(chat, 'Fees', keyboard('Done'));
-  await tapWhenShown(button('Pay'), 'today');
-
-  await bot.api.editMessageReplyMarkup(chat, id, keyboard('Done\nfor\ntoday'));
-
-  await ada.waitForFunction(() => window.hasTapped);
-  await finish();
-  assert.deepEqual(silentPresses, []);
-});
-
-test('a button ignores a tap in the moment after it has grown into the place of another', async () => {
-  const keyboard = (...labels) => ({
-    reply_markup: InlineKeyboard.from([labels.map(label => InlineKeyboard.text(label, 'silent'))])
-      .row()
-      .text('Done', 'done'),
-  });
-  const { message_id: id } = await bot.api.sendMessage(chat, 'Training', keyboard('Call off', 'Remind me'));
-  await tapWhenShown(button('Call off'), 'Training!');
-
-  await bot.api.editMessageText(chat, id, 'Training!', keyboard('Call off'));
-
-  await ada.waitForFunction(() => window.hasTapped);
-  await finish();
-  assert.deepEqual(silentPresses, []);
-});
-
-test('a double tap does not press the next item of a list, which differs only in its number', async () => {
-  const keyboard = (...items) => ({
-    reply_markup: InlineKeyboard.from(items.map(([label, data]) => [InlineKeyboard.text(label, data)]))
-      .row()
-      .text('Done', 'done'),
-  });
-  const { message_id: id } = await bot.api.sendMessage(
-    chat,
-    'Bookings',
-    keyboard(['Drop 17', 'take'], ['Drop 18', 'silent']),
-  );
-  await button('Drop 17').tap();
-  await tapWhenChanged(button(/^Drop 17/));
-
-  await bot.api.editMessageReplyMarkup(chat, id, keyboard(['Drop 18', 'silent'], ['Drop 19', 'ask']));
-
-  await ada.waitForFunction(() => window.hasTapped);
-  await finish();
-  assert.deepEqual(silentPresses, []);
-});
-
-test('a button ignores a tap in the moment after an answer has uncovered it', async () => {
-  const rows = Array.from({ length: 20 }, (_, index) => [InlineKeyboard.text(`Row ${index}`, 'silent')]);
-  await bot.api.sendMessage(chat, 'Many', {
-    reply_markup: InlineKeyboard.from(rows).row().text('Ask', 'ask').text('Done', 'done'),
-  });
-  await aimAt(button('Ask'));
-  await button('Ask').tap();
-  await ada.getByText('It is free').waitFor();
-
-  await ada.locator('.bot-notice button').evaluate(async close => {
-    const { x, y, height } = close.getBoundingClientRect();
-    close.click();
-    await window.scheduler.postTask(() => undefined);
-    // One of the two points may be in the gap between two buttons.
-    const below = [0, 8].map(offset => document.elementFromPoint(x - 100, y + height / 2 + offset).closest('button'));
-    below.find(Boolean).click();
-  });
-
-  await finish();
-  assert.deepEqual(silentPresses, []);
-});
-
-test('a button stays live while a later message changes without moving it', async () => {
-  await bot.api.sendMessage(chat, 'Upload', { reply_markup: new InlineKeyboard().text('Stop it', 'done') });
-  const { message_id: later } = await bot.api.sendMessage(chat, 'At 0%');
-  await bot.api.editMessageText(chat, later, 'At 1%');
-  await sees(ada, 'At 1%');
-  await tapWhenShown(button('Stop it'), 'At 2%');
-
-  await bot.api.editMessageText(chat, later, 'At 2%');
-
-  await expect(button(/^Stop it/)).toHaveCount(0);
-});
-
-test('a button stays live while only the text changes, as with a progress report', async () => {
-  const options = { reply_markup: new InlineKeyboard().text('Cancel it', 'done') };
-  const { message_id: id } = await bot.api.sendMessage(chat, 'Uploading: 10%', options);
-  await tapWhenShown(button('Cancel it'), '20%');
-
-  await bot.api.editMessageText(chat, id, 'Uploading: 20%', options);
-
-  await expect(button(/^Cancel it/)).toHaveCount(0);
 });
 
 test('the buttons work by keyboard, and an answer is shown under the bot’s name', async () => {
@@ -456,26 +221,9 @@ test('another bot neither removes a reply keyboard, nor hides it for longer than
   await button(/^Replies that .?Bot/).waitFor();
 });
 
-test('a button ignores a tap in the moment after a reply keyboard has moved it', async () => {
+test('a bot with a hundred commands leaves room in the menu for those of another', async () => {
   await ada.getByRole('button', { name: /^Close/ }).click();
   await ada.setViewportSize(PHONE);
-  await bot.api.sendMessage(chat, 'Fees', {
-    reply_markup: new InlineKeyboard().text('Pay', 'silent').text('Done', 'done'),
-  });
-  await aimAt(button('Pay'));
-  silentPresses.length = 0;
-
-  await button('Pay').evaluate(async pay => {
-    document.querySelector('.bot-panel [aria-expanded]').click();
-    await new Promise(resolve => new ResizeObserver(resolve).observe(pay.closest('.log')));
-    await window.scheduler.postTask(() => pay.click());
-  });
-
-  await finish();
-  assert.deepEqual(silentPresses, []);
-});
-
-test('a bot with a hundred commands leaves room in the menu for those of another', async () => {
   await bot.api.setMyCommands(Array.from({ length: 100 }, (_, index) => ({ command: `c${index}`, description: 'x' })));
   await weather.api.setMyCommands(
     Array.from({ length: 100 }, (_, index) => ({ command: `w${index}`, description: 'x' })),

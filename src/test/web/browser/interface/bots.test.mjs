@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { expect } from '../expect.mjs';
-import { addBot, answerIn, createLink, hasNewAccount, makeBots } from '../screens/bots.mjs';
+import { addBot, answerIn, createLink, hasNewAccount, makeBots, replyKeyboard } from '../screens/bots.mjs';
 import { hasPoster, listed } from '../screens/club.mjs';
 import { details, inNetwork, press, see, steps } from '../screens/steps.mjs';
 import { calls, visit } from './visit.mjs';
@@ -98,22 +98,39 @@ test('an answer disappears when its bot is blocked', () =>
     await expect(page.getByText('You chose A double')).toHaveCount(0);
   }));
 
-test('a button is guarded also when it returns to its earlier label', () =>
+/** Replaces a text in the last keyboard, and taps the buttons with these labels as soon as the page shows it. */
+const tapAfterChange = (page, change) =>
+  page.evaluate(async ({ from, to, labels }) => {
+    const { id: chat, messages } = window.parley.opened.value;
+    const { id, content } = messages.value.findLast(one => one.content.keyboard);
+    const rows = btoa(atob(content.keyboard.rows).replace(from, to));
+    window.parley.alter(chat, id, { content: { ...content, keyboard: { ...content.keyboard, rows } } });
+    await window.scheduler.postTask(() => undefined);
+    const shown = [...document.querySelectorAll('.bot-keyboard bdi')];
+    for (const label of labels) shown.find(one => one.textContent === label).parentElement.click();
+  }, change);
+
+test('a button ignores taps for a moment after its label or its URL has changed, and its neighbour does not', () =>
   visit('', {}, async page => {
+    const button = name => page.getByRole('button', { name, exact: true });
     await answerIn('Ada')(page);
-    const eight = page.getByRole('button', { name: 'The eight' });
-    await eight.click({ trial: true });
+    await page.getByRole('link', { name: /^Rules/ }).click({ trial: true });
 
-    const isGuarded = await eight.evaluate(async button => {
-      const { messages } = window.parley.opened.value;
-      const [before, last] = [messages.value, messages.value.at(-1)];
-      const rows = btoa(atob(last.content.keyboard.rows).replace('The eight', 'No thanks'));
-      messages.value = before.with(-1, { ...last, content: { ...last.content, keyboard: { kind: 0, rows } } });
-      await window.scheduler.postTask(() => (messages.value = before));
-      return window.scheduler.postTask(() => button.ariaDisabled);
-    });
+    await tapAfterChange(page, { from: 'club.example', to: 'evil.example', labels: ['Rules'] });
+    await tapAfterChange(page, { from: 'The eight', to: 'No thanks', labels: ['Mon', 'No thanks'] });
 
-    assert.equal(isGuarded, 'true');
+    await expect(page.locator('.bot-answer')).toHaveText('You chose Mon');
+    await button('No thanks').click();
+    await expect(page.locator('.bot-answer')).toHaveText('You chose The eight');
+    assert.equal(page.context().pages().length, 1);
+
+    await replyKeyboard(page);
+    await button('Morning').click({ trial: true });
+    await tapAfterChange(page, { from: 'Morning', to: 'Never', labels: ['Never'] });
+    await button('Evening').click();
+
+    await expect(page.locator('.message.own .text').last()).toHaveText('Evening');
+    await expect(page.locator('.message.own', { hasText: 'Never' })).toHaveCount(0);
   }));
 
 test('a button does not stay highlighted after a tap', () =>

@@ -50,6 +50,8 @@ const HOSTILE = [
 ];
 const REPLIES = [[{ label: 'Morning' }, { label: 'Evening' }], [{ label: 'Another day' }]];
 
+export const replyKeyboard = keyboard(1, REPLIES, 'When?');
+
 export const hasNewAccount = page =>
   page.evaluate(
     () => void window.parley.arrive(window.people.ada, window.parley.opened.value.id, { type: 'new_account' }),
@@ -69,7 +71,7 @@ export default [
   ['member', '', steps(details('Harbour crew'), areBots, pressInDetails('Ada'), dialog)],
   ['buttons', '', answerIn('Ada')],
   ['long buttons', '', keyboard(0, HOSTILE)],
-  ['replies', '', keyboard(1, REPLIES, 'When?')],
+  ['replies', '', replyKeyboard],
   ['commands', '', steps(keyboard(0, BOATS), typeSlash, see('Book a boat'))],
   ['commands of several', '', steps(makeBots('ada', 'ken'), chat('Rowing club'), typeSlash, see('Book a boat'))],
   [

@@ -48,8 +48,7 @@ export function PressNotice({ chat }: { chat: Chat }): JSX.Element {
   return (
     <div role="status">
       {shown && (
-        // The key replaces the element at another edge, since `useLayoutShifts` observes no attributes.
-        <div key={shown.edge} class="bot-panel bot-notice" data-edge={shown.edge}>
+        <div class="bot-panel bot-notice" data-edge={shown.edge}>
           {shown.bot ? (
             <p class="bot-heading">
               <Name person={shown.bot} /> <span class="quiet">{t('bot.onlyYou')}</span>
@@ -114,7 +113,7 @@ interface KeyboardProps extends Props {
   keyboard: Keyboard;
 }
 
-/** Each button sends exactly its label. It ignores taps at first, which were meant for the keyboard before. */
+/** Each button sends exactly its label. */
 function ReplyKeyboard({ chat, onSend, message, bot, keyboard }: KeyboardProps): JSX.Element {
   const isOneTime = keyboard.kind === 'one-time';
   const isUsed =
@@ -122,7 +121,6 @@ function ReplyKeyboard({ chat, onSend, message, bot, keyboard }: KeyboardProps):
     chat.messages.value.some(({ own, time, content }) => own && time > message.time && content.type === 'text');
   const [chosen, setChosen] = useState<boolean>();
   const isOpen = chosen ?? !isUsed;
-  const clickable = useIsSettled(message.id);
   const { problem, run } = useAction();
   const send = async (text: string): Promise<void> => {
     if (!(await run(() => chat.send({ text })))) return;
@@ -144,19 +142,21 @@ function ReplyKeyboard({ chat, onSend, message, bot, keyboard }: KeyboardProps):
         <div class="bot-keyboard">
           {keyboard.rows.map(row => (
             <div class={rowClass(row)}>
-              {row.map(
-                ({ label }) =>
-                  label && (
-                    <button type="button" disabled={!clickable} onClick={() => void send(label)}>
-                      <bdi>{label}</bdi>
-                    </button>
-                  ),
-              )}
+              {row.map(({ label }) => label && <ReplyButton label={label} onClick={() => void send(label)} />)}
             </div>
           ))}
         </div>
       )}
       {problem && <ErrorMessage of={problem} />}
     </div>
+  );
+}
+
+function ReplyButton({ label, onClick }: { label: string; onClick: () => void }): JSX.Element {
+  const isClickable = useIsSettled(label);
+  return (
+    <button type="button" disabled={!isClickable} onClick={onClick}>
+      <bdi>{label}</bdi>
+    </button>
   );
 }

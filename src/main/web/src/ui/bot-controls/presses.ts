@@ -40,27 +40,13 @@ export function dismiss(shown = notice.peek()): void {
   if (notice.peek() === shown) notice.value = undefined;
 }
 
-/** Shows a notice. It closes by itself, unless it is an alert. */
-function show(shown: Notice): void {
+/** Shows an answer, which closes by itself unless it is an alert. An open alert of the same bot stays above it. */
+function showAnswer(answer: Notice): void {
+  const open = notice.peek();
+  const joinsAlert = open?.isAlert && open.chat === answer.chat && open.bot?.address === answer.bot?.address;
+  const shown = joinsAlert ? { ...open, text: `${open.text}\n${answer.text}` } : answer;
   notice.value = shown;
   if (!shown.isAlert) setTimeout(() => dismiss(shown), NOTICE_SHOWN_MS);
-}
-
-function openAlertIn(chat: ChatId): Notice | undefined {
-  const open = notice.peek();
-  return open?.isAlert && open.chat === chat ? open : undefined;
-}
-
-/** An open alert of the same bot stays, with the new answer below it. */
-function showAnswer(answer: Notice): void {
-  const alert = openAlertIn(answer.chat);
-  const joinsAlert = alert && alert.bot?.address === answer.bot?.address;
-  show(joinsAlert ? { ...alert, text: `${alert.text}\n${answer.text}` } : answer);
-}
-
-/** An open alert stays, since it cannot be shown again. */
-export function reportIgnoredTap(place: Place): void {
-  if (!openAlertIn(place.chat)) show({ ...place, text: t('bot.changed') });
 }
 
 /** Many bots never answer a press. They only edit or delete its message, or write another one. */
