@@ -6,6 +6,7 @@ import { type Parley, Refusal } from 'model';
 import { postRecord } from './dialogs';
 import { random } from './environment';
 import { fileProxy, fileWith, loaded, newFile, refuse, settled, talk } from './files';
+import { keyFile } from './key-file';
 import { browser, closeAll, dialog, localNode, person, rowOf, say, storedIn, texts, withImportedKey } from './people';
 import { apiOf } from './private-network';
 import { vectors } from './vectors';
@@ -13,10 +14,9 @@ import { eventually, until } from './wait.mjs';
 
 after(closeAll);
 
-const { archive, passphrase, damaged, outdated, records } = vectors('archive');
+const { archive, words, damaged, records } = vectors('archive');
 const refuses = (code: string) => (e: unknown) => e instanceof Refusal && e.problem.code === code;
-const open = (one: Parley, text: string, words = passphrase) =>
-  one.account.checkBackup(new Blob([unbase64(text) as BlobPart]), words);
+const open = (one: Parley, text: string) => one.account.checkBackup(new Blob([unbase64(text) as BlobPart]), words);
 const offline = () => browser('http://127.0.0.1:1');
 
 test('an archive restores its chats without a node', async () => {
@@ -28,11 +28,11 @@ test('an archive restores its chats without a node', async () => {
   await eventually(async () => assert.equal((await device.files.usage()).chats.length, 1));
 });
 
-test('a wrong passphrase and damaged or outdated archives are refused', async () => {
+test('damaged archives and those of another format are refused', async () => {
   const device = await offline();
-  await assert.rejects(open(device, archive, 'other'), refuses('wrong_passphrase'));
   for (const one of damaged) await assert.rejects(open(device, one.archive), refuses('archive_damaged'), one.about);
-  await assert.rejects(open(device, outdated), refuses('archive_outdated'));
+  const otherFormat = btoa(atob(archive).replace('parley-archive-2', 'parley-archive-1'));
+  await assert.rejects(open(device, otherFormat), refuses('not_a_copy'));
   assert.equal(device.phase.value, 'welcome');
 });
 
@@ -105,7 +105,7 @@ test('a device opens its own archives without asking, and others need the words 
     await other.account.checkBackup(file, right);
     await assert.rejects(other.account.checkBackup(file, wrong), refuses('wrong_words'));
   }
-  assert.equal(await ada.account.backupLock(new Blob([unbase64(archive) as BlobPart])), 'passphrase');
+  assert.equal(await ada.account.backupLock(new Blob([keyFile({ key: random(32) }, '')])), 'passphrase');
   for (const end of [20, -1])
     await assert.rejects(ada.account.checkBackup(later.slice(0, end)), refuses('archive_damaged'));
 });

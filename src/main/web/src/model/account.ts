@@ -131,7 +131,7 @@ export interface Account {
   remove(): Promise<void>;
 }
 
-/** What the user must enter to open a file on this device. Key files and older archives have a passphrase. */
+/** What the user must enter to open a file on this device. Key files have a passphrase. */
 export type BackupLock = 'none' | 'words' | 'passphrase';
 
 export interface Copy {

@@ -71,7 +71,7 @@ export type Problem =
     }
   | { readonly code: 'too_many_files'; readonly limit: number }
   | { readonly code: 'file_unreadable' }
-  | { readonly code: 'archive_damaged' | 'archive_no_space' | 'archive_outdated' }
+  | { readonly code: 'archive_damaged' | 'archive_no_space' }
   /** The tab was closed before a file was encrypted, or the browser deleted the file before it was sent. */
   | { readonly code: 'file_lost' }
   /** A file cannot be loaded or kept, for the reasons that `FileState` has. */

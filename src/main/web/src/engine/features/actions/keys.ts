@@ -87,20 +87,16 @@ export class KeyActions {
   }
 
   async backupLock(file: Blob): Promise<BackupLock> {
-    const { formatOf, unlock } = await import('../archive');
-    if ((await formatOf(file)) !== 'backupKey') return 'passphrase';
+    const { isArchive, unlock } = await import('../archive');
+    if (!(await isArchive(file))) return 'passphrase';
     return (await unlock(file, this.backupKeys)) ? 'none' : 'words';
   }
 
   async checkBackup(file: Blob, phrase = '', progress = ignore): Promise<Copy> {
     this.requireSafePage();
-    const { formatOf, openArchive, unlock, unlockWithPassphrase } = await import('../archive');
-    const format = await formatOf(file);
-    if (format) {
-      const fileKey =
-        format === 'passphrase'
-          ? await unlockWithPassphrase(file, phrase)
-          : await unlock(file, phrase ? [backupKeyOf(secretOf(entropyOf(phrase)))] : this.backupKeys);
+    const { isArchive, openArchive, unlock } = await import('../archive');
+    if (await isArchive(file)) {
+      const fileKey = await unlock(file, phrase ? [backupKeyOf(secretOf(entropyOf(phrase)))] : this.backupKeys);
       if (!fileKey) throw new Refusal({ code: 'wrong_words' });
       return openArchive(this.device, file, fileKey, progress);
     }

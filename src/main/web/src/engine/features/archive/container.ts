@@ -2,20 +2,16 @@
  * The encrypted container of an archive: a header, then authenticated chunks whose reordering or truncation is
  * detected.
  */
-import { scryptAsync } from '@noble/hashes/scrypt.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { Refusal } from '../../../model';
 import { concat, equal, Malformed, Reader, uint, unhex, utf8 } from '../../base/bytes';
 import { derive } from '../../protocol/e2ee/keys';
 import { cipher } from '../../protocol/e2ee/sealed';
 import type { Random } from '../../base/environment';
-import { isScrypt } from '../keys/key-file';
 import { ByteQueue } from './byte-queue';
 
 const MAGIC = utf8('parley-archive-2');
-/** Marks the earlier format, which is encrypted with a passphrase and is only read. */
-const PASSPHRASE_MAGIC = utf8('parley-archive-1');
-const COST_BYTES = 3;
+const RESERVED_BYTES = 3;
 const HEADER_BYTES = 71;
 const CHECKSUM_BYTES = 4;
 const CHUNK_BYTES = 65_536;
@@ -40,7 +36,7 @@ export async function encrypt(
 ): Promise<Blob> {
   const salt = random(32);
   const { key, check } = keysOf(salt, unhex(backupKey));
-  const header = concat(MAGIC, new Uint8Array(COST_BYTES), salt, check);
+  const header = concat(MAGIC, new Uint8Array(RESERVED_BYTES), salt, check);
   const [queue, blobs, sealed] = [new ByteQueue(), [] as Blob[], [header, checksumOf(header)]];
   let index = 0;
   for await (const bytes of content) {
@@ -61,34 +57,20 @@ const read = (file: Blob, from: number, length: number): Promise<Uint8Array> =>
       () => Promise.reject(new Refusal({ code: 'file_unreadable' })),
     );
 
-/** What an archive is encrypted with; undefined if the file is no archive. */
-export async function formatOf(file: Blob): Promise<'backupKey' | 'passphrase' | undefined> {
-  const magic = await read(file, 0, MAGIC.length);
-  return equal(magic, MAGIC) ? 'backupKey' : equal(magic, PASSPHRASE_MAGIC) ? 'passphrase' : undefined;
-}
+export const isArchive = async (file: Blob): Promise<boolean> => equal(await read(file, 0, MAGIC.length), MAGIC);
 
 async function headerOf(file: Blob) {
   const header = await read(file, 0, HEADER_BYTES);
   const fields = header.subarray(0, HEADER_BYTES - CHECKSUM_BYTES);
   if (!equal(checksumOf(fields), header.subarray(fields.length))) throw new Refusal({ code: 'archive_damaged' });
-  const reader = new Reader(fields.subarray(MAGIC.length));
-  const cost = { N: 2 ** reader.uint(1), r: reader.uint(1), p: reader.uint(1) };
-  return { cost, salt: reader.take(32), check: reader.rest() };
+  const reader = new Reader(fields.subarray(MAGIC.length + RESERVED_BYTES));
+  return { salt: reader.take(32), check: reader.rest() };
 }
 
 /** Returns the key of the chunks; undefined if the archive was saved with none of these backup keys. */
 export async function unlock(file: Blob, backupKeys: readonly string[]): Promise<Uint8Array | undefined> {
   const { salt, check } = await headerOf(file);
   return backupKeys.map(one => keysOf(salt, unhex(one))).find(keys => equal(keys.check, check))?.key;
-}
-
-/** Returns the key of the chunks of an archive in the earlier format. */
-export async function unlockWithPassphrase(file: Blob, passphrase: string): Promise<Uint8Array> {
-  const { cost, salt, check } = await headerOf(file);
-  if (!isScrypt(cost.N, cost.r, cost.p)) throw new Refusal({ code: 'archive_damaged' });
-  const keys = keysOf(new Uint8Array(), await scryptAsync(utf8(passphrase), salt, { ...cost, dkLen: 32 }));
-  if (!equal(keys.check, check)) throw new Refusal({ code: 'wrong_passphrase' });
-  return keys.key;
 }
 
 /**

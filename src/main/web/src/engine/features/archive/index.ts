@@ -17,7 +17,7 @@ import { type ArchiveParts, contentsOf } from './contents';
 import { Merge } from './merge';
 import { type ArchivedAccount, type ArchiveRecord, decodeRecords, encodeRecord } from './records';
 
-export { formatOf, unlock, unlockWithPassphrase } from './container';
+export { isArchive, unlock } from './container';
 
 type Progress = (share: number) => void;
 

@@ -1,13 +1,5 @@
 /** The codec for the records of an archive or a history transfer. All functions are pure. */
-import {
-  type Address,
-  type ChatId,
-  type DraftMention,
-  type MessageId,
-  type Period,
-  Refusal,
-  type Time,
-} from '../../../model';
+import { type Address, type ChatId, type DraftMention, type MessageId, type Period, type Time } from '../../../model';
 import { concat, fromJson, fromUtf8, hex, Malformed, Reader, sized, uint, unhex, utf8 } from '../../base/bytes';
 import { TEXT } from '../../protocol/content';
 import { keyId, parseKey } from '../../protocol/e2ee/chat-key';
@@ -207,8 +199,7 @@ function decodeRecord(kind: number, body: Uint8Array): ArchiveRecord {
   }
 }
 
-function readAccount({ key, secret, secrets, former = [], saved, covered }: Unchecked): ArchivedAccount {
-  if (secrets !== undefined) throw new Refusal({ code: 'archive_outdated' });
+function readAccount({ key, secret, former = [], saved, covered }: Unchecked): ArchivedAccount {
   require(secret === undefined || isHash(secret), 'the secret');
   require(isHash(key) && isPrivateKey(unhex(key)) && isTime(saved), 'the account');
   return {

@@ -89,7 +89,7 @@ function deriveKey(kdf: string, parameters: KeyFile['crypto']['kdfparams'], pass
 
 const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) > 0;
 
-export function isScrypt(n: unknown, r: unknown, p: unknown): boolean {
+function isScrypt(n: unknown, r: unknown, p: unknown): boolean {
   if (!isCount(n) || !isCount(r) || !isCount(p) || n < 2 || !Number.isInteger(Math.log2(n))) return false;
   return n * r <= MAX_BLOCKS && n * r * p <= MAX_WORK;
 }
