@@ -15,6 +15,12 @@ public interface Connection {
 
   PublicKey remoteKey();
 
+  /**
+   * Returns the hash of the Noise handshake, for channel binding. Both ends have the same, and no
+   * other connection has it.
+   */
+  byte[] handshakeHash();
+
   Multiaddr localAddress();
 
   Multiaddr remoteAddress();

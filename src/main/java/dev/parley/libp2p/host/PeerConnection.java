@@ -120,6 +120,11 @@ final class PeerConnection implements Connection {
   }
 
   @Override
+  public byte[] handshakeHash() {
+    return upgraded.handshakeHash().clone();
+  }
+
+  @Override
   public Multiaddr localAddress() {
     return upgraded.link().localAddress();
   }

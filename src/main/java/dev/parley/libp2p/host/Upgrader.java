@@ -32,7 +32,12 @@ final class Upgrader {
   }
 
   /** An authenticated, multiplexed connection. */
-  record Upgraded(CountedLink link, boolean initiator, PublicKey remoteKey, YamuxSession session) {}
+  record Upgraded(
+      CountedLink link,
+      boolean initiator,
+      PublicKey remoteKey,
+      byte[] handshakeHash,
+      YamuxSession session) {}
 
   private final Loop loop;
   private final Security security;
@@ -84,7 +89,8 @@ final class Upgrader {
       return;
     }
     YamuxSession session = new YamuxSession(secured.channel(), initiator, loop, yamux, buffers);
-    promise.complete(new Upgraded(link, initiator, secured.remoteKey(), session));
+    promise.complete(
+        new Upgraded(link, initiator, secured.remoteKey(), secured.handshakeHash(), session));
   }
 
   private static void fail(RawConnection link, Promise<Upgraded> promise, Throwable failure) {

@@ -110,7 +110,8 @@ final class Handshake {
     CipherState opening = keys[initiator ? 1 : 0];
     SealedChannel channel = new SealedChannel(link, noise.loop(), sealing, opening);
     // Early muxer negotiation works only if both sides have named muxers.
-    promise.complete(new Secured(channel, key, noise.namesMuxers() ? theirMuxers : List.of()));
+    List<String> muxers = noise.namesMuxers() ? theirMuxers : List.of();
+    promise.complete(new Secured(channel, key, pattern.handshakeHash(), muxers));
     channel.holdUntilRead();
   }
 

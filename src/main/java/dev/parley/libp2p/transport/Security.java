@@ -27,10 +27,12 @@ public interface Security {
    *
    * @param channel encrypts writes and decrypts reads
    * @param remoteKey the peer's authenticated key
+   * @param handshakeHash identifies this handshake, at both ends
    * @param remoteMuxers the muxers that the peer offered in its handshake; if empty, one is
    *     negotiated afterwards
    */
-  record Secured(Duplex channel, PublicKey remoteKey, List<String> remoteMuxers) {
+  record Secured(
+      Duplex channel, PublicKey remoteKey, byte[] handshakeHash, List<String> remoteMuxers) {
 
     public Secured {
       remoteMuxers = List.copyOf(remoteMuxers);

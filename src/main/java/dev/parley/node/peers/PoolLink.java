@@ -23,6 +23,8 @@ import java.security.MessageDigest;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,13 +37,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the peers that know the pool's secret, and carries requests between them. libp2p has
- * authenticated and encrypted the connection. A proof names its sender and its receiver, so it is
- * of no use to any other peer. Only the methods of {@link Pool} may be called outside the loop.
+ * Finds the peers that know the pool's secret, and carries requests between them. A peer id is not
+ * enough to trust a connection, because every backup has its node's key. So a proof is bound to one
+ * connection and one direction, and requests use only such connections. Only the methods of {@link
+ * Pool} may be called outside the loop.
  */
 public final class PoolLink implements Pool, PeerListener {
 
-  public static final String PROOF_PROTOCOL = "/parley/pool-proof/1.0.0";
+  public static final String PROOF_PROTOCOL = "/parley/pool-proof/2.0.0";
   public static final String PROTOCOL = "/parley/pool/1.0.0";
 
   private static final Logger LOG = LoggerFactory.getLogger(PoolLink.class);
@@ -62,17 +65,14 @@ public final class PoolLink implements Pool, PeerListener {
   private final Map<Topic, Service> services = new ConcurrentHashMap<>();
   private final MessageBudget budget = new MessageBudget(Long.MAX_VALUE);
 
-  /**
-   * The connected peers that have proven knowledge of the pool secret, and whose requests are
-   * served.
-   */
-  private final Set<PeerId> proven = new HashSet<>();
+  /** The connections on which the peer has sent its proof, and whose requests are served. */
+  private final Set<Connection> proven = new HashSet<>();
 
-  /** The connected peers to which requests are sent. */
-  private final Map<PeerId, Member> members = new HashMap<>();
+  /** The connections on which the peer has responded with its proof, in that order. */
+  private final Map<Connection, Member> members = new LinkedHashMap<>();
 
-  /** The connected peers that are being asked for their proof, or have another secret. */
-  private final Set<PeerId> asked = new HashSet<>();
+  /** The connections whose peer is being asked for its proof, or has another secret. */
+  private final Set<Connection> asked = new HashSet<>();
 
   private Loop.@Nullable Timer timer;
 
@@ -101,27 +101,34 @@ public final class PoolLink implements Pool, PeerListener {
 
   /** Returns the peer ids of the pool's connected nodes. */
   List<String> members() {
-    return members.keySet().stream().map(PeerId::toString).toList();
+    return recipients().keySet().stream().map(PeerId::toString).toList();
   }
 
   @Override
   public void identified(Connection connection, PeerInfo info) {
     if (info.speaks(PROOF_PROTOCOL)) {
-      greet(connection.remotePeer());
+      greet(connection);
     }
   }
 
   @Override
   public void disconnected(PeerId peer) {
-    proven.remove(peer);
-    asked.remove(peer);
-    Member member = members.get(peer);
-    if (member != null) {
-      member.drop("the connection has ended");
+    forgetClosed();
+  }
+
+  private void forgetClosed() {
+    proven.removeIf(Connection::isClosed);
+    asked.removeIf(Connection::isClosed);
+    for (Member member : List.copyOf(members.values())) {
+      if (member.connection.isClosed()) {
+        member.drop("the connection has ended");
+      }
     }
   }
 
   private void greetAll() {
+    // The host reports only the end of a peer's last connection.
+    forgetClosed();
     for (Connection connection : List.copyOf(host.connections())) {
       if (connection.info() != null) {
         identified(connection, connection.info());
@@ -129,54 +136,82 @@ public final class PoolLink implements Pool, PeerListener {
     }
   }
 
-  private void greet(PeerId peer) {
-    if (timer == null || members.containsKey(peer) || !asked.add(peer)) {
+  private void greet(Connection connection) {
+    if (timer == null || members.containsKey(connection) || !asked.add(connection)) {
       return;
     }
-    Requests.request(host, peer, PROOF_PROTOCOL, proof(host.peerId(), peer), PROOFS)
-        .onSuccess(answer -> greeted(peer, answer))
-        .onFailure(failure -> asked.remove(peer));
+    Requests.request(host.loop(), connection, PROOF_PROTOCOL, ownProof(connection), PROOFS)
+        .onSuccess(answer -> greeted(connection, answer))
+        .onFailure(failure -> asked.remove(connection));
   }
 
-  private void greeted(PeerId peer, Buffer answer) {
-    if (!isProof(peer, answer)) {
+  private void greeted(Connection connection, Buffer answer) {
+    PeerId peer = connection.remotePeer();
+    if (!isProof(connection, answer)) {
       LOG.info("the node {} has another http.pool_secret, so it is not in this pool", peer);
       return;
     }
-    asked.remove(peer);
-    members.put(peer, new Member(peer));
-    LOG.info("the node {} is in this pool", peer);
+    if (!recipients().containsKey(peer)) {
+      LOG.info("the node {} is in this pool", peer);
+    }
+    asked.remove(connection);
+    members.put(connection, new Member(connection));
+    sendFullState();
+  }
+
+  private void sendFullState() {
     services.values().forEach(service -> service.onJoin().run());
   }
 
   private void serveProof(Stream stream) {
-    PeerId peer = stream.connection().remotePeer();
-    Requests.answer(stream, host.loop(), PROOFS, budget, proof -> answerProof(peer, proof));
+    Requests.answer(
+        stream, host.loop(), PROOFS, budget, proof -> answerProof(stream.connection(), proof));
   }
 
-  private Future<Buffer> answerProof(PeerId peer, Buffer proof) {
+  private Future<Buffer> answerProof(Connection connection, Buffer proof) {
     if (timer == null) {
       return Future.failedFuture("the node is starting");
     }
-    if (!isProof(peer, proof)) {
+    if (!isProof(connection, proof)) {
       return Future.succeededFuture(Buffer.buffer());
     }
-    proven.add(peer);
-    greet(peer);
-    return Future.succeededFuture(proof(host.peerId(), peer));
+    proven.add(connection);
+    greet(connection);
+    return Future.succeededFuture(ownProof(connection));
   }
 
-  private Buffer proof(PeerId from, PeerId to) {
-    return Buffer.buffer(options.derive("proof " + from + " " + to));
+  private Buffer ownProof(Connection connection) {
+    return Buffer.buffer(proof(connection, connection.isInitiator()));
   }
 
-  private boolean isProof(PeerId from, Buffer given) {
-    return MessageDigest.isEqual(proof(from, host.peerId()).getBytes(), given.getBytes());
+  private boolean isProof(Connection connection, Buffer given) {
+    return MessageDigest.isEqual(proof(connection, !connection.isInitiator()), given.getBytes());
+  }
+
+  private byte[] proof(Connection connection, boolean ofInitiator) {
+    String role = ofInitiator ? "initiator" : "responder";
+    return options.derive(
+        "proof " + role + " " + HexFormat.of().formatHex(connection.handshakeHash()));
+  }
+
+  /**
+   * Chooses one proven connection to each pool node. It is the host's primary one if possible, so
+   * that a redundant one falls idle and is closed.
+   */
+  private Map<PeerId, Member> recipients() {
+    Map<PeerId, Member> chosen = new HashMap<>();
+    for (Member member : members.values()) {
+      PeerId peer = member.connection.remotePeer();
+      if (!member.connection.isClosed()) {
+        chosen.put(peer, members.getOrDefault(host.connection(peer), member));
+      }
+    }
+    return chosen;
   }
 
   /** Serves a pool stream. The limits on stream count and message length bound its memory. */
   private void serve(Stream stream) {
-    if (proven.contains(stream.connection().remotePeer())) {
+    if (proven.contains(stream.connection())) {
       Requests.answer(stream, host.loop(), REQUESTS, budget, this::answer);
     } else {
       stream.reset();
@@ -217,23 +252,23 @@ public final class PoolLink implements Pool, PeerListener {
 
   private Future<List<JsonObject>> askAll(Buffer request) {
     List<Future<JsonObject>> answers =
-        List.copyOf(members.values()).stream().map(member -> member.ask(request)).toList();
+        recipients().values().stream().map(member -> member.ask(request)).toList();
     return Future.all(answers)
         .map(all -> answers.stream().map(Future::result).filter(Objects::nonNull).toList());
   }
 
   /**
-   * A connected pool node. After any failure it is dropped, and receives the full state when it
-   * rejoins.
+   * A proven connection to a pool node. After any failure it is dropped, and the node receives the
+   * full state when it rejoins.
    */
   private final class Member {
 
-    private final PeerId peer;
+    private final Connection connection;
     private final Queue<Waiting> waiting = new ArrayDeque<>();
     private int inFlight;
 
-    Member(PeerId peer) {
-      this.peer = peer;
+    Member(Connection connection) {
+      this.connection = connection;
     }
 
     /** Sends a request to this pool node. The result is null if it does not respond. */
@@ -253,7 +288,7 @@ public final class PoolLink implements Pool, PeerListener {
       }
       inFlight++;
       Waiting next = waiting.remove();
-      Requests.request(host, peer, PROTOCOL, next.request(), REQUESTS)
+      Requests.request(host.loop(), connection, PROTOCOL, next.request(), REQUESTS)
           .map(Buffer::toJsonObject)
           .onFailure(failure -> drop(failure.getMessage()))
           .onComplete(
@@ -265,8 +300,14 @@ public final class PoolLink implements Pool, PeerListener {
     }
 
     void drop(@Nullable String reason) {
-      if (members.remove(peer, this)) {
-        LOG.info("the node {} has left this pool: {}", peer, reason);
+      PeerId peer = connection.remotePeer();
+      if (members.remove(connection, this)) {
+        if (recipients().containsKey(peer)) {
+          // Requests may have been lost with this connection.
+          sendFullState();
+        } else {
+          LOG.info("the node {} has left this pool: {}", peer, reason);
+        }
       }
       while (!waiting.isEmpty()) {
         waiting.remove().answer().complete();

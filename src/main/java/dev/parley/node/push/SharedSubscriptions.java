@@ -103,7 +103,7 @@ public final class SharedSubscriptions {
       long seenMs = state.getLong("seen");
       long known = versions.getOrDefault(user, 0L);
       List<Entry> ours = subscriptions.entries(user);
-      List<Entry> theirs = entriesIn(state, user);
+      List<Entry> theirs = entriesIn(state);
       if (version > known || version == known && seenMs > subscriptions.seenMs(user)) {
         versions.put(user, version);
         subscriptions.replace(user, theirs);
@@ -123,25 +123,11 @@ public final class SharedSubscriptions {
     return new JsonObject();
   }
 
-  private List<Entry> entriesIn(JsonObject state, Address user) {
+  private static List<Entry> entriesIn(JsonObject state) {
     JsonArray lines = state.getJsonArray("lines");
     JsonArray keys = state.getJsonArray("keys");
     return IntStream.range(0, lines.size())
-        .mapToObj(
-            i ->
-                keys == null
-                    ? withKnownKey(lines.getString(i), user)
-                    : new Entry(lines.getString(i), VapidKey.decode(keys.getString(i))))
+        .mapToObj(i -> new Entry(lines.getString(i), VapidKey.decode(keys.getString(i))))
         .toList();
-  }
-
-  /** A node of 1.0.0-rc.3 sends no keys, not even those that it was sent. */
-  private Entry withKnownKey(String line, Address user) {
-    Entry entry = new Entry(line, subscriptions.key());
-    return subscriptions.of(user).stream()
-        .filter(entry::isOf)
-        .map(known -> new Entry(line, subscriptions.keyOf(known)))
-        .findAny()
-        .orElse(entry);
   }
 }

@@ -168,6 +168,11 @@ class ObservedAddressesTest {
     }
 
     @Override
+    public byte[] handshakeHash() {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
     public Multiaddr localAddress() {
       throw new UnsupportedOperationException();
     }

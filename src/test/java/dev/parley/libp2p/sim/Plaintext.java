@@ -124,7 +124,7 @@ public final class Plaintext implements Security {
     if (key == null || id == null || !id.equals(key.peerId())) {
       throw new Libp2pException(Reason.IDENTITY, "an introduction names a key and its peer id");
     }
-    return new Secured(link, key, muxers);
+    return new Secured(link, key, new byte[0], muxers);
   }
 
   private static Libp2pException closed(Throwable cause) {

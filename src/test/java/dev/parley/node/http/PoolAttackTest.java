@@ -38,8 +38,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A peer without the pool's secret, such as a member's node at home, wants the push endpoints and
- * device codes that the pool shares, or wants to change them.
+ * A peer without the pool's secret, such as a member's node at home or the thief of a backup, wants
+ * the push endpoints and device codes that the pool shares, or wants to change them.
  */
 @ExtendWith(VertxExtension.class)
 class PoolAttackTest {
@@ -97,6 +97,78 @@ class PoolAttackTest {
     assertThat(leaked).isEmpty();
   }
 
+  @Test
+  void a_stolen_node_key_sends_nothing_while_the_real_node_is_in_the_pool() {
+    tellThePool();
+    await()
+        .until(() -> !await(other.link().broadcast(Pool.Topic.SUBSCRIPTIONS, ENDPOINTS)).isEmpty());
+    one.received().clear();
+    Host thief = host(other.host().key(), this::echoProofs);
+    connect(thief, one.host());
+
+    assertThatThrownBy(() -> ask(thief, one, PoolLink.PROTOCOL, FORGED)).isNotNull();
+    assertThat(one.received()).isEmpty();
+  }
+
+  @Test
+  void a_stolen_node_key_gets_nothing_while_the_real_node_is_in_the_pool() {
+    tellThePool();
+    other.received().clear();
+    connect(host(other.host().key(), this::echoProofs), one.host());
+    await().until(() -> connectionsOf(one) == 2);
+
+    await(one.link().broadcast(Pool.Topic.SUBSCRIPTIONS, ENDPOINTS));
+
+    assertThat(leaked).isEmpty();
+    assertThat(other.received()).containsExactly(ENDPOINTS);
+  }
+
+  @Test
+  void the_keys_of_both_nodes_are_not_enough_to_relay_a_proof() {
+    connect(host(one.host().key(), this::echoProofs), other.host());
+    await().until(() -> !proofs.isEmpty());
+    Host thief = host(other.host().key(), this::echoProofs);
+    connect(thief, one.host());
+
+    assertThat(ask(thief, one, PoolLink.PROOF_PROTOCOL, proofs.peek()).length()).isZero();
+    assertThatThrownBy(() -> ask(thief, one, PoolLink.PROTOCOL, FORGED)).isNotNull();
+    assertThat(one.received()).isEmpty();
+  }
+
+  @Test
+  void a_node_with_two_connections_gets_each_request_once_and_on_the_newer_one() {
+    tellThePool();
+    Node restarted = node(other.host().key(), PoolNodes.SECRET);
+    connect(restarted.host(), one.host());
+    await()
+        .until(
+            () -> {
+              assertThat(await(one.link().broadcast(Pool.Topic.SUBSCRIPTIONS, ENDPOINTS)))
+                  .hasSize(1);
+              return !restarted.received().isEmpty();
+            });
+  }
+
+  @Test
+  void a_node_with_the_proof_of_rc_3_stays_connected_but_outside_the_pool() {
+    String protocol = "/parley/pool-proof/1.0.0";
+    Host older = host(starting -> keep(starting, protocol, proofs));
+    connect(older, one.host());
+    tellThePool();
+    byte[] proof =
+        new PoolOptions(Duration.ZERO, PoolNodes.SECRET)
+            .derive("proof " + older.peerId() + " " + one.host().peerId());
+
+    assertThatThrownBy(() -> ask(older, one, protocol, Buffer.buffer(proof))).isNotNull();
+    assertThatThrownBy(() -> ask(older, one, PoolLink.PROTOCOL, FORGED)).isNotNull();
+    assertThat(proofs).isEmpty();
+    assertThat(connectionsOf(one)).isEqualTo(2);
+  }
+
+  private static int connectionsOf(Node node) {
+    return on(node.host().loop(), () -> Future.succeededFuture(node.host().connections().size()));
+  }
+
   private void echoProofs(Host host) {
     keep(host, PoolLink.PROOF_PROTOCOL, proofs);
     keep(host, PoolLink.PROTOCOL, leaked);
@@ -123,9 +195,13 @@ class PoolAttackTest {
   }
 
   private Node node(String secret) {
+    return node(newKey(), secret);
+  }
+
+  private Node node(PrivateKey key, String secret) {
     AtomicReference<PoolLink> link = new AtomicReference<>();
     PoolOptions options = new PoolOptions(Duration.ZERO, secret);
-    Host host = host(starting -> link.set(new PoolLink(vertx, starting, options)));
+    Host host = host(key, starting -> link.set(new PoolLink(vertx, starting, options)));
     Queue<JsonObject> received = new ConcurrentLinkedQueue<>();
     link.get()
         .serve(
@@ -137,7 +213,14 @@ class PoolAttackTest {
   }
 
   private Host host(Consumer<Host> prepare) {
-    PrivateKey key = PrivateKey.generate(KeyType.SECP256K1, new SecureRandom());
+    return host(newKey(), prepare);
+  }
+
+  private static PrivateKey newKey() {
+    return PrivateKey.generate(KeyType.SECP256K1, new SecureRandom());
+  }
+
+  private Host host(PrivateKey key, Consumer<Host> prepare) {
     HostOptions options =
         HostOptions.of(key).withListen(List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/0")));
     Host host = await(Libp2p.host(vertx, options, prepare));

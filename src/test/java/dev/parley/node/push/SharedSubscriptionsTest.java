@@ -175,21 +175,6 @@ class SharedSubscriptionsTest {
     assertThat(List.of(a.keys(), b.keys())).containsOnly(Map.of("/phone", a.subscriptions.key()));
   }
 
-  @Test
-  void a_peer_that_sends_no_keys_changes_none() throws IOException {
-    VapidKey own = new Node("a", null).subscribe("phone");
-    Node a = new Node("a", SECRET);
-    Node older = new Node("b", SECRET);
-    connect(a, older);
-    VapidKey pooled = older.subscribe("laptop");
-    JsonObject request = older.takeRequests().get(0);
-
-    request.getJsonArray("users").getJsonObject(0).remove("keys");
-    a.receive.apply(request);
-
-    assertThat(a.keys()).isEqualTo(Map.of("/phone", own, "/laptop", pooled));
-  }
-
   private static void connect(Node one, Node other) {
     one.onJoin.run();
     other.onJoin.run();
