@@ -32,6 +32,8 @@ final class DataFiles {
               "url",
               // A backup must give no operator access.
               Pattern.quote(OperatorKey.SECRET_FILE),
+              // A backup must not have the push keys of the pool, or of its other nodes.
+              "push-keyring",
               RecoveryNotes.LAST_BACKUP,
               RecoveryNotes.LAST_COPY,
               RecoveryNotes.RESTORED_FROM,

@@ -7,56 +7,101 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * The file of the subscriptions, one in each line. A line that begins with "key" has the VAPID key
- * of those that follow; 1.0.0-rc.3 skips it. Only the file's owner can read it. Methods block on
- * disk I/O.
+ * The file of the subscriptions, one in each line. A line that begins with "key" has the public
+ * VAPID key of those that follow; 1.0.0-rc.3 skips it. The private keys are in the keyring, which
+ * backups leave out, because it has the keys of the pool and of its other nodes. The keyring is
+ * written first, so a crash leaves no new subscription without its key. Only their owner can read
+ * the files. Methods block on disk I/O.
  */
 final class PushFiles {
 
+  private static final Logger LOG = LoggerFactory.getLogger(PushFiles.class);
   private static final String KEY = "key ";
 
   private final Path file;
+  private final Path keyring;
 
   PushFiles(Path directory) {
     file = directory.resolve("push");
+    keyring = directory.resolve("push-keyring");
   }
 
   /**
+   * Loads the subscriptions whose private key is known.
+   *
    * @param unnamed the key of the subscriptions for which the file names none
    */
   void readInto(Subscriptions subscriptions, VapidKey unnamed) throws IOException {
-    if (!Files.exists(file)) {
-      return;
-    }
-    try (Stream<String> lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
-      VapidKey key = unnamed;
-      for (String line : lines.limit(2L * Subscriptions.MAX).toList()) {
-        if (line.startsWith(KEY)) {
-          key = VapidKey.decode(line.substring(KEY.length()));
-        } else {
-          subscriptions.read(new Subscriptions.Entry(line, key));
-        }
+    Map<String, VapidKey> keys = readKeyring();
+    keys.put(unnamed.publicKey(), unnamed);
+    keys.put(subscriptions.key().publicKey(), subscriptions.key());
+    List<String> keyless = new ArrayList<>();
+    VapidKey key = unnamed;
+    for (String line : read(file)) {
+      if (line.startsWith(KEY)) {
+        key = keys.get(line.substring(KEY.length()));
+      } else if (key == null) {
+        keyless.add(line);
+      } else {
+        subscriptions.read(new Subscriptions.Entry(line, key));
       }
-    } catch (IllegalArgumentException e) {
-      throw new MalformedException(file + " has a damaged key: " + e.getMessage());
+    }
+    keyless.forEach(subscriptions::readMutes);
+    if (!keyless.isEmpty()) {
+      LOG.warn(
+          "{} of the push subscriptions cannot be used, since {} lacks their keys, as after a"
+              + " restore; unless another node of the pool has them, ask everybody to open Parley"
+              + " once",
+          keyless.size(),
+          keyring);
     }
   }
 
-  /** Replaces the file atomically. */
+  private Map<String, VapidKey> readKeyring() throws IOException {
+    Map<String, VapidKey> keys = new HashMap<>();
+    try {
+      read(keyring).stream().map(VapidKey::decode).forEach(key -> keys.put(key.publicKey(), key));
+    } catch (IllegalArgumentException e) {
+      throw new MalformedException(keyring + " is damaged: " + e.getMessage());
+    }
+    return keys;
+  }
+
+  private static List<String> read(Path path) throws IOException {
+    if (!Files.exists(path)) {
+      return List.of();
+    }
+    try (Stream<String> lines = Files.lines(path, StandardCharsets.ISO_8859_1)) {
+      return lines.limit(2L * Subscriptions.MAX).toList();
+    }
+  }
+
+  /** Replaces each file atomically. */
   void write(List<Subscriptions.Entry> entries) throws IOException {
     List<String> lines = new ArrayList<>();
     VapidKey key = null;
     for (Subscriptions.Entry entry : entries) {
       if (!entry.key().equals(key)) {
         key = entry.key();
-        lines.add(KEY + key.encode());
+        lines.add(KEY + key.publicKey());
       }
       lines.add(entry.line());
     }
-    SecretFile.replace(file, String.join("\n", lines).getBytes(StandardCharsets.US_ASCII));
+    replace(
+        keyring,
+        entries.stream().map(Subscriptions.Entry::key).distinct().map(VapidKey::encode).toList());
+    replace(file, lines);
+  }
+
+  private static void replace(Path path, List<String> lines) throws IOException {
+    SecretFile.replace(path, String.join("\n", lines).getBytes(StandardCharsets.US_ASCII));
   }
 }

@@ -456,12 +456,24 @@ public final class Subscriptions implements Subscribers {
           return;
         }
         put(saved, entry.key(), new ClientNetwork(parts[2], parts[3]), renewedMs);
-        if (parts.length == 6) {
-          setMutes(requireNonNull(owners.get(saved.user())), Mutes.decode(parts[5]));
-        }
+        readMutes(entry.line());
       }
     } catch (MalformedException | IllegalArgumentException e) {
       // Drop the line. The user subscribes again at the next visit.
+      changed = true;
+    }
+  }
+
+  /** Loads the mutes of an entry's line, if its user has any subscription. */
+  synchronized void readMutes(String line) {
+    String[] parts = line.split(" ", 6);
+    try {
+      Owner owner = parts.length == 6 ? owners.get(Address.parse(parts[0])) : null;
+      if (owner != null) {
+        setMutes(owner, Mutes.decode(parts[5]));
+      }
+    } catch (MalformedException | IllegalArgumentException e) {
+      // Drop the mutes, and keep the subscriptions.
       changed = true;
     }
   }

@@ -34,8 +34,8 @@ public record WebPush(
         return new WebPush(options, subscriptions, new PushFailures(), new TestPushes());
       } catch (IOException | MalformedException e) {
         LOG.warn(
-            "browsers get no notifications: {} or the file `push` beside it cannot be used; delete"
-                + " what is damaged, and restart: {}",
+            "browsers get no notifications: {}, or `push` or `push-keyring` beside it, cannot be"
+                + " used; delete what is damaged, and restart: {}",
             file,
             e.getMessage());
       }

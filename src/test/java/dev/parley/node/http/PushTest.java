@@ -515,7 +515,7 @@ class PushTest {
     String key = alice.get("/push").json().getString("key");
     assertThat(decode(key)).hasSize(65).startsWith(4);
     node.close();
-    for (String file : new String[] {"push", "push.key"}) {
+    for (String file : new String[] {"push", "push.key", "push-keyring"}) {
       assertThat(
               PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve(file))))
           .isEqualTo("rw-------");

@@ -175,6 +175,41 @@ class SharedSubscriptionsTest {
     assertThat(List.of(a.keys(), b.keys())).containsOnly(Map.of("/phone", a.subscriptions.key()));
   }
 
+  @Test
+  void a_restored_node_keeps_only_the_subscriptions_whose_keys_it_has() throws IOException {
+    VapidKey foreign = new Node("a", null).subscribe("phone");
+    VapidKey own = new Node("b", null).subscribe("laptop");
+    Node b = new Node("b", SECRET);
+    connect(new Node("a", SECRET), b);
+    VapidKey pooled = b.subscribe("tablet");
+
+    Files.deleteIfExists(b.data.resolve("push-keyring"));
+
+    assertThat(new Node("b", null).keys()).isEqualTo(Map.of("/laptop", own));
+    Node restored = new Node("b", SECRET);
+    assertThat(restored.keys()).isEqualTo(Map.of("/laptop", own, "/tablet", pooled));
+    connect(new Node("a", SECRET), restored);
+    assertThat(restored.keys())
+        .isEqualTo(Map.of("/phone", foreign, "/laptop", own, "/tablet", pooled));
+  }
+
+  @Test
+  void a_subscription_without_its_key_does_not_take_the_user_s_mutes_along() throws IOException {
+    new Node("a", SECRET + ", former").subscribe("phone");
+    Node a = new Node("a", SECRET);
+    a.subscribe("laptop");
+    Mutes mutes =
+        Mutes.fromJson(JsonObject.of("blocked", List.of(user.toString())).toBuffer().getBytes());
+    a.subscriptions.mute(user, mutes);
+    new PushFiles(a.data).write(a.subscriptions.changes());
+
+    Files.deleteIfExists(a.data.resolve("push-keyring"));
+
+    Node restored = new Node("a", SECRET);
+    assertThat(restored.keys()).containsOnlyKeys("/laptop");
+    assertThat(restored.subscriptions.mutes(user).encode()).isEqualTo(mutes.encode());
+  }
+
   private static void connect(Node one, Node other) {
     one.onJoin.run();
     other.onJoin.run();
