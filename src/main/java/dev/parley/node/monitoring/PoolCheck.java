@@ -43,7 +43,7 @@ final class PoolCheck {
         "The node "
             + node.name()
             + " is not in a pool with this one. If one of them fails, its users get no notifications until they open Parley.",
-        "Give both nodes the same http.pool_secret, and restart them.",
+        "If you run both servers, give them the same http.pool_secret, and restart them. Whoever has that secret can send notifications to your users.",
         0);
   }
 

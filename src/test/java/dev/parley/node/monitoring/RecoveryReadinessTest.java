@@ -129,6 +129,7 @@ class RecoveryReadinessTest {
             List.of(at(SELF, "https://chat.example.org"), at(HOME, "https://chat2.example.org")));
     assertThat(warnings()).containsExactly(Topic.POOL);
     assertThat(fact(Topic.POOL).text()).contains("chat2.example.org");
+    assertThat(fact(Topic.POOL).step()).startsWith("If you run both servers, ");
 
     pool = List.of(HOME.toString());
     assertThat(fact(Topic.POOL).risk()).isEqualTo(Risk.OK);
