@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Finds a node's problems from regular observations, and remembers when each began. */
@@ -136,13 +137,25 @@ public final class HealthMonitor {
   public String summary() {
     String first = "";
     if (worst() == Level.NOTE) {
-      first = isAtRisk() ? "Running, but with a single point of failure. " : "Healthy. ";
+      first = isAtRisk() ? "Running, but with " + risksInWords() + ". " : "Healthy. ";
     }
     String problem = problems.isEmpty() ? "" : problems().get(0).code().title() + ". ";
     long free = now.condition().freeBytes();
     String space = free == 0 ? "" : " " + Sizes.text(free) + " free.";
     String others = now.networkAnswers() ? " " + peersInWords() : "";
     return (first + problem).strip() + others + space;
+  }
+
+  private String risksInWords() {
+    return recoveryChecks.stream()
+        .filter(check -> check.risk() == RecoveryCheck.Risk.WARNING)
+        .map(
+            check ->
+                check.topic() == RecoveryCheck.Topic.ROOT_KEY
+                    ? "an unsaved root key"
+                    : "a single point of failure")
+        .distinct()
+        .collect(Collectors.joining(" and "));
   }
 
   private String peersInWords() {

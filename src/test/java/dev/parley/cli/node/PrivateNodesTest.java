@@ -1,5 +1,6 @@
 package dev.parley.cli.node;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.cli.InProcessCli;
@@ -49,6 +50,26 @@ class PrivateNodesTest {
   void doctor_and_stats_work_with_the_data_directory() {
     assertThat(new InProcessCli().run("doctor", "--data", data).out()).startsWith("Running, but");
     assertThat(succeeds("stats", "--node", url, "--data", data)).contains("no peers");
+  }
+
+  @Test
+  void doctor_s_headline_names_an_unsaved_root_key() {
+    String backups = directory.resolve("backups").toString();
+    awaitHeadline("Running, but with a single point of failure and an unsaved root key. ");
+
+    network.addPerson(Role.ADMIN);
+    succeeds("backup", "--data", data, "--to", backups);
+    succeeds("backup", "--data", data, "--copied", backups);
+
+    awaitHeadline("Running, but with an unsaved root key. ");
+  }
+
+  private void awaitHeadline(String headline) {
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(new InProcessCli().run("doctor", "--data", data).out())
+                    .startsWith(headline));
   }
 
   @Test
