@@ -107,7 +107,8 @@ class ProxyDoctorTest {
     proxy(site(port, network.first().httpPort(), ""));
 
     assertThat(doctor(1))
-        .contains("! A proxy drops WebSockets", "Upgrade and Connection")
+        .contains("! A proxy drops WebSockets", "each proxy")
+        .contains("proxy_http_version 1.1", "Upgrade $http_upgrade", "Connection \"upgrade\"")
         .doesNotContain("256 KiB", "buffers");
   }
 

@@ -4,6 +4,7 @@ import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.BlockingClient;
 import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.Failure;
+import dev.parley.cli.shell.Printable;
 import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.UnreachableException;
@@ -48,7 +49,7 @@ public final class DoctorCommand extends Command implements Callable<Integer> {
     URI url = url();
     JsonObject seen = ask(url, key);
     if (json.get()) {
-      out().println(seen.encode());
+      out().println(Printable.json(seen));
     } else {
       HealthFormat.of(seen, url).forEach(out()::println);
     }

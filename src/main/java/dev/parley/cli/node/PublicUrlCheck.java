@@ -7,13 +7,21 @@ import static dev.parley.client.http.JsonFields.text;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.parley.base.BaseUrl;
+import dev.parley.base.TlsFailure;
 import dev.parley.base.failure.FailureText;
+import dev.parley.cli.shell.Await;
 import dev.parley.client.http.HttpTransport;
 import dev.parley.client.http.RequestSigner;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.NodeId;
 import dev.parley.protocol.records.Pieces;
 import dev.parley.protocol.records.SigningString;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpClientAgent;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.RequestOptions;
 import io.vertx.core.json.JsonObject;
 import java.net.ConnectException;
 import java.net.URI;
@@ -21,10 +29,10 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodySubscribers;
-import java.net.http.WebSocket;
-import java.net.http.WebSocketHandshakeException;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -80,10 +88,7 @@ final class PublicUrlCheck {
     try {
       answer = send(request("/node"), HEAD_BYTES);
     } catch (CompletionException e) {
-      return List.of(
-          CheckResult.note(
-              "This machine cannot reach " + url + ": " + why(e) + ".",
-              "Open it on another device. A router without hairpin NAT blocks only its own network."));
+      return List.of(unreachable(e));
     }
     Stream<JsonObject> nodes = Stream.concat(Stream.of(node), objects(report, "peers").stream());
     if (nodes.noneMatch(known -> answer.has(text(known, "peer_id")))) {
@@ -106,6 +111,21 @@ final class PublicUrlCheck {
     // Last, because the node charges the refused body to the sender's rate limit.
     results.add(body());
     return results;
+  }
+
+  /** Only a note: a router without hairpin NAT may answer with a certificate of its own. */
+  private CheckResult unreachable(CompletionException e) {
+    // The remedy is part of the text, since a note's step is printed only as JSON.
+    String why =
+        TlsFailure.explain(e)
+            .map(
+                refusal ->
+                    refusal
+                        + ". If other devices refuse it too, install a valid one with its full chain")
+            .orElseGet(() -> why(e));
+    return CheckResult.note(
+        "This machine cannot reach " + url + ": " + why + ".",
+        "Open it on another device. A router without hairpin NAT blocks only its own network.");
   }
 
   private CheckResult events() {
@@ -152,29 +172,71 @@ final class PublicUrlCheck {
 
   private CheckResult webSocket() {
     String claim = "passes WebSockets";
+    Answer answer;
     try {
-      URI address = URI.create(BaseUrl.resolve(url, "/").toString().replaceFirst("^http", "ws"));
-      http.newWebSocketBuilder()
-          .connectTimeout(TIMEOUT)
-          .buildAsync(address, new WebSocket.Listener() {})
-          .join()
-          .abort();
-      return passed(claim);
+      answer = upgrade();
     } catch (CompletionException e) {
-      if (!(e.getCause() instanceof WebSocketHandshakeException refusal)) {
-        return unknown(claim, why(e));
-      }
-      int status = refusal.getResponse().statusCode();
-      if (status == 429 || status >= 500) {
-        return unknown(claim, "status " + status);
-      }
-      // A node that refuses peers has received the upgrade.
-      return new Answer(status, String.valueOf(refusal.getResponse().body())).has("peers_refused")
-          ? passed(claim)
-          : CheckResult.warning(
-              "A proxy drops WebSockets, so other nodes cannot connect through " + url + ".",
-              "Let it pass the headers Upgrade and Connection, over HTTP/1.1.");
+      return unknown(claim, why(e));
     }
+    if (answer.status() == 429 || answer.status() >= 500) {
+      return unknown(claim, "status " + answer.status());
+    }
+    // A node that refuses peers has received the upgrade.
+    return answer.status() == 101 || answer.has("peers_refused")
+        ? passed(claim)
+        : CheckResult.warning(
+            "A proxy drops WebSockets, so other nodes cannot connect through " + url + ".",
+            "Let each proxy in the chain pass them; in nginx with `proxy_http_version 1.1`,"
+                + " `proxy_set_header Upgrade $http_upgrade` and"
+                + " `proxy_set_header Connection \"upgrade\"`.");
+  }
+
+  /** Asks for a WebSocket with Vert.x, since the JDK's client reads a refusal without any limit. */
+  private Answer upgrade() {
+    RequestOptions request =
+        new RequestOptions()
+            .setAbsoluteURI(BaseUrl.resolve(url, "/").toString())
+            .putHeader("Connection", "Upgrade")
+            .putHeader("Upgrade", "websocket")
+            .putHeader("Sec-WebSocket-Version", "13")
+            .putHeader("Sec-WebSocket-Key", newWebSocketKey());
+    Vertx vertx = Await.vertx();
+    HttpClientAgent client = vertx.createHttpClient();
+    try {
+      return client
+          .request(request)
+          .compose(opened -> opened.connect().compose(PublicUrlCheck::headOf))
+          .toCompletionStage()
+          .toCompletableFuture()
+          .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+          .join();
+    } finally {
+      Await.await(client.close());
+      Await.await(vertx.close());
+    }
+  }
+
+  private static String newWebSocketKey() {
+    byte[] nonce = new byte[16];
+    new SecureRandom().nextBytes(nonce);
+    return Base64.getEncoder().encodeToString(nonce);
+  }
+
+  private static Future<Answer> headOf(HttpClientResponse response) {
+    if (response.statusCode() == 101) {
+      return Future.succeededFuture(new Answer(101, ""));
+    }
+    Promise<Void> read = Promise.promise();
+    StringBuilder head = new StringBuilder();
+    response.exceptionHandler(read::tryFail).endHandler(read::tryComplete);
+    response.handler(
+        chunk -> {
+          if (head.append(chunk.toString(ISO_8859_1)).length() >= HEAD_BYTES) {
+            response.pause();
+            read.tryComplete();
+          }
+        });
+    return read.future().map(done -> new Answer(response.statusCode(), head.toString()));
   }
 
   private static CheckResult passed(String claim) {
