@@ -7,6 +7,7 @@ import dev.parley.FreePort;
 import dev.parley.NeedsLinux;
 import dev.parley.OwnJvm;
 import dev.parley.Programs;
+import dev.parley.cli.InProcessCli;
 import dev.parley.node.certificates.TestCertificate;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -104,8 +105,35 @@ class WebServerRecipesTest {
   void nodes_replicate_through_nginx() throws IOException {
     Programs.assumeInstalled("nginx");
     Parley node = behindWebServer();
+
+    runNginx(recipe("## With nginx", node));
+
+    assertForwards(node);
+  }
+
+  @Test
+  void nginx_passes_events_also_from_another_nginx() throws IOException {
+    Programs.assumeInstalled("nginx");
+    Parley node = behindWebServer();
+    String direct = "127.0.0.1:" + node.httpPort();
+    String inner = "127.0.0.1:" + FreePort.next();
+
+    runNginx(
+        recipe("## With nginx", node).replace(direct, inner)
+            + ("server { listen "
+                + inner
+                + "; location / { proxy_pass http://"
+                + direct
+                + "; } }"));
+
+    String data = nodes.data("node0").toString();
+    assertThat(new InProcessCli().run("doctor", "--json", "--data", data).out())
+        .contains("The public URL passes events at once.");
+  }
+
+  private void runNginx(String recipe) throws IOException {
     String site =
-        recipe("## With nginx", node)
+        recipe
             .replace("listen 443", "listen 127.0.0.1:" + port)
             .replace("/etc/ssl/node.example.org.pem", certificate.toString())
             .replace("/etc/ssl/node.example.org.key", key.toString());
@@ -125,8 +153,6 @@ class WebServerRecipesTest {
             site));
 
     run("nginx", "-p", directory.toString(), "-c", file.toString());
-
-    assertForwards(node);
   }
 
   @Test
