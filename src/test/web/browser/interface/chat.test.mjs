@@ -310,5 +310,6 @@ test('a chat on a phone says so when a wrong clock keeps it offline', () =>
     });
     const strip = page.locator('.chat .strip');
     while ((await strip.count()) === 0) await page.clock.runFor(1_000);
-    await expect(strip).toHaveText(/clock is .*ahead/, { useInnerText: true });
+    await expect(strip).toHaveText(/wasn’t carried out.*clock is .*ahead/, { useInnerText: true });
+    await expect(strip).not.toContainText('admin');
   }));
