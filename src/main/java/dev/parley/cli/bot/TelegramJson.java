@@ -13,6 +13,7 @@ import dev.parley.client.content.Keyboard;
 import dev.parley.client.content.Markup;
 import dev.parley.client.content.Mention;
 import dev.parley.client.content.Poll;
+import dev.parley.client.content.TextFormat;
 import dev.parley.client.conversation.Markdown;
 import dev.parley.client.conversation.MessageView;
 import dev.parley.protocol.Address;
@@ -185,7 +186,7 @@ final class TelegramJson {
           .map(poll -> json.put("poll_answer", pollAnswer(poll, record.author(), vote)));
     }
     return Optional.of(record)
-        .filter(TelegramJson::isText)
+        .filter(text -> isText(text) && showsItsWords(text))
         .map(text -> json.put("message", withQuote(text, update.file())));
   }
 
@@ -224,6 +225,18 @@ final class TelegramJson {
         && ChatMessages.view(message).state() == MessageView.State.SHOWN;
   }
 
+  /**
+   * Whether people see the words of a text. The card of a call has none of them. That of an event
+   * omits some, and amendments replace the others. A bot must not obey words that nobody sees.
+   */
+  private static boolean showsItsWords(ChatMessage message) {
+    return message.content() instanceof Content.Text text
+        && switch (TextFormat.of(text)) {
+          case PLAIN, POLL -> true;
+          case EVENT, CALL -> false;
+        };
+  }
+
   private JsonObject withQuote(ChatMessage message, int file) {
     Optional<JsonObject> quoted =
         Optional.ofNullable(message.quote())
@@ -248,7 +261,7 @@ final class TelegramJson {
     if (files.size() > 1) {
       json.put("media_group_id", String.valueOf(number));
     }
-    String words = index > 0 ? "" : wordsOf(message);
+    String words = index == 0 && showsItsWords(message) ? wordsOf(message) : "";
     return withContent(json, words, index < files.size() ? files.get(index) : null, index);
   }
 

@@ -1,0 +1,77 @@
+package dev.parley.cli.bot;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.parley.client.chat.ChatClientImpl;
+import dev.parley.client.chat.ChatEvent;
+import dev.parley.client.store.ChatStorageImpl;
+import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.Hash;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/** The gateway without its HTTP server, on a client of the test. The methods block. */
+public final class EmbeddedGateway {
+
+  private final Queue<ChatEvent> events = new ConcurrentLinkedQueue<>();
+  private final TelegramIds numbers;
+  private final Secrets secrets;
+  private final Receiver receiver;
+  private final TelegramApi api;
+  private long offset;
+
+  public EmbeddedGateway(
+      Vertx vertx,
+      ChatClientImpl client,
+      ChatStorageImpl storage,
+      SigningKey key,
+      InstantSource clock) {
+    Document root = Document.rootIn(storage);
+    numbers = new TelegramIds(root, key);
+    secrets = new Secrets(root, numbers.of(key.address()));
+    Updates updates = new Updates(root);
+    receiver = new Receiver(client, root, secrets, updates, clock);
+    TelegramJson json = new TelegramJson(client, numbers, secrets, clock);
+    OutgoingWebhook webhook = new OutgoingWebhook(vertx, secrets, updates, json, clock);
+    SendQueue queue = new SendQueue(client, root, numbers);
+    CommandMenu menu = new CommandMenu(client, root, json);
+    api = new TelegramApi(client, numbers, secrets, queue, updates, json, menu, webhook);
+  }
+
+  /** Takes an event of the client, without blocking. The next {@link #poll} handles it. */
+  public void add(ChatEvent event) {
+    events.add(event);
+  }
+
+  /** Returns the updates that the bot's program has not got yet. */
+  public List<JsonObject> poll() throws InterruptedException {
+    while (!events.isEmpty()) {
+      receiver.handle(events.remove());
+    }
+    List<JsonObject> all = new ArrayList<>();
+    while (true) {
+      JsonArray batch = (JsonArray) call("getUpdates", JsonObject.of("offset", offset));
+      if (batch.isEmpty()) {
+        return all;
+      }
+      batch.forEach(update -> all.add((JsonObject) update));
+      offset = all.get(all.size() - 1).getLong("update_id") + 1;
+    }
+  }
+
+  public Object call(String method, JsonObject parameters) throws InterruptedException {
+    Parameters given = Parameters.ofResponse("application/json", parameters.toBuffer());
+    return api.call(method, given, secrets.token());
+  }
+
+  /** Returns the id of the message that a Message object describes. */
+  public Hash idOf(JsonObject message) {
+    return requireNonNull(numbers.message(message.getLong("message_id")).orElseThrow().id());
+  }
+}
