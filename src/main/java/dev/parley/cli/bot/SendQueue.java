@@ -1,6 +1,7 @@
 package dev.parley.cli.bot;
 
 import static dev.parley.client.Procedures.await;
+import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.failure.FailureText;
 import dev.parley.cli.shell.Printable;
@@ -44,6 +45,7 @@ final class SendQueue implements Outbox.Listener {
 
   private final ChatClientImpl client;
   private final TelegramIds numbers;
+  private final ReplyKeyboards keyboards;
   private final OutboxImpl outbox;
 
   /** The callers that are waiting, by the id of their entry. */
@@ -56,6 +58,7 @@ final class SendQueue implements Outbox.Listener {
   SendQueue(ChatClientImpl client, Document root, TelegramIds numbers) {
     this.client = client;
     this.numbers = numbers;
+    this.keyboards = new ReplyKeyboards(client);
     this.outbox = new OutboxImpl(client, this, root.child("outbox").store(), this::resolve);
     await(outbox.start());
   }
@@ -134,6 +137,13 @@ final class SendQueue implements Outbox.Listener {
           Optional.ofNullable(text.replyTo()).flatMap(this::messageId).orElse(null));
     }
     Hash entryId = queued.targets().get(0);
+    if (queued instanceof Content.Delete) {
+      // Only now are the chat's earlier entries sent, which may have keyboards too.
+      numbers
+          .message(numberOf(entryId))
+          .filter(target -> target.id() != null)
+          .ifPresent(target -> keyboards.beforeDelete(target.chat(), requireNonNull(target.id())));
+    }
     return queued instanceof Content.Edit edit && edit.text().isEmpty()
         ? withCurrentWords(numberOf(entryId), Keyboard.in(edit.markup()))
         : queued.withTarget(messageId(entryId).orElseThrow(SendQueue::notFound));

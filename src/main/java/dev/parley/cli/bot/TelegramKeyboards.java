@@ -22,7 +22,7 @@ final class TelegramKeyboards {
   /** Parses a {@code reply_markup}; null if it shows no buttons and removes none, as ForceReply. */
   static @Nullable Keyboard parse(Parameters markup) {
     if (markup.flag("remove_keyboard")) {
-      return new Keyboard(Keyboard.Kind.REPLY, List.of());
+      return ReplyKeyboards.REMOVAL;
     }
     List<List<Keyboard.Button>> reply = rowsOf(markup.array("keyboard"), REPLY_MEMBERS);
     if (!reply.isEmpty()) {
