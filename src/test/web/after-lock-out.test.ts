@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import type { Parley, SearchFilter } from 'model';
-import { ada, admin, gone, inGeneral, lockOutAndReturn, member, messageIn, node } from './club';
+import { ada, admin, general, gone, inGeneral, lockOutAndReturn, member, messageIn, node } from './club';
 import { addressOf, browser, closeAll, dialog, openGroup, restored, rowOf, say } from './people';
 import { follow, newAdmin, newcomer } from './private-network';
 import { eventually, idle, until } from './wait.mjs';
@@ -44,10 +44,11 @@ test('a block applies to all keys of a person, and stays lifted when a new devic
 
   await lea.people.unblock(addressOf(kai));
   await messageIn(chat, 'An insult');
-  await idle(lea);
+  // The shared settings are sent after a delay, in order.
+  lea.chats.mute(general, Infinity);
   const laptop = await restored(lea, node);
-  await idle(laptop);
-  await idle(lea);
+  await until(() => rowOf(laptop, general)?.muted, 'the settings');
+  await Promise.all([idle(laptop), idle(lea)]);
   assert.deepEqual([lea.blocked.value, laptop.blocked.value], [[], []]);
 
   await lea.people.block(addressOf(kai));

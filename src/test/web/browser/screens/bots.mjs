@@ -33,7 +33,7 @@ const keyboard = (kind, rows, text = 'Which boat?', title = 'Ada') =>
         text,
         keyboard: { kind, rows: Buffer.from(JSON.stringify(rows)).toString('base64') },
       }),
-    page => page.locator('.bot-keyboard').waitFor(),
+    page => page.locator('.bot-keyboard').last().waitFor(),
   );
 
 const buttons = (...labels) => labels.map(label => ({ label, data: `You chose ${label.slice(0, 16)}` }));
