@@ -4,5 +4,8 @@ import { eventFormat } from '../engine/features/events/format';
 import { pollFormat } from '../engine/features/polls/format';
 import type { TextFormat } from '../engine/protocol/format';
 
-/** The first format that decodes a text applies. Events precede polls, since a poll with a date is an event. */
-export const FORMATS: readonly TextFormat<unknown>[] = [eventFormat, pollFormat, callFormat];
+/**
+ * The first format that decodes a text applies, in the order in which the UI draws them. Events precede polls, since a
+ * poll with a date is an event.
+ */
+export const FORMATS: readonly TextFormat<unknown>[] = [callFormat, eventFormat, pollFormat];

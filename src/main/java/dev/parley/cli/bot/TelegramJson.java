@@ -179,6 +179,7 @@ final class TelegramJson {
     } else if (record.content() instanceof Content.Edit edit) {
       return text(update.chat(), edit.target())
           .filter(edited -> edited.editedAt() != null && edited.author().equals(record.author()))
+          .filter(TelegramJson::showsItsWords)
           .map(edited -> json.put("edited_message", withQuote(edited, 0)));
     } else if (record.content() instanceof Content.Vote vote) {
       return text(update.chat(), vote.target())
@@ -227,12 +228,12 @@ final class TelegramJson {
 
   /**
    * Whether people see the words of a text. The card of a call has none of them. That of an event
-   * omits some, and amendments replace the others. A bot must not obey words that nobody sees.
+   * or a reminder omits some, and amendments replace others. A bot must not obey what nobody sees.
    */
   private static boolean showsItsWords(ChatMessage message) {
     return message.content() instanceof Content.Text text
         && switch (TextFormat.of(text)) {
-          case PLAIN, POLL -> true;
+          case PLAIN, POLL -> !TextFormat.isReminder(text);
           case EVENT, CALL -> false;
         };
   }

@@ -167,7 +167,7 @@ public sealed interface Content {
     private final Duration timer;
     private final @Nullable Previous previous;
     private final @Nullable Poll poll;
-    private final @Nullable Item formatItem;
+    private final FormatItems formatItems;
 
     private Text(
         String text,
@@ -178,7 +178,7 @@ public sealed interface Content {
         Duration timer,
         @Nullable Previous previous,
         @Nullable Poll poll,
-        @Nullable Item formatItem) {
+        FormatItems formatItems) {
       Timer.check(timer);
       if (files.size() > Attachment.MAX_FILES) {
         throw new MalformedException(
@@ -196,16 +196,25 @@ public sealed interface Content {
       this.timer = timer;
       this.previous = previous;
       this.poll = poll;
-      this.formatItem = formatItem;
+      this.formatItems = formatItems;
     }
 
     public static Text of(String text) {
-      return new Text(text, null, List.of(), Markup.NONE, false, Duration.ZERO, null, null, null);
+      return new Text(
+          text, null, List.of(), Markup.NONE, false, Duration.ZERO, null, null, FormatItems.NONE);
     }
 
     public static Text of(Poll poll) {
       return new Text(
-          poll.text(), null, List.of(), Markup.NONE, false, Duration.ZERO, null, poll, null);
+          poll.text(),
+          null,
+          List.of(),
+          Markup.NONE,
+          false,
+          Duration.ZERO,
+          null,
+          poll,
+          FormatItems.NONE);
     }
 
     /**
@@ -222,29 +231,29 @@ public sealed interface Content {
       }
       ContentItems items = new ContentItems(fields.control());
       Poll poll = null;
-      Item formatItem = null;
+      Item card = null;
       if (files.isEmpty()) {
-        // The order of precedence: a poll with a date, an event, any other poll, a call.
+        // The order of precedence: a call, a poll with a date, an event, any other poll.
+        Optional<Item> call = items.callItem(fields.text());
         Optional<Item> event = items.eventItem(fields.text());
         poll =
             items
                 .poll(fields.text())
-                .filter(one -> one.event() != null || event.isEmpty())
+                .filter(one -> call.isEmpty() && (one.event() != null || event.isEmpty()))
                 .orElse(null);
-        formatItem =
-            poll != null ? null : event.or(() -> items.callItem(fields.text())).orElse(null);
+        card = poll != null ? null : call.or(() -> event).orElse(null);
       }
       return Optional.of(
           new Text(
               fields.text(),
               items.target().orElse(null),
               files,
-              poll == null && formatItem == null ? items.markup(fields.text()) : Markup.NONE,
+              poll == null && card == null ? items.markup(fields.text()) : Markup.NONE,
               items.isForwarded(),
               items.timer().orElse(Duration.ZERO),
               items.previous().orElse(null),
               poll,
-              formatItem));
+              new FormatItems(card, items.eventLink().orElse(null))));
     }
 
     @Override
@@ -267,9 +276,7 @@ public sealed interface Content {
       if (poll != null) {
         items.addPoll(poll);
       }
-      if (formatItem != null) {
-        items.add(formatItem);
-      }
+      formatItems.addTo(items);
       return draft(this, items.encode());
     }
 
@@ -278,37 +285,46 @@ public sealed interface Content {
      * have encoded.
      */
     public Text withText(String newText) {
-      return new Text(newText, replyTo, files, markup, forwarded, timer, previous, null, null);
+      return new Text(
+          newText,
+          replyTo,
+          files,
+          markup,
+          forwarded,
+          timer,
+          previous,
+          null,
+          formatItems.withoutCard());
     }
 
     public Text withReplyTo(@Nullable Hash newReplyTo) {
       return new Text(
-          text, newReplyTo, files, markup, forwarded, timer, previous, poll, formatItem);
+          text, newReplyTo, files, markup, forwarded, timer, previous, poll, formatItems);
     }
 
     public Text withFiles(List<Attachment> newFiles) {
       return new Text(
-          text, replyTo, newFiles, markup, forwarded, timer, previous, poll, formatItem);
+          text, replyTo, newFiles, markup, forwarded, timer, previous, poll, formatItems);
     }
 
     public Text withMarkup(Markup newMarkup) {
       return new Text(
-          text, replyTo, files, newMarkup, forwarded, timer, previous, poll, formatItem);
+          text, replyTo, files, newMarkup, forwarded, timer, previous, poll, formatItems);
     }
 
     public Text withForwarded(boolean newForwarded) {
       return new Text(
-          text, replyTo, files, markup, newForwarded, timer, previous, poll, formatItem);
+          text, replyTo, files, markup, newForwarded, timer, previous, poll, formatItems);
     }
 
     public Text withTimer(Duration newTimer) {
       return new Text(
-          text, replyTo, files, markup, forwarded, newTimer, previous, poll, formatItem);
+          text, replyTo, files, markup, forwarded, newTimer, previous, poll, formatItems);
     }
 
     public Text withPrevious(@Nullable Previous newPrevious) {
       return new Text(
-          text, replyTo, files, markup, forwarded, timer, newPrevious, poll, formatItem);
+          text, replyTo, files, markup, forwarded, timer, newPrevious, poll, formatItems);
     }
 
     @Override
@@ -376,9 +392,8 @@ public sealed interface Content {
       return poll;
     }
 
-    /** Returns the item that makes this text an event or a call; see {@link TextFormat}. */
-    @Nullable Item formatItem() {
-      return formatItem;
+    FormatItems formatItems() {
+      return formatItems;
     }
 
     @Override
@@ -392,20 +407,20 @@ public sealed interface Content {
           && timer.equals(that.timer)
           && Objects.equals(previous, that.previous)
           && Objects.equals(poll, that.poll)
-          && Objects.equals(formatItem, that.formatItem);
+          && formatItems.equals(that.formatItems);
     }
 
     @Override
     public int hashCode() {
       return Objects.hash(
-          text, replyTo, files, markup, forwarded, timer, previous, poll, formatItem);
+          text, replyTo, files, markup, forwarded, timer, previous, poll, formatItems);
     }
 
     @Override
     public String toString() {
       return "Text"
           + Arrays.asList(
-              text, replyTo, files, markup, forwarded, timer, previous, poll, formatItem);
+              text, replyTo, files, markup, forwarded, timer, previous, poll, formatItems);
     }
   }
 

@@ -20,6 +20,7 @@ public enum TextFormat {
   CALL;
 
   static final int EVENT_ITEM = 15;
+  static final int LINK_ITEM = 16;
   static final int CALL_ITEM = 17;
 
   /** The groups are the title, the time in words, the place and the description. */
@@ -45,11 +46,16 @@ public enum TextFormat {
     if (poll != null) {
       return poll.event() == null ? POLL : EVENT;
     }
-    Item item = text.formatItem();
+    Item item = text.formatItems().card();
     if (item == null) {
       return PLAIN;
     }
     return item.type() == EVENT_ITEM ? EVENT : CALL;
+  }
+
+  /** Returns whether the web client draws a plain text or a poll as the reminder of an event. */
+  public static boolean isReminder(Content.Text text) {
+    return text.formatItems().link() != null && text.text().startsWith("⏰");
   }
 
   /** Returns whether edits apply. They could otherwise change what people have responded to. */
