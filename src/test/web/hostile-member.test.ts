@@ -38,5 +38,7 @@ test('each kind of response has a generator', () => {
 
 for (const seed of SEEDS)
   test(`the hostile member of seed ${seed} forges nothing, and stops no device`, async () => {
-    assert.ok((await runSeed(seed, 1)) > 50, 'the node accepts most of her records');
+    const { accepted, botMessages } = await runSeed(seed, 1);
+    assert.ok(accepted > 50, 'the node accepts most of her records');
+    assert.ok(botMessages > 0, 'the bot gets updates');
   });

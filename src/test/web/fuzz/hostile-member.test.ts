@@ -17,7 +17,8 @@ test('a hostile member forges nothing, and stops no device', async () => {
     // Printed first, because a crash or a hang ends this process.
     console.log(`Seed ${seed}`);
     try {
-      console.log(`Seed ${seed} passes, with ${await runSeed(seed, ROUNDS)} hostile records.`);
+      const { accepted, botMessages } = await runSeed(seed, ROUNDS);
+      console.log(`Seed ${seed} passes, with ${accepted} hostile records, and ${botMessages} messages for the bot.`);
     } catch (error) {
       if (!(error instanceof Violation)) throw error;
       console.log(error.message);

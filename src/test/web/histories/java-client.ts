@@ -1,6 +1,6 @@
 /** The Java library as a bot uses it. `SteeredDevice.java` is the other side. */
 import type { Op } from 'engine/protocol/group';
-import { type Address, type ChatId, type Problem, Refusal, type Role } from 'model';
+import { type Address, type ChatId, type MessageId, type Problem, Refusal, type Role } from 'model';
 import { App, nameIn, type OpenChat, type Row, type Shown, type WholeChat } from './app';
 import type { Device } from './device';
 
@@ -23,6 +23,18 @@ export interface ClientUpdate {
   readonly error?: string;
   /** It has used up its device's `writesToLive`. */
   readonly hasDied?: true;
+}
+
+/** A Message object in an update of the gateway, with what the oracle needs to find its row. */
+export interface BotMessage {
+  readonly id: MessageId;
+  readonly chatId: ChatId;
+  readonly author: Address;
+  /** The bot's own. */
+  readonly username: string;
+  readonly text?: string;
+  readonly caption?: string;
+  readonly document?: { readonly file_name: string };
 }
 
 type LoadedChat = Pick<OpenChat, 'title' | 'hasTimer' | 'members'> & {
@@ -85,7 +97,7 @@ export class JavaClient extends App {
   async start(): Promise<void> {
     const { world, folder, home, clockErrorMs } = this.device;
     const proxy = await world.jvm.proxyFor(this.id);
-    await this.ask('start', { folder, home: home.plainUrl, proxy, clockErrorMs });
+    await this.ask('start', { folder, home: home.plainUrl, proxy, clockErrorMs, hasGateway: world.jvm.hasGateways });
   }
 
   /** No operating system tells it so. It tries again after its pause. */
@@ -153,6 +165,9 @@ export class JavaClient extends App {
   }
 
   markRead = (chat: ChatId) => this.finish(this.ask('markRead', { chat }));
+
+  /** Polls the gateway, and returns the new and the edited messages, and those that they reply to. */
+  botMessages = async () => (await this.finish(this.ask<BotMessage[]>('botMessages'))) ?? [];
 
   storedOps = (groups: readonly ChatId[]) => this.ask<Record<string, Op[]>>('storedOps', { groups });
 }

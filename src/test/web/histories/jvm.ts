@@ -20,6 +20,8 @@ const endToEnd = (headers: Iterable<[string, unknown]>) =>
   Object.fromEntries([...headers].filter(([name]) => !HOP_HEADERS.includes(name))) as Record<string, string>;
 
 export class Jvm {
+  /** Whether the clients that start from now on also run the bot gateway. */
+  hasGateways = false;
   private readonly clients: JavaClient[] = [];
   private readonly waiting = new Map<number, (answer: Answer) => void>();
   private questions = 0;

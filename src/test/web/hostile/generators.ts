@@ -10,7 +10,7 @@ import { type Directive, hash, hlcAt, type OpFields } from 'engine/protocol/reco
 import { Term, type TermValues, writeTerms } from 'engine/protocol/terms';
 import type { Table } from '../histories/seeded-random';
 import type { Draw } from './draw';
-import { anyResponse, anyText, item, items, responseValue } from './items';
+import { anyEdit, anyResponse, anyText, item, items, responseValue } from './items';
 
 /** A message before it is encrypted and signed. */
 export interface Draft extends Directive {
@@ -101,7 +101,7 @@ export const MESSAGES: Table<Generator> = {
     2,
     draw => ({ text: draw.isNoisy() ? draw.words() : draw.pick(['', '👍', '🐀', '🐁'])!, control: items(draw, 1) }),
   ],
-  12: [3, draw => ({ text: draw.words(), control: items(draw, 1) })],
+  12: [4, anyEdit],
   13: [2, draw => (draw.oneIn(2) ? { isPlain: true, erases: someIds(draw) } : { control: items(draw, 1) })],
   14: [1, draw => ({ control: items(draw, 5) })],
   16: [1, draw => ({ control: concat(...draw.some(50, () => sharedEntry(draw))) })],

@@ -99,17 +99,34 @@ export function items(draw: Draw, ...needed: number[]): Uint8Array {
 
 const pollText = (draw: Draw) => `${draw.words()}\n1. ${draw.words()}\n2. b\n3. c`;
 
+const markdown = (draw: Draw) => `*${draw.words()}*\n> ${draw.words()}\n\`\`\`evil\n${draw.words()}\n\`\`\``;
+
 /** The words and the items of each format of a text. */
 const FORMATS: readonly ((draw: Draw) => [text: string, ...items: number[]])[] = [
   draw => [draw.words()],
   draw => [draw.words(), 1],
+  draw => [draw.words(), draw.pick([3, 6])!],
+  draw => [markdown(draw), 6, 7],
   draw => [pollText(draw), 11],
   draw => [pollText(draw), 11, 12],
-  draw => [`📅 ${draw.words()}\nsoon`, 15],
+  draw => [`📅 ${draw.words()}\n${draw.words()}`, 15],
   draw => [`📅 ${draw.words()}\nsoon\n${draw.words()}\n\n${draw.words()}`, 15],
   draw => [`📅 ${draw.words()}\nsoon`, 15, 20],
+  draw => [`${draw.pick(['⏰ ', ''])}${draw.words()}\n${draw.words()}`, 16],
   draw => [draw.words(), 17],
+  draw => [draw.oneIn(2) ? `📅 ${pollText(draw)}`.replace('\n3. c', '') : draw.words(), 11, 15, 17],
 ];
+
+/** Only its author can edit a text, so half of the edits are for one of her own, in any format. */
+export function anyEdit(draw: Draw): { text: string; control: Uint8Array } {
+  const { entries, room, attacker } = draw.scene;
+  const hers = entries.filter(
+    ({ wire, content }) => wire.author === attacker && wire.chat_id === room.id && content?.type === TEXT,
+  );
+  const own = draw.oneIn(2) ? draw.pick(hers) : undefined;
+  const [text, ...needed] = draw.oneIn(2) ? [draw.words()] : draw.pick(FORMATS)!(draw);
+  return { text, control: concat(item(draw, 1, own && unhex(own.wire.msg_id)), items(draw, ...needed)) };
+}
 
 export function anyText(draw: Draw): { text: string; control: Uint8Array } {
   const [text, ...needed] = draw.pick(FORMATS)!(draw);

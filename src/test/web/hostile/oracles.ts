@@ -9,14 +9,16 @@ import { controlOf } from 'engine/protocol/wire';
 import type { Address, Answer } from 'model';
 import type { Row, Shown } from '../histories/app';
 import type { Device } from '../histories/device';
+import { type BotMessage, JavaClient } from '../histories/java-client';
 import { Tab } from '../histories/tab';
 import type { World } from '../histories/world';
+import { hiddenWordsIn, type Screen } from './bot-oracle';
 import type { Corpus, Entry } from './corpus';
 import { isText, type TextRow } from './honest';
 import { type Change, type Ledger, partsOfEvent, type Room, type Text } from './ledger';
 
 export interface Finding {
-  readonly oracle: 'authenticity' | 'isolation' | 'availability' | 'amplification';
+  readonly oracle: 'authenticity' | 'isolation' | 'availability' | 'amplification' | 'transparency';
   /** The same for all findings of one check. */
   readonly check: string;
   readonly details: string;
@@ -29,6 +31,9 @@ export interface Round {
   /** The round's part of the corpus. */
   readonly entries: readonly Entry[];
 }
+
+/** A message that the gateway on a device has handed to its bot. */
+type Given = readonly [Device, BotMessage];
 
 const [NEW_TITLE, NEW_DESCRIPTION] = [8, 9];
 /** The kinds of responses that are shown with their author. */
@@ -45,6 +50,8 @@ const sizeOf = (entries: readonly Entry[]): number =>
   entries.reduce((sum, { wire }) => sum + wire.text.length + controlOf(wire).length, 0);
 
 export class Oracles {
+  /** How many messages the bots have got. */
+  botMessages = 0;
   private findings: Finding[] = [];
 
   constructor(
@@ -101,17 +108,30 @@ export class Oracles {
     this.find('authenticity', 'a device signs what its user has not written', details);
   }
 
-  /** Checks all that each device shows. */
-  async checkDevices(): Promise<Finding[]> {
+  /** Returns what the gateways hand to their bots since the last call. */
+  async pollBots(): Promise<Given[]> {
+    const given: Given[] = [];
+    for (const device of this.world.devices)
+      if (device.app instanceof JavaClient) for (const one of await device.app.botMessages()) given.push([device, one]);
+    this.botMessages += given.length;
+    return given;
+  }
+
+  /** Checks all that each device shows, and that the pages show what the bots were given. */
+  async checkDevices(given: readonly Given[]): Promise<Finding[]> {
     this.findings = [];
     for (const { device, error } of this.world.errors.slice(0, 3))
       this.find('availability', 'a device reports an error', `${device.name}: ${inspect(error).slice(0, 1_500)}`);
-    await Promise.all(this.world.devices.map(device => this.checkDevice(device)));
+    const screens = (await Promise.all(this.world.devices.map(device => this.checkDevice(device)))).flat();
+    for (const details of given.flatMap(([bot, message]) => hiddenWordsIn(message, bot, screens)))
+      this.find('transparency', 'a bot gets words that a page does not show', details);
     return this.findings;
   }
 
-  private async checkDevice(device: Device): Promise<void> {
+  /** Returns the chats that a page shows to a member. */
+  private async checkDevice(device: Device): Promise<Screen[]> {
     const { app, name } = device;
+    const screens: Screen[] = [];
     if (!device.isLive || app.problems.length > 0)
       this.find('availability', 'a device has a problem', `${name} is ${app.connection}: ${inspect(app.problems)}`);
     const events = app instanceof Tab ? await app.finish(app.parley.features.events()) : undefined;
@@ -125,7 +145,9 @@ export class Oracles {
       for (const text of due) this.checkArrival(text, messages, where);
       const views = upcoming?.value.filter(({ chat }) => chat.id === room.id);
       if (views) this.checkUpcoming(views, messages, due, room, where);
+      if (app instanceof Tab && room.members.has(device.person)) screens.push({ device, room, rows: messages });
     }
+    return screens;
   }
 
   private hostileEntriesIn(room: Room): Entry[] {

@@ -38,7 +38,7 @@ export class Violation extends Error {
 }
 
 class Run {
-  private readonly oracles: Oracles;
+  readonly oracles: Oracles;
   /** The first finding of each check. */
   private readonly findings = new Map<string, string>();
   private lastSteps: readonly string[] = [];
@@ -184,10 +184,11 @@ class Run {
     const { world, oracles } = this;
     await world.settle();
     await this.corpus.update();
-    let findings = await oracles.checkDevices();
+    const given = await oracles.pollBots();
+    let findings = await oracles.checkDevices(given);
     if (findings.length > 0 && world.errors.length === 0) {
       await world.settle(PATIENCE_MS);
-      findings = await oracles.checkDevices();
+      findings = await oracles.checkDevices(given);
     }
     await this.corpus.update();
     this.note([...this.checkRecords(), ...findings]);
@@ -229,11 +230,12 @@ class Run {
   }
 }
 
-/** Returns how many hostile records the node has accepted, or throws a `Violation`. */
-export const runSeed = (seed: number, rounds: number): Promise<number> =>
+/** Returns how many hostile records the node has accepted and how many messages the bot has got, or throws a `Violation`. */
+export const runSeed = (seed: number, rounds: number): Promise<{ accepted: number; botMessages: number }> =>
   inWorld(`seed-${seed}`, 1, async world => {
     const [corpus, ledger] = [new Corpus(), new Ledger()];
     world.servers.nodes[0]!.settings.PARLEY_FIRST_GROUP = 'General';
+    world.jvm.hasGateways = true;
     await found(world, { Ada: 'page', Ben: 'page', Cem: 'page', Dora: 'Java', Mallory: 'page' });
     // Mallory has used the page only to join.
     const mallory = world.record.people.pop()!;
@@ -245,5 +247,5 @@ export const runSeed = (seed: number, rounds: number): Promise<number> =>
     const run = new Run(seed, world, corpus, ledger, attacker);
     await run.setUp();
     await run.run(rounds);
-    return attacker.accepted;
+    return { accepted: attacker.accepted, botMessages: run.oracles.botMessages };
   });

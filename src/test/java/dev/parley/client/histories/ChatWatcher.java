@@ -54,8 +54,14 @@ final class ChatWatcher {
     this.failureListener = failureListener;
   }
 
-  void start() {
-    client.events().exceptionHandler(this::ended).handler(this::handle);
+  /**
+   * @param eventListener gets each event too
+   */
+  void start(Consumer<ChatEvent> eventListener) {
+    client
+        .events()
+        .exceptionHandler(this::ended)
+        .handler(eventListener.andThen(this::handle)::accept);
   }
 
   private synchronized void ended(Throwable failure) {

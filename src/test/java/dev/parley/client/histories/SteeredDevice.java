@@ -3,6 +3,7 @@ package dev.parley.client.histories;
 import static dev.parley.client.Procedures.await;
 
 import dev.parley.base.MalformedException;
+import dev.parley.cli.bot.EmbeddedGateway;
 import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.MessageFilter;
@@ -49,6 +50,7 @@ import java.security.SecureRandom;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -76,6 +78,7 @@ final class SteeredDevice implements Outbox.Listener {
   private final Path folder;
   private final URI home;
   private final String proxy;
+  private final boolean hasGateway;
 
   /** The dialogs that the user has started, which are not listed until they have a message. */
   private final Map<Hash, Recipient> dialogs = new ConcurrentHashMap<>();
@@ -89,6 +92,9 @@ final class SteeredDevice implements Outbox.Listener {
   private volatile Outbox outbox;
   private volatile ChatWatcher watcher;
 
+  /** Null unless the device also runs the bot gateway. */
+  private volatile EmbeddedGateway gateway;
+
   private volatile long clockErrorMs;
   private volatile boolean isStarted;
   private volatile boolean isDead;
@@ -99,6 +105,7 @@ final class SteeredDevice implements Outbox.Listener {
     this.folder = Path.of(settings.getString("folder"));
     this.home = URI.create(settings.getString("home"));
     this.proxy = settings.getString("proxy");
+    this.hasGateway = settings.getBoolean("hasGateway");
     this.clockErrorMs = settings.getLong("clockErrorMs");
     if (Files.exists(wordsFile())) {
       open(Mnemonic.parse(Files.readString(wordsFile())));
@@ -113,21 +120,23 @@ final class SteeredDevice implements Outbox.Listener {
 
   private void open(Mnemonic words) throws IOException {
     Files.writeString(wordsFile(), words.words());
+    InstantSource clock = () -> Instant.ofEpochMilli(all.nowMs() + clockErrorMs);
     ClientOptions options =
-        ClientOptions.of(home, words.key(0))
-            .withTimeouts(TIMEOUT, TIMEOUT)
-            .withClock(() -> Instant.ofEpochMilli(all.nowMs() + clockErrorMs));
+        ClientOptions.of(home, words.key(0)).withTimeouts(TIMEOUT, TIMEOUT).withClock(clock);
     storage = new MortalStorage(folder, options.key(), this::died);
     http = new SteeredHttp(all.vertx, options, proxy, all::pause);
     client = ChatClientImpl.of(http.client(), storage.storage());
     outbox = Outbox.create(client, this);
     watcher = new ChatWatcher(client, state -> tell("state", state), this::failed);
+    if (hasGateway) {
+      gateway = new EmbeddedGateway(all.vertx, client, storage.storage(), options.key(), clock);
+    }
   }
 
   private void start() {
     isStarted = true;
     outbox.start().onFailure(this::failed);
-    watcher.start();
+    watcher.start(hasGateway ? gateway::add : event -> {});
   }
 
   private void tell(String name, Object news) {
@@ -180,7 +189,7 @@ final class SteeredDevice implements Outbox.Listener {
   }
 
   /** It runs as a procedure of the client. */
-  private Object act(String name, JsonObject command) throws IOException {
+  private Object act(String name, JsonObject command) throws IOException, InterruptedException {
     Hash chat = command.containsKey("chat") ? Hash.parse(command.getString("chat")) : null;
     Address person =
         command.containsKey("person") ? Address.parse(command.getString("person")) : null;
@@ -227,6 +236,9 @@ final class SteeredDevice implements Outbox.Listener {
       }
       case "storedOps" -> {
         return storedOps(command.getJsonArray("groups"));
+      }
+      case "botMessages" -> {
+        return gateway.pollMessages();
       }
       case "scrollThrough" -> {
         return scrollThrough(chat);
