@@ -1,6 +1,8 @@
 /** A text that could not be read is not reported as read, and a change of members hides no text. */
 import assert from 'node:assert/strict';
 import { DAY } from 'engine/base/time';
+import type { Time } from 'model';
+import { nameIn } from './histories/app';
 import { MINUTE } from './histories/clock';
 import { endRound, runOracle } from './histories/oracle';
 import { read } from './histories/page-actions';
@@ -81,6 +83,73 @@ story(
   },
   'Java',
 );
+
+/** Ben writes while Cem is a member on the other side of a partition. Cem leaves, is added again, and lacks the key. */
+async function waitingAtReturnedCem({ world, b, ada, ben, cem }: Cast): Promise<{ room: Room; leftAt: Time }> {
+  const team = (await userActions.createGroup(ada, 'Team', [ben.person], true))!;
+  await endRound(world);
+  await world.servers.isolate(b);
+  await userActions.add(ada, team, cem.person);
+  await world.settle();
+  await say(ben, team);
+  const leftAt = world.clock.now();
+  await userActions.leave(cem, team);
+  await world.settle();
+  await userActions.add(ada, team, cem.person);
+  await say(ada, team);
+  for (const device of [ada, ben]) device.kill();
+  await world.servers.bringBack(b);
+  await world.settle();
+  return { room: team, leftAt };
+}
+
+storyOfBoth(
+  'a text from before a leave and a second add is not confirmed while it waits for its key',
+  2,
+  async cast => {
+    const { world, cem } = cast;
+    const { room, leftAt } = await waitingAtReturnedCem(cast);
+    const isConfirmed = () =>
+      world.record.readReceipts.some(one => one.device === cem && one.chat === room.id && one.position >= leftAt);
+
+    await cem.app.markRead(room.id);
+    await world.settle();
+    assert.equal(isConfirmed(), false);
+
+    await world.heal();
+    await world.settle(3 * MINUTE);
+    assert.deepEqual([cem.rowOf(room)!.unread, isConfirmed()], [1, false]);
+    await cem.app.markRead(room.id);
+    await world.settle();
+    assert.deepEqual([cem.rowOf(room)!.unread, isConfirmed()], [0, true]);
+  },
+);
+
+story('a returning member’s position confirms no text from her absence', 2, async cast => {
+  const { world, b, ada, ben, cem } = cast;
+  const team = (await userActions.createGroup(ada, 'Team', [ben.person, cem.person], true))!;
+  await endRound(world);
+  await userActions.leave(cem, team);
+  await world.settle();
+  await world.servers.isolate(b);
+  const { name } = await say(ben, team);
+  await userActions.add(ada, team, cem.person);
+  await say(ada, team);
+  for (const device of [ada, ben]) device.kill();
+  await world.servers.bringBack(b);
+  await world.settle();
+  assert.ok(await read(cem, team));
+  await world.settle();
+
+  assert.ok(shown(await runOracle(world), cem, team).includes(name));
+  await ben.app.open(team.id);
+  const chat = pageOf(ben).opened.value!;
+  const { read: readers, unconfirmed } = chat.readersOf(chat.messages.value.find(one => nameIn(one) === name)!.id)!;
+  assert.deepEqual(
+    [...readers, ...unconfirmed].map(one => one.name),
+    ['Ada'],
+  );
+});
 
 story('a read receipt waits for a key for a day, also across a restart', 2, async cast => {
   const { world, cem } = cast;

@@ -1,5 +1,9 @@
 /** The actions that only the page offers. Each returns false if the device does not offer it now. */
 import { DAY } from 'engine/base/time';
+import { roleOf } from 'engine/protocol/group';
+import { hlcAt } from 'engine/protocol/records';
+import { resolved } from 'engine/protocol/rules/resolve';
+import type { Time } from 'model';
 import { isSent, nameIn } from './app';
 import type { Device } from './device';
 import type { Person, Room, Text } from './record';
@@ -87,6 +91,10 @@ export async function press(device: Device, text: Text): Promise<boolean> {
 
 /** Reads a chat to its end, and closes it. */
 export async function read(device: Device, room: Room): Promise<boolean> {
+  const group =
+    room.admin && device.kind === 'page' && resolved((await device.app.storedOps([room.id]))[room.id] ?? []);
+  // A read position confirms a text only for its recipients, who were members at its timestamp.
+  const isRecipient = (time: Time) => !group || roleOf(group, device.person.address, BigInt(hlcAt(time))) !== undefined;
   const opened = await enterInPage(device, room);
   if (opened?.view.later.value) await device.app.finish(opened.view.showNewest());
   if (!opened || !device.isRunning) return false;
@@ -99,7 +107,7 @@ export async function read(device: Device, room: Room): Promise<boolean> {
     room,
     seen: new Set(messages.flatMap(message => nameIn(message) ?? [])),
     waiting: messages.flatMap(({ content, own, time }) =>
-      content.type === 'closed' && content.reason === 'waiting' && !own ? time : [],
+      content.type === 'closed' && content.reason === 'waiting' && !own && isRecipient(time) ? time : [],
     ),
   };
   device.world.record.readings.push(reading);

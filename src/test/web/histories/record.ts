@@ -91,7 +91,7 @@ export interface Reading extends UserAction {
   readonly room: Room;
   /** The names of the texts that the device showed then. */
   readonly seen: ReadonlySet<string>;
-  /** The timestamps of the texts that were waiting for their keys. */
+  /** The timestamps of the texts that were waiting for their keys, and of which the user is a recipient. */
   readonly waiting: readonly Time[];
 }
 

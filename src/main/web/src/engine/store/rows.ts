@@ -138,6 +138,14 @@ export class Rows {
     return (await this.messages.index('closed').getKey(this.number)) !== undefined;
   }
 
+  /** Returns the newest `limit` undecrypted messages between two sort positions, oldest first. */
+  async undecrypted(after: string, before: string, limit: number): Promise<Message[]> {
+    const keys = await this.messages.index('closed').getAllKeys(this.number);
+    const wanted = keys.filter(([, order]) => order > after && order < before).slice(-limit);
+    const rows = await Promise.all(wanted.map(key => this.messages.get(key)));
+    return rows.map(row => this.cipher.open<Message>(required(row, 'row')));
+  }
+
   /** Returns the newest message that matches a predicate. */
   async newest(fits: (message: Message) => boolean): Promise<Message | undefined> {
     let cursor = await this.messages.openCursor(IDBKeyRange.bound([this.number, ''], [this.number, LAST]), 'prev');

@@ -512,8 +512,7 @@ public final class ChatClientImpl implements ChatClient {
     return procedures.call(
         () -> {
           Hash id = chat.chat(address());
-          long after = reader.view().unreadAfter(storage.chats().get(chat));
-          List<StoredMessage> skipped = storage.history().skippedBy(id, after, position);
+          List<StoredMessage> skipped = reader.view().skippedBy(chat, position);
           long published = ReadReceipts.before(skipped, position, reader.nowMs());
           Receipt receipt = await(client.plain().markRead(chat, published));
           ChatReader.tryToFetch(

@@ -351,8 +351,21 @@ final class StoreView {
   }
 
   /** Returns the HLC timestamp after which the messages of a chat can be unread. */
-  long unreadAfter(StoredChat chat) {
+  private long unreadAfter(StoredChat chat) {
     return Math.max(chat.readPosition, chat.membershipStart(joined(chat.recipient)));
+  }
+
+  /**
+   * Returns the texts that wait for their keys, and that a read position would confirm. That
+   * includes those of an earlier membership, although they are not unread.
+   */
+  List<StoredMessage> skippedBy(Recipient with, long position) {
+    StoredChat chat = stored(with);
+    long after = unreadAfter(chat);
+    return history.skippedBy(
+        with.chat(self),
+        position,
+        hlc -> hlc > after || hlc > chat.readPosition && facts(with).wasMember(self, hlc));
   }
 
   /** Whether the user has accepted a chat, on any device. */

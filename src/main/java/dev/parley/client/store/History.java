@@ -33,6 +33,7 @@ import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -574,11 +575,12 @@ public final class History {
   /**
    * Returns the texts that wait for their keys, and that a read position passes or has passed.
    *
-   * @param after where the unread messages began before the position has moved
+   * @param isUnconfirmed tests the HLC timestamp of a text that is not marked as late
    */
-  public List<StoredMessage> skippedBy(Hash chat, long after, long position) {
+  public List<StoredMessage> skippedBy(Hash chat, long position, LongPredicate isUnconfirmed) {
     return needingKeys(chat, Position.START, new Position(position, -1).next()).stream()
-        .filter(row -> row.posted().isText() && (row.posted().hlc() > after || row.isLate()))
+        .filter(row -> row.posted().isText())
+        .filter(row -> row.isLate() || isUnconfirmed.test(row.posted().hlc()))
         .toList();
   }
 

@@ -21,6 +21,7 @@ import { areDuplicates, firstAttemptOf, MAX_ATTEMPTS } from '../../protocol/conv
 import { counts } from '../../protocol/conversation/standing';
 import { orderAfter } from '../../protocol/cursors';
 import { questionOf } from '../../protocol/extensions';
+import { roleOf } from '../../protocol/group';
 import { compareHlc } from '../../protocol/records';
 import { isCleared, isOfShownType, isUnread, unreadAfter } from '../chat-state';
 import type { Change, Chat, Message } from '../documents';
@@ -105,12 +106,13 @@ export class Update {
   async readUpTo(position: string, sendsReceipt: boolean): Promise<void> {
     const { chat, facts, now } = this;
     if (compareHlc(position, chat.position) <= 0) return;
-    const unread = (await this.rows.hasUndecrypted())
-      ? await this.rows.after(orderAfter(unreadAfter(chat)), MAX_UNREAD)
-      : [];
-    const waiting = unread
-      .filter(one => one.closed === 'waiting' && compareHlc(one.hlc, position) <= 0)
-      .filter(one => isUnread(chat, one, facts) && hasRow(chat, one, facts))
+    const passed = await this.rows.undecrypted(orderAfter(chat.position), orderAfter(position), MAX_UNREAD);
+    // A text of an earlier membership is not unread, but the position would confirm it too.
+    const isOfOwnMembership = ({ author, hlc }: Message): boolean =>
+      author !== facts.self && !!facts.group && !!roleOf(facts.group, facts.self, BigInt(hlc));
+    const waiting = passed
+      .filter(one => one.closed === 'waiting' && hasRow(chat, one, facts))
+      .filter(one => isUnread(chat, one, facts) || isOfOwnMembership(one))
       .map(({ id, hlc }) => ({ id, hlc, since: now }));
     // The user may have read past these texts while sending no receipts.
     const hasUnseen = chat.skipped?.length || chat.late?.length;
