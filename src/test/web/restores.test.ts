@@ -8,7 +8,7 @@ import { MINUTE, SECOND } from './histories/clock';
 import * as userActions from './histories/user-actions';
 import type { Device } from './histories/device';
 import { GuaranteeViolation, endRound, runOracle, runOracleAfterRestart } from './histories/oracle';
-import { type Cast, say, shown, story, storyOfBoth } from './histories/story';
+import { type Cast, newDevice, say, shown, story, storyOfBoth } from './histories/story';
 import type { Tab } from './histories/tab';
 import { viewOf } from './histories/view';
 import { badGateway, type Filter, killBeforeResponse, loseResponse, MESSAGE } from './histories/wire';
@@ -165,6 +165,39 @@ storyOfBoth(
     await runOracle(world);
   },
 );
+
+story('a lost join that only a member has costs no text, and ends when its link is revoked', 1, async cast => {
+  const { world, a, ada, ben, cem } = cast;
+  const laptop = await newDevice(ben, 'Java');
+  const team = (await userActions.createGroup(ada, 'Team', [ben.person], true))!;
+  await userActions.makeLink(ada, team);
+  await endRound(world);
+  await world.servers.backUp(a);
+  // Neither the admin's device nor the joiner's learns of the join.
+  ada.kill();
+  cem.trap(/^POST \/join/, 1, killBeforeResponse);
+  await userActions.join(cem, team);
+  await world.settle();
+  await world.servers.restore(a);
+  await world.heal();
+  await world.settle();
+  const devices = [ada, ben, laptop];
+  for (const device of devices) await say(device, team);
+  const views = await Promise.all(devices.map(device => viewOf(device, team)));
+  assert.deepEqual(
+    views.map(({ members, texts }) => [members.length, texts.size]),
+    [
+      [2, 3],
+      [3, 3],
+      [3, 3],
+    ],
+  );
+
+  const { links } = tabOf(ada).parley;
+  for (const link of await links.list(team.id)) await ada.app.finish(links.revoke(link));
+
+  await runOracleAfterRestart(world);
+});
 
 storyOfBoth('a member who was added again is not fooled by a backup from when he was out', 1, async cast => {
   const { world, a, ada, ben, cem, club } = cast;
