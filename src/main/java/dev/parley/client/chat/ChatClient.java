@@ -244,8 +244,8 @@ public interface ChatClient {
   Future<ChatPage> search(String words, MessageFilter filter);
 
   /**
-   * Searches the stored messages, optionally restricted to one chat or one author. With a
-   * restriction, {@code words} may be empty.
+   * Searches the stored messages, optionally restricted to one chat or one author, with all her
+   * keys. With a restriction, {@code words} may be empty.
    */
   Future<ChatPage> search(
       String words, @Nullable Recipient chat, @Nullable Address author, MessageFilter filter);

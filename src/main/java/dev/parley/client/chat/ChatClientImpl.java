@@ -47,6 +47,7 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.InboxFilter;
 import dev.parley.protocol.membership.GroupState;
+import dev.parley.protocol.membership.People;
 import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.Message;
 import dev.parley.protocol.records.OpType;
@@ -68,6 +69,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -503,7 +505,10 @@ public final class ChatClientImpl implements ChatClient {
     return procedures.call(
         () -> {
           reader.eraseExpired();
-          return reader.view().search(words, chat, author, filter);
+          People people = client.latestKnownKeyChanges().people();
+          Predicate<Address> isAuthor =
+              author == null ? null : key -> people.isSamePerson(key, author);
+          return reader.view().search(words, chat, isAuthor, filter);
         });
   }
 

@@ -38,6 +38,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -251,12 +252,15 @@ final class StoreView {
    * searched.
    *
    * @param in null for all chats
-   * @param author null for all authors
+   * @param isAuthor null for all authors
    */
   ChatPage search(
-      String words, @Nullable Recipient in, @Nullable Address author, MessageFilter filter) {
+      String words,
+      @Nullable Recipient in,
+      @Nullable Predicate<Address> isAuthor,
+      MessageFilter filter) {
     SearchWords wanted =
-        (in != null || author != null) && words.isBlank()
+        (in != null || isAuthor != null) && words.isBlank()
             ? new SearchWords(List.of())
             : SearchWords.parse(words);
     List<ChatMessage> found = new ArrayList<>();
@@ -270,7 +274,7 @@ final class StoreView {
     while (found.size() <= filter.limit() && stored.hasNext()) {
       FullMessage message = stored.next();
       Recipient chat = Recipient.of(message.attempts().get(0).read().message(), self);
-      if ((author == null || author.equals(message.posted().author()))
+      if ((isAuthor == null || isAuthor.test(message.posted().author()))
           && test(message, () -> matches(chat, message, wanted))) {
         showIfVisible(chat, message).ifPresent(one -> found.add(one.withoutGap()));
       }
