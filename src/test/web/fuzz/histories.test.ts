@@ -41,6 +41,8 @@ async function runSeed(seed: number, isTimeUp: () => boolean): Promise<void> {
     count('edits, reactions and deletes', result.changes);
     count('votes', result.votes);
     count('pins', result.pins);
+    count('blocks', result.blocks);
+    count('searches', result.searches);
     count('texts on devices', result.deliveries);
     count('keys replaced', result.replacements);
     count('restores and lost disks', result.losses);

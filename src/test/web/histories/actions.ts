@@ -49,6 +49,8 @@ export const inChat =
 
 const isPage = ({ kind }: Device): boolean => kind === 'page';
 
+const hasSeveralKeys = ({ formerKeys, lockOut }: Person): boolean => formerKeys.length > 0 || lockOut !== undefined;
+
 const isSeniorPage = (device: Device, room: Room): boolean => isPage(device) && device.person === room.admin;
 
 const isNetworkAdminPage = (device: Device): boolean =>
@@ -167,6 +169,37 @@ export const ACTIONS: Table<Chooser> = {
       (device, room, rng) => ({ action: 'mute', device: device.name, chat: room.name, undo: rng.oneIn(3) }),
       isPage,
     ),
+  ],
+  block: [
+    5,
+    inChat((device, _, rng) => {
+      const others = device.world.record.people.filter(one => one !== device.person);
+      const person = rng.pick(others.filter(one => rng.oneIn(3) || hasSeveralKeys(one))) ?? rng.pick(others)!;
+      return { action: 'block', device: device.name, person: person.name };
+    }),
+  ],
+  unblock: [
+    2,
+    ({ record }, rng) => {
+      const block = rng.pick(record.blocks.filter(({ isOver }) => !isOver));
+      const device = block && rng.pick(block.device.person.devices);
+      return device && { action: 'unblock', device: device.name, person: block.person.name };
+    },
+  ],
+  search: [
+    8,
+    inChat((device, room, rng) => {
+      const { people } = device.world.record;
+      const author = rng.pick(people.filter(one => rng.oneIn(3) || hasSeveralKeys(one)));
+      return {
+        action: 'search',
+        device: device.name,
+        words: rng.pick([null, null, 'edit', 'poll', `t${1 + rng.below(9)}`, `t${10 + rng.below(30)}`]) ?? null,
+        chat: rng.oneIn(3) ? room.name : null,
+        person: (rng.oneIn(2) && author?.name) || null,
+        mentions: isPage(device) && rng.oneIn(4),
+      };
+    }),
   ],
   reply: [12, onText((names, _, newText) => ({ action: 'reply', ...names, name: newText() }))],
   edit: [14, onText(names => ({ action: 'edit', ...names }), true)],

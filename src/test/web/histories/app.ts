@@ -1,7 +1,7 @@
 /** A program that runs on a device: a tab with the page, or the Java client. Actions, faults and views use only this. */
 import type { Poll } from 'engine/features/polls/format';
 import type { Op } from 'engine/protocol/group';
-import type { Address, ChatId, Conversation, Message, MessageId, Problem, Role } from 'model';
+import type { Address, ChatId, Conversation, Message, MessageId, Problem, Role, Time } from 'model';
 import type { Device } from './device';
 
 const never = () => new Promise<never>(() => undefined);
@@ -61,6 +61,20 @@ export interface WholeChat {
   readonly files: Readonly<Record<MessageId, string>>;
 }
 
+export interface SearchQuery {
+  readonly words: string;
+  readonly chat: ChatId | undefined;
+  readonly author: Address | undefined;
+  /** Only the page has this filter. */
+  readonly mentions: boolean;
+}
+
+export interface Hits {
+  readonly hits: readonly { readonly chat: ChatId; readonly id: MessageId; readonly time: Time }[];
+  /** Whether there are older ones. */
+  readonly isCapped: boolean;
+}
+
 /** It can be killed at any moment: then nothing that it waits for ever happens. A refused action throws a `Refusal`. */
 export abstract class App {
   isDead = false;
@@ -108,6 +122,11 @@ export abstract class App {
   abstract setRole(group: ChatId, person: Address, role: Role): Promise<unknown>;
   abstract remove(group: ChatId, person: Address): Promise<unknown>;
   abstract leave(group: ChatId): Promise<unknown>;
+
+  abstract setBlocked(person: Address, isBlocked: boolean): Promise<unknown>;
+  /** Returns at least one key of each blocked person. */
+  abstract blocked(): Promise<readonly Address[]>;
+  abstract search(query: SearchQuery): Promise<Hits>;
 
   abstract rowOf(chat: ChatId): Row | undefined;
   /** Opens a chat without reading it. */

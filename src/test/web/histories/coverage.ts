@@ -40,9 +40,10 @@ const all = <const Name extends string>(reason: Reason, ...names: Name[]) =>
 
 export const COVERAGE = {
   parley: {
-    ...all(LOCAL, 'admin', 'search', 'pauseConnection', 'onArrival', 'onOutdated', 'idle', 'diagnostics'),
+    ...all(LOCAL, 'admin', 'pauseConnection', 'onArrival', 'onOutdated', 'idle', 'diagnostics'),
     ...all(INDIRECT, 'open', 'close'),
     ...all(BROWSER, 'setPush', 'testPush'),
+    search: 'search',
     operate: NODES,
     change: SAME_PATH,
   } satisfies Decisions<Parley>,
@@ -83,7 +84,8 @@ export const COVERAGE = {
   people: {
     ...all(LOCAL, 'readInvitation', 'lookUp', 'firstKey', 'safetyNumber', 'commonGroups'),
     ...all(SAME_PATH, 'accept', 'setNickname', 'setVerified'),
-    ...all(HIDES, 'block', 'unblock'),
+    block: 'block',
+    unblock: 'unblock',
     dialog: INDIRECT,
   } satisfies Decisions<People>,
   account: {

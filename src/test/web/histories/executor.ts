@@ -6,6 +6,7 @@ import type { Node } from '../nodes.mjs';
 import * as accountActions from './account-actions';
 import { addBackdated, lieTo } from './adversaries';
 import { nameIn } from './app';
+import { setBlocked } from './blocks';
 import { SECOND } from './clock';
 import * as userActions from './user-actions';
 import type { Device } from './device';
@@ -14,6 +15,7 @@ import { passMonths } from './months';
 import * as eventActions from './event-actions';
 import * as pageActions from './page-actions';
 import { type Change, isColleague, type Person, type Room, type Text } from './record';
+import { search } from './searches';
 import type { Action, Step } from './steps';
 import { Tab } from './tab';
 import { badGateway, bufferBody, killBeforeResponse, loseResponse, MESSAGE, rateLimited, WRITE } from './wire';
@@ -98,6 +100,12 @@ async function add(world: World, step: Step<'add' | 'backdated add'>): Promise<v
   if (step.action === 'add') return void (await userActions.add(device, room, person));
   skipUnless(device.isRunning);
   await addBackdated(device, room, person);
+}
+
+async function block(world: World, step: Step<'block' | 'unblock'>): Promise<void> {
+  const [device, person] = [writer(world, step), named(world.record.people, step.person)];
+  skipUnless(isColleague(device.person) && person !== device.person);
+  await setBlocked(device, person, step.action === 'block');
 }
 
 const tell = (device: Device, what: string) => device.world.tell(`${device.name} ${what}`, { device });
@@ -195,6 +203,16 @@ const USER_EXECUTORS = {
   },
   async mute(world, step) {
     skipUnless(await pageActions.mute(writer(world, step), roomOf(world, step), !step.undo));
+  },
+  block,
+  unblock: block,
+  async search(world, step) {
+    const device = writer(world, step);
+    const { words, mentions } = step;
+    const room = step.chat === null ? undefined : named(world.record.rooms, step.chat);
+    const author = step.person === null ? undefined : named(world.record.people, step.person);
+    skipUnless((words || room || author || mentions) && (!mentions || device.kind === 'page'));
+    await search(device, { words: words ?? '', room, author, mentions });
   },
   async timer(world, step) {
     const device = writer(world, step);

@@ -52,6 +52,8 @@ export const runHistory = (name: string, setup: Setup, stepsIn: (world: World) =
       votes,
       pins,
       replacements: world.record.people.flatMap(({ formerKeys }) => formerKeys).length,
+      blocks: world.record.blocks.filter(({ isBlocked }) => isBlocked).length,
+      searches: world.record.searches.length,
       losses: world.record.losses.length,
     };
   });

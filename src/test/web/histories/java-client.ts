@@ -1,7 +1,7 @@
 /** The Java library as a bot uses it. `SteeredDevice.java` is the other side. */
 import type { Op } from 'engine/protocol/group';
 import { type Address, type ChatId, type MessageId, type Problem, Refusal, type Role } from 'model';
-import { App, nameIn, type OpenChat, type Row, type Shown, type WholeChat } from './app';
+import { App, type Hits, nameIn, type OpenChat, type Row, type SearchQuery, type Shown, type WholeChat } from './app';
 import type { Device } from './device';
 
 /** What the client shows without being asked. */
@@ -140,6 +140,12 @@ export class JavaClient extends App {
   remove = (chat: ChatId, person: Address) => this.ask('remove', { chat, person });
 
   leave = (chat: ChatId) => this.ask('leave', { chat });
+
+  setBlocked = (person: Address, isBlocked: boolean) => this.ask(isBlocked ? 'block' : 'unblock', { person });
+
+  blocked = () => this.ask<Address[]>('blocked');
+
+  search = ({ words, chat, author }: SearchQuery) => this.ask<Hits>('search', { words, chat, person: author });
 
   rowOf = (chat: ChatId): Row | undefined => this.state.rows[chat];
 

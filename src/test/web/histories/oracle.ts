@@ -1,6 +1,7 @@
 /** Ends a round with a verdict, and tells what has gone wrong. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { checkBlocks, liftBlocks } from './blocks';
 import { MINUTE } from './clock';
 import { ENGINE } from './engine';
 import { type Finding, type Verdict, verdictOn } from './verdict';
@@ -44,19 +45,29 @@ function storyOf({ story, record }: World, finding: Finding): string {
   return [headOf(finding), ...lines.map(({ line }) => `  ${line}`)].join('\n');
 }
 
-/** Ends all faults, lets time pass, and throws unless every device shows what was promised. */
+/** Runs a check, and throws if it still has findings after the pauses. */
+async function eventually<T extends Pick<Verdict, 'findings'>>(world: World, check: (world: World) => Promise<T>) {
+  let result = await check(world);
+  for (const ms of RECHECK_DELAYS_MS) {
+    if (result.findings.length === 0) break;
+    world.trace(`the oracle waits, because of ${headOf(result.findings[0]!)}`);
+    world.repeatedVerdicts++;
+    await world.settle(ms);
+    result = await check(world);
+  }
+  if (result.findings.length > 0) throw new GuaranteeViolation(world, result.findings);
+  return result;
+}
+
+/** Ends all faults and blocks, lets time pass, and throws unless every device shows what was promised. */
 export async function runOracle(world: World): Promise<Verdict> {
   await world.heal();
   await world.settle();
-  let verdict = await verdictOn(world);
-  for (const ms of RECHECK_DELAYS_MS) {
-    if (verdict.findings.length === 0) break;
-    world.trace(`the oracle waits, because of ${headOf(verdict.findings[0]!)}`);
-    world.repeatedVerdicts++;
-    await world.settle(ms);
-    verdict = await verdictOn(world);
+  if (world.record.blocks.some(({ isOver }) => !isOver)) {
+    await eventually(world, checkBlocks);
+    await liftBlocks(world);
   }
-  if (verdict.findings.length > 0) throw new GuaranteeViolation(world, verdict.findings);
+  const verdict = await eventually(world, verdictOn);
   for (const [exemption, names] of verdict.exemptions)
     world.exemptions.set(exemption, new Set([...(world.exemptions.get(exemption) ?? []), ...names]));
   return verdict;

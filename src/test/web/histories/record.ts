@@ -95,6 +95,22 @@ export interface Reading extends UserAction {
   readonly waiting: readonly Time[];
 }
 
+/** A user blocks or unblocks a person. */
+export interface Block extends UserAction {
+  readonly person: Person;
+  readonly isBlocked: boolean;
+  /** Set once the oracle has lifted all blocks. */
+  isOver?: boolean;
+}
+
+export interface Search extends UserAction {
+  /** The beginning of a word. With a filter, it may be empty. */
+  readonly words: string;
+  readonly room: Room | undefined;
+  readonly author: Person | undefined;
+  readonly mentions: boolean;
+}
+
 /** A read position that a node has accepted. */
 export interface ReadReceipt extends Moment {
   readonly device: Device;
@@ -174,6 +190,8 @@ export class HistoryLog {
   readonly losses: Loss[] = [];
   readonly readings: Reading[] = [];
   readonly readReceipts: ReadReceipt[] = [];
+  readonly blocks: Block[] = [];
+  readonly searches: Search[] = [];
   private readonly receipts = new Map<string, Receipt>();
 
   /** Notes that a node has taken a message. */

@@ -9,6 +9,7 @@ const name = (value: unknown): value is string => typeof value === 'string' && v
 const nameOrNull = (value: unknown): value is string | null => value === null || name(value);
 const names = (value: unknown): value is string[] => Array.isArray(value) && value.every(name);
 const word = (value: unknown): value is string => name(value) && /^\w+$/.test(value);
+const wordOrNull = (value: unknown): value is string | null => value === null || word(value);
 const integer = (value: unknown): value is number => Number.isInteger(value);
 const count = (value: unknown): value is number => integer(value) && value >= 0;
 const oneOf =
@@ -47,6 +48,10 @@ export const ARGUMENTS = {
   'undo purge': { device: name, text: word },
   read: { device: name, chat: name },
   mute: { device: name, chat: name, undo: flag },
+  block: { device: name, person: name },
+  unblock: { device: name, person: name },
+  /** Searches for the beginning of a word, or only by the filters. `person` is the author. */
+  search: { device: name, words: wordOrNull, chat: nameOrNull, person: nameOrNull, mentions: flag },
   timer: { device: name, chat: name },
   rename: { device: name, chat: name },
   add: { device: name, chat: name, person: name },

@@ -2,11 +2,11 @@
 import type { Environment } from 'engine/base/environment';
 import { pollFormat, voteFor } from 'engine/features/polls/format';
 import type { Database } from 'engine/store/database';
-import type { Address, Chat, ChatId, Conversation, MessageId, Parley, Role } from 'model';
+import type { Address, Chat, ChatId, Conversation, Found, MessageId, Parley, Role } from 'model';
 import { random } from '../environment';
 import { votesIn } from '../votes';
 import { until } from '../wait.mjs';
-import { App, type OpenChat, type Shown, type WholeChat } from './app';
+import { App, type Hits, type OpenChat, type SearchQuery, type Shown, type WholeChat } from './app';
 import { type Engine, engineWith } from './engine';
 import { type Device } from './device';
 
@@ -100,6 +100,25 @@ export class Tab extends App {
   remove = (group: ChatId, person: Address) => this.parley.groups.remove(group, person);
 
   leave = (group: ChatId) => this.parley.groups.leave(group);
+
+  setBlocked = (person: Address, isBlocked: boolean) => this.parley.people[isBlocked ? 'block' : 'unblock'](person);
+
+  blocked = async () => this.parley.blocked.value.map(({ address }) => address);
+
+  async search({ words, chat, author, mentions }: SearchQuery): Promise<Hits> {
+    const { parley } = this;
+    const conversation = chat === undefined ? undefined : this.rowOf(chat);
+    if (chat && !conversation) return { hits: [], isCapped: false };
+    parley.search(words, { chat: conversation, author: author ? { address: author, name: '' } : undefined, mentions });
+    let stop!: () => void;
+    const found = await new Promise<Found | undefined>(resolve => {
+      stop = parley.found.subscribe(found => found?.searching || resolve(found));
+    });
+    stop();
+    parley.search('');
+    const hits = (found?.messages ?? []).map(({ chat, message: { id, time } }) => ({ chat: chat.id, id, time }));
+    return { hits, isCapped: found?.capped === true };
+  }
 
   rowOf(id: ChatId): Conversation | undefined {
     const { conversations, archived, requests } = this.parley;

@@ -19,12 +19,24 @@ import {
   type Text,
   type UserAction,
 } from './record';
+import { checkSearches } from './searches';
 import { type View, viewOf } from './view';
 import type { About, World } from './world';
 
 export interface Finding extends About {
   readonly kind:
-    'lost' | 'doubled' | 'unreadable' | 'different' | 'leaked' | 'key' | 'stuck' | 'list' | 'read' | 'error';
+    | 'lost'
+    | 'doubled'
+    | 'unreadable'
+    | 'different'
+    | 'leaked'
+    | 'key'
+    | 'stuck'
+    | 'list'
+    | 'read'
+    | 'block'
+    | 'search'
+    | 'error';
   readonly what: string;
 }
 
@@ -54,6 +66,10 @@ export async function verdictOn(world: World): Promise<Verdict> {
   for (const { device, error } of world.errors) verdict.findings.push({ kind: 'error', device, what: inspect(error) });
   for (const device of world.devices) checkMembership(device, verdict);
   for (const room of world.record.rooms) new RoomVerdict(world, room, verdict).check();
+  for (const device of world.devices) {
+    const views = verdict.views.filter(view => view.device === device);
+    verdict.findings.push(...(await checkSearches(device, views)));
+  }
   return verdict;
 }
 

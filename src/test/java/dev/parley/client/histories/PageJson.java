@@ -81,6 +81,13 @@ final class PageJson {
         .put("pins", group.pins().stream().map(Hash::toHex).toList());
   }
 
+  static JsonObject hit(Address self, ChatMessage message) {
+    return JsonObject.of(
+        "chat", message.chat().chat(self).toHex(),
+        "id", message.id().toHex(),
+        "time", Hlc.physicalMs(message.hlc()));
+  }
+
   private static JsonObject line(Hash id, ChatMessage message, JsonObject content) {
     return JsonObject.of(
         "id", id.toHex(),

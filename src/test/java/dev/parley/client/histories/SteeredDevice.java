@@ -243,6 +243,17 @@ final class SteeredDevice implements Outbox.Listener {
       case "scrollThrough" -> {
         return scrollThrough(chat);
       }
+      case "blocked" -> {
+        relist();
+        return new JsonArray(await(client.blocked()).stream().map(Address::toString).toList());
+      }
+      case "search" -> {
+        return search(command.getString("words"), chat, person);
+      }
+      case "block", "unblock" -> {
+        await(name.equals("block") ? client.block(person) : client.unblock(person));
+        relist();
+      }
       case "join" -> join(JoinLink.parse(command.getString("link")), command.getString("name"));
       case "expel" -> await(client.network().removeAlone(person));
       case "rename" -> await(client.groups().setTitle(chat, command.getString("title")));
@@ -379,6 +390,14 @@ final class SteeredDevice implements Outbox.Listener {
       }
     }
     return describe(chat, messages).put("row", row).put("files", files);
+  }
+
+  private JsonObject search(String words, Hash chatId, Address author) {
+    Recipient chat = chatId == null ? null : find(chatId).orElse(new Recipient.Group(chatId));
+    ChatPage page = await(client.search(words, chat, author, MessageFilter.latest(PAGE_SIZE)));
+    List<JsonObject> hits =
+        page.messages().stream().map(one -> PageJson.hit(client.address(), one)).toList();
+    return JsonObject.of("hits", hits, "isCapped", page.next() != null);
   }
 
   private void markRead(Recipient chat) {
