@@ -87,10 +87,9 @@ final class ContentItems {
     return first(TextFormat.EVENT_ITEM).filter(item -> TextFormat.isEvent(text, item));
   }
 
-  /** Returns item 17, if it makes this text an invitation to a call. */
+  /** Returns item 17, if it makes this text an invitation to a call, or a forwarded copy of one. */
   Optional<Item> callItem(String text) {
-    return first(TextFormat.CALL_ITEM)
-        .filter(item -> !isForwarded() && TextFormat.isCall(text, item));
+    return first(TextFormat.CALL_ITEM).filter(item -> TextFormat.isCall(text, item));
   }
 
   Optional<Item> eventLink() {
