@@ -175,9 +175,9 @@ public final class ReuploadPermissions {
       boolean isApplicant = chat.equals(roster.id()) && roster.hasOpenRequest(op.author());
       boolean isEffective = revocableBy(op).findAny().isPresent() || locksOutFormerMember(op);
       // The thief of a replaced key could backdate its leave, and so hide all that it has written.
-      boolean needsVoucher = !chat.equals(roster.id()) && !op.role().isLimited();
+      boolean isVouchedFor = op.role().isLimited() || isAuthorAdmitted(op) || isCallerAdmin(chat);
       return rejectIf(isApplicant || !isEffective, Refusal.NOT_MEMBER)
-          .and(() -> rejectIf(needsVoucher && !isAuthorAdmitted(op), Refusal.NOT_ADMIN));
+          .and(() -> rejectIf(!isVouchedFor, Refusal.NOT_ADMIN));
     }
     if (!isByAdmin(op) || ListedRules.impersonatesNode(rows, roster, chat, GroupOp.of(op))) {
       return rejected(Refusal.NOT_ADMIN);
@@ -187,14 +187,12 @@ public final class ReuploadPermissions {
 
   /**
    * Whether an op is the lock-out of a key that is out of the roster already. It revokes no add,
-   * but ends an account deletion by the key's thief. Only an admin may upload a second one, or a
-   * former member could fill the roster.
+   * but ends an account deletion by the key's thief.
    */
   public boolean locksOutFormerMember(MemberOp op) {
     return op.chat().equals(roster.id())
         && GroupOp.of(op).isLockOut()
         && rows.member(op.chat(), op.author()).hasLostRole()
-        && (roster.retired().leavesOf(op.author()).isEmpty() || isCallerAdmin(op.chat()))
         && hasAncestors(op);
   }
 

@@ -269,16 +269,15 @@ class ReuploadAttackTest {
   }
 
   @Test
-  void one_lock_out_of_a_former_member_and_more_only_from_an_admin() {
+  void no_lock_out_of_a_former_member_which_only_an_admin_may_reupload() {
     HttpTestUser dora = network.member();
-    MemberOp first = lockOutOf(dora);
-    MemberOp second = lockOutOf(dora);
+    MemberOp lockOut = lockOutOf(dora);
     network.send(dora, network.leave(dora, Terms.NONE.with(Term.ERASE)));
     PrivateHttpNode.awaitRefusal(dora);
 
-    assertThat(reupload(mallory, first, second)).containsExactly("accepted", "not_member");
+    assertThat(reupload(mallory, lockOut)).containsExactly("not_admin");
+    assertThat(reupload(network.admin, lockOut)).containsExactly("accepted");
     assertThat(dora.now().get("/conversations").json().getString("reason")).isEqualTo("replaced");
-    assertThat(reupload(network.admin, second)).containsExactly("accepted");
   }
 
   @Test
@@ -286,7 +285,7 @@ class ReuploadAttackTest {
     HttpTestUser stranger = network.stranger();
     MemberOp lockOut = lockOutOf(stranger, heads(mallory, network.roster));
 
-    assertThat(reupload(mallory, lockOut)).containsExactly("not_member");
+    assertThat(reupload(network.admin, lockOut)).containsExactly("not_member");
   }
 
   @Test
