@@ -13,6 +13,7 @@ import dev.parley.client.content.Keyboard;
 import dev.parley.client.content.Poll;
 import dev.parley.client.files.FileDownload;
 import dev.parley.client.files.FileUpload;
+import dev.parley.client.network.KeyChanges;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Role;
 import io.vertx.core.buffer.Buffer;
@@ -20,6 +21,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -212,8 +214,12 @@ final class TelegramApi {
             .toList());
   }
 
+  /** Omits the keys that the roster has never admitted, which a node can add to a listed group. */
   private Map<Address, Role> membersOf(Recipient.Group group) {
-    return await(client.group(group.chat())).members();
+    Map<Address, Role> members = new HashMap<>(await(client.group(group.chat())).members());
+    KeyChanges roster = await(client.encrypted().keyChanges());
+    members.keySet().removeIf(key -> roster.hasRoster() && !roster.wasAdmitted(key));
+    return members;
   }
 
   private JsonObject sendMessage(Parameters given) {

@@ -281,6 +281,12 @@ class GatewayIT {
     assertThat(status(bot, admin, ben)).isEqualTo("left");
     await(ada.groups().add(alerts.chat(), ben, Role.ADMIN));
     await().until(() -> status(bot, chat, ben).equals("administrator"));
+    // A node can appoint such a key too.
+    Address stranger = club.stranger().address();
+    await(ada.groups().add(alerts.chat(), stranger, Role.ADMIN));
+    await(ada.groups().remove(alerts.chat(), ben));
+    await().until(() -> status(bot, chat, ben).equals("left"));
+    assertThat(status(bot, chat, stranger)).isEqualTo("left");
 
     assertRefused(
         request(bot.url("getChatMember?user_id=7&chat_id=" + chat), null), 400, "user not found");
