@@ -8,6 +8,7 @@ import { eventFormat, hashOfEvent, withText } from 'engine/features/events/forma
 import { type Content, DELETE, EDIT, encodeContent, REACTION, RESPONSE, RESTORE, TEXT } from 'engine/protocol/content';
 import type { Op } from 'engine/protocol/group';
 import { hlcAt } from 'engine/protocol/records';
+import { writeTerms } from 'engine/protocol/terms';
 import type { Message } from 'engine/store/documents';
 import type { Address } from 'model';
 import { SeededRandom, type Table } from './histories/seeded-random';
@@ -41,7 +42,7 @@ const opOf = (number: number, op: Op['op'], target: Address, role: Op['role'], t
 });
 
 const OPS = [
-  opOf(1, 'create', ADMIN, 'admin'),
+  { ...opOf(1, 'create', ADMIN, 'admin'), terms: writeTerms({ listed: new Uint8Array() }) },
   ...[READER, BEN, CY, BOT, EARLIER].map((key, i) => opOf(2 + i, 'add', key, key === BEN ? 'admin' : 'member')),
 ];
 
@@ -141,7 +142,7 @@ const FACTS: readonly Fact[] = [
 const INITIAL_FACTS: readonly Fact[] = [
   revocable('retirement', (device, holds) => device.setRetired(BEN, holds ? RETIRED_AT : undefined)),
   revocable('stranger', (device, holds) =>
-    device.setAdmissions({ members: KEYS.filter(key => !holds || key !== CY), admins: [] }),
+    device.setAdmissions({ members: KEYS.filter(key => !holds || key !== CY), nodes: [ADMIN], admins: [] }),
   ),
 ];
 
@@ -161,7 +162,7 @@ function onNewDevice<T>(work: (device: StoreDevice) => Promise<T>): Promise<T> {
   return StoreDevice.run(READER, { kind: 'group' }, async device => {
     device.setTime(NOW);
     await device.addOps(...OPS);
-    await device.setAdmissions({ members: KEYS, admins: [] });
+    await device.setAdmissions({ members: KEYS, nodes: [ADMIN], admins: [] });
     return work(device);
   });
 }

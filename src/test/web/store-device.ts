@@ -6,6 +6,7 @@ import type { ChatFacts } from 'engine/protocol/conversation/chat-facts';
 import type { MessageView } from 'engine/protocol/conversation/message-view';
 import type { Op } from 'engine/protocol/group';
 import type { ReceivedPurge } from 'engine/protocol/rules/purges';
+import { resolved } from 'engine/protocol/rules/resolve';
 import { Database } from 'engine/store/database';
 import type { Admissions, Chat, Message, Person } from 'engine/store/documents';
 import { Messages } from 'engine/store/messages/messages';
@@ -91,7 +92,7 @@ export class StoreDevice {
     const all = [...((await this.store.tables.group.read(CHAT))?.ops ?? []), ...ops];
     await this.store.tables.group.change(CHAT, () => ({ ops: all, cursor: '', withheld: false }));
     await this.store.tables.members.change(CHAT, () => [...new Set(all.map(({ target }) => target))]);
-    await this.messages.rederive(CHAT);
+    await this.messages.rederive(CHAT, old => ({ ...old, ...(resolved(all)?.listed && { listed: true }) }));
   }
 
   setBlocked(key: Address, blocked: boolean): Promise<void> {

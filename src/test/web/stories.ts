@@ -146,6 +146,8 @@ export class Story {
     const { strangers = [], network_admins: admins = [] } = this.json;
     return {
       members: PEOPLE.filter(name => !strangers.includes(name)).map(name => users[name]),
+      // The creator of a listed group stands for its node.
+      nodes: [users.ada],
       admins: admins.map((name: string) => ({ user: users[name], from: '0' })),
     };
   }

@@ -219,6 +219,8 @@ export interface StoredNetwork {
 export interface Admissions {
   /** The keys that are or were members; absent if the roster cannot be resolved. */
   readonly members?: readonly Address[] | undefined;
+  /** The keys that are or were nodes; absent like `members`. */
+  readonly nodes?: readonly Address[] | undefined;
   /** The terms of the network's admins, in HLC timestamps. */
   readonly admins: readonly { readonly user: Address; readonly from: string; readonly until?: string | undefined }[];
 }

@@ -101,7 +101,8 @@ export class Ingest {
     const incoming = listed.filter(wire => !known.has(positionOf(wire)));
     const genuine = await this.reader.verify(chat, incoming, pause);
     if (!chat.peer && genuine.length > 0) await this.requireOps(id, genuine);
-    if (genuine.length > 0) await this.roster.requireAuthors(chat.peer ? [] : genuine.map(({ author }) => author));
+    const isListed = this.session.store.tables.chat.peekRequired(id).listed;
+    if (genuine.length > 0) await this.roster.requireAuthors(isListed ? genuine.map(({ author }) => author) : []);
     const invalid = range ? incoming.filter(wire => !genuine.includes(wire)).map(positionOf) : [];
     const added: Message[] = [];
     const commit = async (some: readonly WireMessage[], listing: Omit<Listing, 'valid'>, extra?: typeof along) => {

@@ -23,10 +23,13 @@ import type { Session } from './session';
 const PAGE = 100;
 const MAX_PAGES = 100;
 
-const adminTermsIn = ({ memberships }: GroupState): Admissions['admins'] =>
-  memberships
+const admissionsIn = ({ memberships, grants }: GroupState, { admitted }: KeyChanges): Admissions => ({
+  members: admitted,
+  nodes: grants.flatMap(({ role, user }) => (role === 'node' ? user : [])),
+  admins: memberships
     .filter(({ role }) => role === 'admin')
-    .map(({ user, from, until }) => ({ user, from: String(from), until: until?.toString() }));
+    .map(({ user, from, until }) => ({ user, from: String(from), until: until?.toString() })),
+});
 
 export class Roster {
   /** Counts the events that may have changed the network's settings. */
@@ -74,6 +77,7 @@ export class Roster {
   /**
    * Ensures that the roster is known before messages are stored, since it decides which of them count. It fetches new
    * ops if an author appears to be a stranger.
+   * @param authors those of a listed group; elsewhere their admission does not matter
    */
   async requireAuthors(authors: readonly Address[]): Promise<void> {
     const { store, env } = this.session;
@@ -208,7 +212,7 @@ export class Roster {
     const state = required(resolved(ops), 'state');
     await this.messages.changeFacts(async () => {
       await this.storeRetirements(roster, changes);
-      await this.storeAdmissions({ members: changes.admitted, admins: adminTermsIn(state) });
+      await this.storeAdmissions(admissionsIn(state, changes));
       await this.storeJoinTime(state);
       await this.storeMembers(
         id,

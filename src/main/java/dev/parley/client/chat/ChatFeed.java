@@ -80,6 +80,9 @@ final class ChatFeed {
    */
   private final Map<Recipient, Map<Hash, Boolean>> waiting = new BoundedMap<>(MAX_CHATS);
 
+  /** The chats of the messages whose author's join of the network has not arrived, by their ids. */
+  private final Map<Hash, Recipient> unadmitted = new BoundedMap<>(MAX_EMITTED);
+
   /**
    * The chats already searched for a quoted message. Each is searched only once, since a reply can
    * reference any id.
@@ -220,6 +223,9 @@ final class ChatFeed {
     } else if (!isHidden && !(event instanceof LiveEvent.Checkpoint)) {
       events.add(new OtherImpl(event));
     }
+    if (event instanceof GroupChangeImpl it && it.isOfNetwork() && !unadmitted.isEmpty()) {
+      emitAdmitted(event.cursor(), events);
+    }
     return events;
   }
 
@@ -341,6 +347,18 @@ final class ChatFeed {
     events.add(new KeysArrivedImpl(cursor, chat));
   }
 
+  private void emitAdmitted(@Nullable String cursor, List<ChatEvent> events) {
+    StoreView view = reader.view();
+    unadmitted
+        .entrySet()
+        .removeIf(
+            entry -> {
+              Optional<ChatMessage> message = view.find(entry.getValue(), entry.getKey());
+              message.ifPresent(one -> emit(one, cursor, events));
+              return message.isPresent();
+            });
+  }
+
   private void emit(NewMessageImpl arrived, List<ChatEvent> events) {
     Message record = arrived.message();
     if (client.ephemeral().isSubscribed(record)) {
@@ -353,6 +371,8 @@ final class ChatFeed {
     StoreView view = reader.view();
     if (view.isByNonMember(arrived.chat(), record.author(), record.hlc())) {
       events.add(new NotAllowedImpl(arrived.cursor()));
+    } else if (view.facts(arrived.chat()).isStranger(record.author())) {
+      unadmitted.put(record.key(), arrived.chat());
     } else {
       view.find(arrived.chat(), record.key())
           .ifPresent(message -> emit(message, arrived.cursor(), events));

@@ -13,7 +13,10 @@ enum Circumstance {
   AFTER_RETIREMENT,
   /** A purge or an account deletion covers the record. */
   PURGED,
-  /** The roster has never admitted the key. A node can still add it to a listed group. */
+  /**
+   * The group is listed, so that a node can add any key, and the roster has never admitted this
+   * one.
+   */
   STRANGER;
 
   /** Whether this circumstance applies to a record, and makes readers ignore it. */

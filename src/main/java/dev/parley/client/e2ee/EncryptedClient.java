@@ -424,11 +424,6 @@ public final class EncryptedClient {
     return roster.forReading().purges();
   }
 
-  /** Whether the node was last seen to be outside this device's private network. */
-  public boolean isAtForeignNode() {
-    return roster.isElsewhere();
-  }
-
   /** The id of the roster of this device's network. Blocks on disk I/O. */
   public @Nullable Hash knownNetwork() {
     return roster.network();

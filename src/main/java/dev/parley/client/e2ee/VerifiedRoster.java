@@ -74,11 +74,6 @@ final class VerifiedRoster {
     return isElsewhere ? now.elsewhere() : now.roster();
   }
 
-  /** Whether the node was last seen to be open, or to belong to another network. */
-  boolean isElsewhere() {
-    return isElsewhere;
-  }
-
   @Nullable Hash network() {
     return load().network();
   }

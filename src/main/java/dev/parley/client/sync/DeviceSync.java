@@ -102,9 +102,9 @@ public final class DeviceSync {
       return ChatFacts.of(self, chat, null, blocked).withRetirements(changes::wasRetiredBefore);
     }
     ChatFacts facts = ChatFacts.ofGroup(self, client.knownGroupState(group.chat()), blocked);
-    // A node that claims to be foreign must not thereby let strangers into its listed groups.
+    // Only in a listed group can a node add a key. Other groups may be older than the roster.
     boolean isListed = facts.group() != null && facts.group().requireGroup().isListed();
-    boolean isRosterBinding = changes.hasRoster() && (isListed || !client.isAtForeignNode());
+    boolean isRosterBinding = isListed && changes.hasRoster();
     return facts
         .withRetirements(changes::wasRetiredBefore)
         .with(

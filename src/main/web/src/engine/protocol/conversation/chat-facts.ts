@@ -27,7 +27,7 @@ export interface RosterFacts {
   readonly people: PersonMap;
   /** Whether a key's owner has left the network, although a closed group may still list the key. */
   hasDeparted(key: Address): boolean;
-  /** Whether the verified roster has never admitted a key. False without such a roster. */
+  /** Whether the group is a listed one of this network, whose verified roster has never admitted a key. */
   isStranger(key: Address): boolean;
   /** Whether a key was an admin of the network at an HLC timestamp. */
   wasAdmin(key: Address, hlc: string): boolean;

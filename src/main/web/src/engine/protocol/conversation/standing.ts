@@ -22,7 +22,7 @@ const CIRCUMSTANCES = {
   purged: (record, facts) => isPurged(facts, record),
   /** The author has left the network, although the group may still list her. */
   departed: ({ author }, { roster }) => roster?.hasDeparted(author) === true,
-  /** The roster has never admitted the key. A node can still add it to a listed group. */
+  /** The group is listed, so that a node can add any key, and the roster has never admitted this one. */
   stranger: ({ author }, { roster }) => roster?.isStranger(author) === true,
 } satisfies Record<string, (record: SignedRecord, facts: ChatFacts) => boolean>;
 

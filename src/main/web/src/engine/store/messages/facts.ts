@@ -8,6 +8,10 @@ import type { Chat } from '../documents';
 import { isBlocked, isOwn } from '../persons';
 import type { Store } from '../store';
 
+/** Other groups may be older than the roster: they come from a backup file, or from when the node was open. */
+const isListedHere = ({ tables }: Store, group: GroupState | undefined): boolean =>
+  group?.listed === true && tables.admissions.get('current')?.nodes?.includes(group.create.author) === true;
+
 /** Reactive, and so are the functions of the result. */
 export function factsOf(
   user: { readonly self: Address; readonly store: Store },
@@ -27,7 +31,7 @@ export function factsOf(
       : {
           people: store.personMap.value,
           hasDeparted: key => hasDeparted(store, key),
-          isStranger: key => store.isStranger(key).value,
+          isStranger: key => isListedHere(store, group) && store.isStranger(key).value,
           wasAdmin: (key, hlc) =>
             (store.tables.admissions.get('current')?.admins ?? []).some(
               ({ user: admin, from, until }) =>

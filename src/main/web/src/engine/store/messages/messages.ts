@@ -159,12 +159,12 @@ export class Messages {
     });
   }
 
-  /** The members of each group whom the roster lacks. A join of the network should not touch the other groups. */
+  /** The members of each listed group whom the roster lacks. A join of the network should not touch the other groups. */
   private strangersByGroup(): Map<ChatId, string> {
     const { store } = this.session;
     const strangersIn = (id: ChatId): string =>
       (store.tables.members.at(id).peek() ?? []).filter(key => store.isStranger(key).peek()).join();
-    return new Map(store.tables.chat.ids.peek().map(id => [id, strangersIn(id)]));
+    return new Map(store.tables.chat.peekAll().flatMap(({ id, listed }) => (listed ? [[id, strangersIn(id)]] : [])));
   }
 
   private async update(id: ChatId, work: (update: Update) => Promise<void>): Promise<Written | undefined> {

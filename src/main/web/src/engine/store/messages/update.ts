@@ -331,7 +331,8 @@ export class Update {
    * somebody who has also deleted the message can never be shown, and is dropped.
    */
   private wait({ target, changes: all, storedAs }: Waiting): Promise<void> {
-    const deleters = new Set(all.filter(({ type }) => type === DELETE).map(({ author }) => author));
+    const deletes = all.filter(one => one.type === DELETE && counts('delete', one, this.facts));
+    const deleters = new Set(deletes.map(({ author }) => author));
     const isVoid = ({ type, author }: Change): boolean => type === EDIT && deleters.has(author);
     const isExpired = ({ type, receivedAt }: Change): boolean =>
       type !== DELETE && receivedAt + this.retentionMs <= this.now;

@@ -14,7 +14,6 @@ import dev.parley.client.network.NetworkClient;
 import dev.parley.client.network.NewKey;
 import dev.parley.client.network.PrivateNetworkUsers;
 import dev.parley.client.store.ChatStorageImpl;
-import dev.parley.client.store.TestStorage;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
@@ -44,7 +43,6 @@ class StolenDeviceAttackTest {
   private ChatClientImpl ada;
   private ChatClientImpl ben;
   private ChatClientImpl dora;
-  private SigningKey bensKey;
   private SigningKey doraKey;
 
   private final SigningKey nextKey = SigningKey.random();
@@ -54,9 +52,7 @@ class StolenDeviceAttackTest {
   void start() {
     club = new PrivateNetworkUsers(directory.resolve("nodes"));
     ada = club.person("Ada", Role.ADMIN);
-    bensKey = club.network.addPerson(Role.MEMBER);
-    ben = club.chat(bensKey, PrivateNetworkUsers.storage());
-    await(ben.encrypted().setName("Ben"));
+    ben = club.person("Ben", Role.MEMBER);
     doraKey = club.network.addPerson(Role.MEMBER);
     dora = club.chat(doraKey, PrivateNetworkUsers.storage());
     await(dora.encrypted().setName("Dora"));
@@ -207,17 +203,19 @@ class StolenDeviceAttackTest {
   }
 
   @Test
-  void the_texts_of_a_key_are_hidden_only_while_the_roster_has_never_admitted_it() {
-    Hash id = group(ben, "Rowing");
-    Recipient rowing = new Recipient.Group(id);
-    assertThat(texts(ben, rowing)).isEmpty();
+  void a_listed_group_hides_the_texts_of_a_key_only_while_the_roster_has_never_admitted_it()
+      throws InterruptedException {
+    Hash listed = await(ben.network().createListed(ChatKind.GROUP, "Doors", true, false)).chat();
+    Recipient doors = new Recipient.Group(listed);
+    String cursor = new ChatUsers.Events(ben).ready.cursor();
     ChatClientImpl helper = club.stranger();
     await(helper.links().join(await(ada.links().forNetwork(LinkOptions.PERSON)).link()));
     await(helper.publishKey());
-    ChatClientImpl otherDevice = club.chat(bensKey, TestStorage.withKeys(ben.storage().keys()));
-    await(otherDevice.groups().add(id, helper.address(), Role.MEMBER));
-    await(helper.send(rowing, "hello"));
-    assertThat(texts(ben, rowing)).containsExactly("hello");
+    await(helper.network().joinListed(listed));
+    await(helper.send(doors, "hello"));
+    Recipient closed = new Recipient.Group(group(helper, "Rowing", ben));
+    await(helper.send(closed, "in private"));
+    assertThat(texts(ben, doors)).containsExactly("hello");
 
     Link link = await(ada.links().list(club.network.id())).get(0);
     Change undo = Change.remove(link.address(), Role.INVITATION);
@@ -226,11 +224,14 @@ class StolenDeviceAttackTest {
             .sender()
             .sendAfter(link.chat(), ChatKind.NETWORK, List.of(link.add()), undo, true));
     await(ben.encrypted().readKeyChanges());
-    assertThat(texts(ben, rowing)).isEmpty();
+    assertThat(texts(ben, doors)).isEmpty();
+    assertThat(texts(ben, closed)).containsExactly("in private");
+    ChatUsers.Events events = new ChatUsers.Events(ben, cursor);
+    assertThat(events.nextMessage().text()).isEqualTo("in private");
 
     await(ada.network().add(helper.address(), Role.MEMBER));
-    await(ben.encrypted().readKeyChanges());
-    assertThat(texts(ben, rowing)).containsExactly("hello");
+    assertThat(events.nextMessage().text()).isEqualTo("hello");
+    assertThat(texts(ben, doors)).containsExactly("hello");
   }
 
   @Test
