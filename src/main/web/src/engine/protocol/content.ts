@@ -145,13 +145,14 @@ function decodeText(text: string, control: Uint8Array): Text | undefined {
   const [replyTo, timer] = [decodeReplyTo(control), decodeTimer(control)];
   const [previous, first] = [decodeDated(control, Item.previous), decodeDated(control, Item.repeats)];
   const extended = decodeExtensions(control);
+  const forwarded = findItem(control, Item.forwarded, 0) && ({ forwarded: true } as const);
   return {
     type: TEXT,
     text,
     ...(replyTo && { replyTo }),
     ...(files.length > 0 && { files }),
-    ...(!hasFormat({ text, files, ...extended }) && decodeMarkup(text, control)),
-    ...(findItem(control, Item.forwarded, 0) && { forwarded: true }),
+    ...(!hasFormat({ text, files, ...extended, ...forwarded }) && decodeMarkup(text, control)),
+    ...forwarded,
     ...(findItem(control, Item.notifiesAll, 0) && { notifiesAll: true }),
     ...(timer && { timer }),
     ...(previous && { previous }),

@@ -232,11 +232,9 @@ public sealed interface Content {
       ContentItems items = new ContentItems(fields.control());
       Poll poll = null;
       Item card = null;
-      boolean hasMarkup = true;
       if (files.isEmpty()) {
         // The order of precedence: a call, a poll with a date, an event, any other poll.
-        Optional<Item> callOrCopy = items.callItem(fields.text());
-        Optional<Item> call = callOrCopy.filter(item -> !items.isForwarded());
+        Optional<Item> call = items.callItem(fields.text());
         Optional<Item> event = items.eventItem(fields.text());
         poll =
             items
@@ -244,14 +242,13 @@ public sealed interface Content {
                 .filter(one -> call.isEmpty() && (one.event() != null || event.isEmpty()))
                 .orElse(null);
         card = poll != null ? null : call.or(() -> event).orElse(null);
-        hasMarkup = poll == null && card == null && callOrCopy.isEmpty();
       }
       return Optional.of(
           new Text(
               fields.text(),
               items.target().orElse(null),
               files,
-              hasMarkup ? items.markup(fields.text()) : Markup.NONE,
+              poll == null && card == null ? items.markup(fields.text()) : Markup.NONE,
               items.isForwarded(),
               items.timer().orElse(Duration.ZERO),
               items.previous().orElse(null),

@@ -87,9 +87,10 @@ final class ContentItems {
     return first(TextFormat.EVENT_ITEM).filter(item -> TextFormat.isEvent(text, item));
   }
 
-  /** Returns item 17, if it makes this text an invitation to a call, or a forwarded copy of one. */
+  /** Returns item 17, if it makes this text an invitation to a call. */
   Optional<Item> callItem(String text) {
-    return first(TextFormat.CALL_ITEM).filter(item -> TextFormat.isCall(text, item));
+    return first(TextFormat.CALL_ITEM)
+        .filter(item -> !isForwarded() && TextFormat.isCall(text, item));
   }
 
   Optional<Item> eventLink() {
