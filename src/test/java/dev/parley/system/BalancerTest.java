@@ -173,6 +173,8 @@ class BalancerTest {
     assertThat(answers)
         .filteredOn(answer -> answer.status() >= 400 && answer.status() != 499)
         .filteredOn(answer -> answer.status() != 404 || !answer.method().equals("GET"))
+        // A node that lacks Ben's key rejects the precondition of a send, which the client repeats.
+        .filteredOn(answer -> answer.status() != 409 || !answer.uri().startsWith("/dialogs/"))
         .containsExactly(new Answer(403, "GET", "/network"), new Answer(403, "GET", "/network"));
     assertThat(answers)
         .filteredOn(answer -> answer.method().equals("PUT") && answer.uri().contains("/pieces/"))
