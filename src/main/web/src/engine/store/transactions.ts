@@ -4,6 +4,7 @@ import { Activity } from '../base/activity';
 import { hex } from '../base/bytes';
 import { type Cancel, type Environment, sleep } from '../base/environment';
 import { ExpectedError, isAbort, required, tolerate } from '../base/errors';
+import { nextTask } from '../base/pace';
 import { FreezeState } from '../browser/lifecycle';
 import type { DatabaseConnection } from './database-connection';
 import { RowCipher, WrongRowKey } from './row-cipher';
@@ -29,6 +30,14 @@ const RENEWED_ROWS = 500;
 /** The pauses between attempts to read the file with the keys: https://bugs.webkit.org/show_bug.cgi?id=235687 */
 const KEY_READ_PAUSES_MS = [0, 100, 300, 600];
 
+const MAX_GROUPED_WRITES = 32;
+
+interface QueuedWrite {
+  readonly work: (write: Write) => Promise<unknown>;
+  readonly resolve: (result: never) => void;
+  readonly reject: (error: unknown) => void;
+}
+
 /** The keys that this tab has read. `version` is undefined if the database has none yet. */
 interface Keys {
   readonly cipher: RowCipher;
@@ -38,8 +47,10 @@ interface Keys {
 export class Transactions {
   vault: Vault = openVault;
   private keys: Keys | undefined;
-  /** Transactions start in the order of the calls, even if one has to read the keys first. */
+  /** Writes commit in the order of the calls, and a read sees the earlier ones, even if the keys must be read first. */
   private queue: Promise<unknown> = Promise.resolve();
+  /** The writes that wait for their transaction. */
+  private queued: QueuedWrite[] | undefined;
   readonly activity = new Activity();
   private readonly closed = new AbortController();
   private readonly freeze = new FreezeState(this.closed.signal);
@@ -86,8 +97,42 @@ export class Transactions {
     }
   }
 
+  /**
+   * Group commit: the writes that queue up behind a transaction share the next one. `work` must have no effects outside
+   * of its transaction, since it may be repeated.
+   */
   write<T>(work: (write: Write) => Promise<T>): Promise<T> {
-    return this.track(this.enqueue(keys => this.transact(keys, work)));
+    return this.track(
+      new Promise<T>((resolve, reject) => {
+        if (!this.queued || this.queued.length === MAX_GROUPED_WRITES) this.startGroup();
+        this.queued?.push({ work, resolve, reject });
+      }),
+    );
+  }
+
+  private startGroup(): void {
+    const group: QueuedWrite[] = (this.queued = []);
+    void this.inTurn(() => {
+      if (this.queued === group) this.queued = undefined;
+      return this.commit(group);
+    });
+  }
+
+  /** After a failure each write gets a transaction of its own, so that only the faulty one fails. */
+  private async commit(group: readonly QueuedWrite[]): Promise<void> {
+    let results: unknown[];
+    try {
+      results = await this.withKeys(keys => this.transact(keys, write => runAll(group, write)));
+    } catch (e) {
+      if (group.length === 1) group[0]?.reject(e);
+      else for (const one of group) await this.commit([one]);
+      return;
+    }
+    for (const [i, { resolve }] of group.entries()) {
+      // A caller copies its result into memory, which must happen in the order of the writes.
+      if (i > 0) await nextTask();
+      resolve(results[i] as never);
+    }
   }
 
   private track<T>(work: Promise<T>): Promise<T> {
@@ -124,20 +169,26 @@ export class Transactions {
   }
 
   private enqueue<T>(step: (keys: Keys) => Promise<T>): Promise<T> {
-    const result = this.queue.then(async () => {
-      // A frozen tab still handles broadcasts. A transaction that it started would block all writers until it resumes.
-      if (this.freeze.resumed) await this.freeze.resumed;
-      for (;;) {
-        try {
-          return await this.connection.run(async () => step((this.keys ??= await this.loadKeys())));
-        } catch (e) {
-          if (!(e instanceof KeysChanged)) throw e;
-          this.keys = undefined;
-        }
-      }
-    });
+    return this.inTurn(() => this.withKeys(step));
+  }
+
+  private inTurn<T>(step: () => Promise<T>): Promise<T> {
+    const result = this.queue.then(step);
     this.queue = result.catch(() => undefined);
     return result;
+  }
+
+  private async withKeys<T>(step: (keys: Keys) => Promise<T>): Promise<T> {
+    // A frozen tab still handles broadcasts. A transaction that it started would block all writers until it resumes.
+    if (this.freeze.resumed) await this.freeze.resumed;
+    for (;;) {
+      try {
+        return await this.connection.run(async () => step((this.keys ??= await this.loadKeys())));
+      } catch (e) {
+        if (!(e instanceof KeysChanged)) throw e;
+        this.keys = undefined;
+      }
+    }
   }
 
   private async loadKeys(): Promise<Keys> {
@@ -256,6 +307,17 @@ export class Transactions {
       throw e;
     }
   }
+}
+
+async function runAll(group: readonly QueuedWrite[], write: Write): Promise<unknown[]> {
+  const results = [];
+  for (const { work } of group) {
+    results.push(await work(write));
+    // The next write may read the search index.
+    await writeIndex(write);
+    write.filters.clear();
+  }
+  return results;
 }
 
 /** Reads the key file; undefined if the browser cannot read the Blob's backing file. */
