@@ -148,6 +148,11 @@ export class Database {
     this.transactions.use(vault);
   }
 
+  /** Rotates the row keys of erased rows now. Otherwise that happens a moment after the erasure. */
+  renewKeys(): Promise<void> {
+    return this.transactions.renewKeys();
+  }
+
   /** Re-encrypts everything for another vault. */
   seal(vault: Vault, lock: Lock | undefined): Promise<void> {
     return this.transactions.changeVault(vault, lock);
@@ -158,6 +163,15 @@ export class Database {
     return this.transactions.read(async cipher =>
       (await this.db.getAllFromIndex('documents', 'type', type)).map(row => found<T>(cipher, row)),
     );
+  }
+
+  /** Like `all`, for several types in one transaction. */
+  allOf(types: readonly DocumentType[]): Promise<Found<DocumentType>[][]> {
+    return this.transactions.read(async cipher => {
+      const index = this.db.transaction('documents').store.index('type');
+      const rowsByType = await Promise.all(types.map(type => index.getAll(type)));
+      return rowsByType.map(rows => rows.map(row => found(cipher, row)));
+    });
   }
 
   get<T extends DocumentType>(type: T, id: string): Promise<Found<T> | undefined> {

@@ -33,6 +33,9 @@ const LOADED: readonly DocumentType[] = [
 /** Documents after a change, by id; undefined for a deleted one. */
 type Changed<T extends DocumentType> = ReadonlyMap<string, Found<T> | undefined>;
 
+const byId = <T extends DocumentType>(all: readonly Found<T>[]): Changed<T> =>
+  new Map(all.map(found => [found.id, found]));
+
 /** The result of a transaction on a chat's messages. */
 export interface Written {
   readonly chat: ChatId;
@@ -99,7 +102,7 @@ export class Table<T extends DocumentType> {
   ) {}
 
   async load(): Promise<void> {
-    this.putAll(new Map((await this.db.all(this.type)).map(found => [found.id, found])));
+    this.putAll(byId(await this.db.all(this.type)));
   }
 
   /** Reads a document that was not loaded with the others. */
@@ -263,7 +266,7 @@ export class Store {
   private async readWithdrawals(outbox: Changed<'outgoing'>): Promise<void> {
     if (![...outbox.values()].includes(undefined)) return;
     const all = await this.db.all('withdrawal');
-    if (all.length > 0) this.tables.withdrawal.publish(new Map(all.map(found => [found.id, found])));
+    if (all.length > 0) this.tables.withdrawal.publish(byId(all));
   }
 
   /**
@@ -271,8 +274,8 @@ export class Store {
    * @param prepare may change them before anything is shown
    */
   async load(prepare?: () => Promise<void>): Promise<void> {
-    // One at a time, so that a read error leaves no other reads waiting for their retries.
-    for (const type of LOADED) await this.tables[type].load();
+    const documents = await this.db.allOf(LOADED);
+    LOADED.forEach((type, i) => this.tables[type].putAll(byId(documents[i] ?? []) as never));
     await prepare?.();
     // The account comes last, because the engine starts as soon as it is there.
     await this.tables.account.load();
