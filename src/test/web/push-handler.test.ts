@@ -84,7 +84,7 @@ async function closedPage(context: TestContext, inGroup?: string) {
   /** Each push finds a worker that has just started. */
   async function push(patienceMs = 60_000, database = databaseOf(ada)): Promise<string[]> {
     const before = tray.shown;
-    await new PushHandler(env, tray, new URL(proxy.url), async () => false, database).handle(
+    await new PushHandler(env, tray, new URL(proxy.url), async () => false, database).notify(
       AbortSignal.timeout(patienceMs),
     );
     assert.ok(tray.shown > before, 'every push shows something');
@@ -106,7 +106,7 @@ async function closedPage(context: TestContext, inGroup?: string) {
 }
 
 describe('a push', () => {
-  test('shows sender and text, once for each chat, and writes nothing to the database', async context => {
+  test('shows sender and text, once for each chat, without writing to the database', async context => {
     const { ada, address, ben, chat, group, node, tray, push, write } = await closedPage(context);
     await write(chat, 'One');
     const stored = await storedIn(ada);

@@ -11,12 +11,13 @@ export class WebLocks {
   private readonly queues = new Map<string, Request[]>();
 
   request(name: string, ...more: [Callback] | [LockOptions, Callback]): Promise<unknown> {
-    const [{ ifAvailable, signal }, work] = more.length === 1 ? [{} as LockOptions, more[0]] : more;
+    const [{ ifAvailable, signal, steal }, work] = more.length === 1 ? [{} as LockOptions, more[0]] : more;
     const queue = this.queues.get(name) ?? [];
     this.queues.set(name, queue);
     if (ifAvailable && queue.length > 0) return work(null);
     return new Promise((resolve, reject) => {
       const release = (): void => {
+        if (queue[0] !== request) return;
         queue.shift();
         queue[0]?.grant();
       };
@@ -25,7 +26,8 @@ export class WebLocks {
       signal?.addEventListener('abort', () => {
         if (queue.indexOf(request) > 0) queue.splice(queue.indexOf(request), 1)[0]!.reject(signal.reason);
       });
-      queue.push(request);
+      if (steal) queue.splice(0, 1, request)[0]?.reject(new DOMException('the lock was stolen', 'AbortError'));
+      else queue.push(request);
       if (queue[0] === request) grant();
     });
   }

@@ -7,6 +7,7 @@ import { compileFunction } from 'node:vm';
 import type { clocksOf } from 'engine/base/environment';
 import type { openParley } from 'engine/index';
 import type { Database } from 'engine/store/database';
+import type { receiveInBackground } from 'engine/worker-replica';
 import { secp256k1 } from '../fast-signatures';
 
 declare const SOURCES: string;
@@ -21,7 +22,9 @@ setMaxListeners(50);
 const require = createRequire(join(SOURCES, 'engine/index.ts'));
 const { outputFiles } = require('esbuild').buildSync({
   stdin: {
-    contents: ['index', 'store/database', 'base/environment'].map(name => `export * from './engine/${name}';`).join(''),
+    contents: ['index', 'store/database', 'base/environment', 'worker-replica']
+      .map(name => `export * from './engine/${name}';`)
+      .join(''),
     resolveDir: SOURCES,
   },
   bundle: true,
@@ -44,6 +47,7 @@ const libraries = (name: string) => (name === '@noble/curves/secp256k1.js' ? { s
 
 export interface Engine {
   readonly openParley: typeof openParley;
+  readonly receiveInBackground: typeof receiveInBackground;
   readonly Database: typeof Database;
   readonly clocksOf: typeof clocksOf;
 }

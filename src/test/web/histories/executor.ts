@@ -18,6 +18,7 @@ import { type Change, isColleague, type Person, type Room, type Text } from './r
 import { search } from './searches';
 import type { Action, Step } from './steps';
 import { Tab } from './tab';
+import { receiveByPush } from './push-worker';
 import { badGateway, bufferBody, killBeforeResponse, loseResponse, MESSAGE, rateLimited, WRITE } from './wire';
 import type { World } from './world';
 
@@ -367,6 +368,13 @@ const EXECUTORS: Executors = {
     device.setClockError(step.seconds * SECOND);
   },
   'lying node': (world, step) => lieTo(runningDevice(world, step), step.lie),
+  async push(world, step) {
+    const device = named(world.devices, step.device);
+    skipUnless(device.kind === 'page');
+    if (device.isRunning) device.kill();
+    tell(device, `gets a push while its page is closed${step.atWrite ? `, until write number ${step.atWrite}` : ''}`);
+    await receiveByPush(device, step.atWrite);
+  },
   async restart(world, step) {
     const device = runningDevice(world, step);
     tell(device, 'is killed, and starts again at once');

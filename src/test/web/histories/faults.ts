@@ -59,6 +59,15 @@ export const DEVICE_FAULTS: Table<Chooser> = {
       return { action: apps.length > 1 ? 'close tab' : 'open tab', device: name };
     }),
   ],
+  push: [
+    6,
+    (world, rng) => {
+      const pages = world.devices.filter(({ kind }) => kind === 'page');
+      // A page that is closed already tends to receive by push alone for a while.
+      const device = rng.pick(pages.filter(one => !one.isRunning)) ?? rng.pick(pages);
+      return device && { action: 'push', device: device.name, atWrite: rng.oneIn(2) ? 1 + rng.below(6) : 0 };
+    },
+  ],
   recovery: [
     16,
     (world, rng) => {

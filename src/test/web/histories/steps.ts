@@ -89,6 +89,8 @@ export const ARGUMENTS = {
   'lost database': { device: name },
   'wrong clock': { device: name, seconds: integer },
   'lying node': { device: name, lie: oneOf('ignores conditions', 'forges adds') },
+  /** Closes the page, and runs its service worker, which is stopped at a write unless `atWrite` is 0. */
+  push: { device: name, atWrite: count },
   restart: { device: name },
   'open tab': { device: name },
   'close tab': { device: name },

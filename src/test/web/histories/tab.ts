@@ -42,16 +42,20 @@ export class Tab extends App {
   }
 
   async start(): Promise<void> {
-    const engine = engineWith({
+    const engine = this.newEngine();
+    this.parley = (await this.finish(
+      engine.openParley(this.environment(engine), new URL(this.device.home.url), 'parley'),
+    ))!;
+  }
+
+  protected newEngine(): Engine {
+    return engineWith({
       fetch: (url: string, init: RequestInit = {}) => this.whileAlive(() => this.device.fetch(this, url, init)),
       indexedDB: { open: (name: string, version?: number) => this.openDatabase(name, version) },
       BroadcastChannel: this.broadcastChannel(),
       navigator: { locks: { request: (name: string, ...more: unknown[]) => this.lock(name, more.at(-1) as never) } },
       addEventListener: (type: string, listener: () => void) => type === 'online' && this.onOnline.push(listener),
     });
-    this.parley = (await this.finish(
-      engine.openParley(this.environment(engine), new URL(this.device.home.url), 'parley'),
-    ))!;
   }
 
   wentOnline = () => this.onOnline.forEach(listener => listener());
@@ -226,7 +230,7 @@ export class Tab extends App {
     );
   }
 
-  private environment({ clocksOf }: Engine): Environment {
+  protected environment({ clocksOf }: Engine): Environment {
     const { device } = this;
     const { clock } = device.world;
     const after = (ms: number, run: () => void) => clock.after(ms, () => this.isDead || run());

@@ -44,9 +44,10 @@ export class Tabs<T extends TabMessage> {
     });
   }
 
-  /** Runs `work` as the leader, unless a tab holds the lock or waits for it. */
-  async leadIfVacant(work: () => Promise<void>): Promise<void> {
-    await navigator.locks.request(this.leaderLock, { ifAvailable: true }, lock => lock && work());
+  /** Runs `work` as the leader, unless a tab holds the lock or waits for it. Returns whether it has run. */
+  async leadIfVacant(work: () => Promise<void>): Promise<boolean> {
+    const run = (lock: Lock | null) => lock !== null && work().then(() => true);
+    return navigator.locks.request(this.leaderLock, { ifAvailable: true }, run);
   }
 
   private get leaderLock(): string {

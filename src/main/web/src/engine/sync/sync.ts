@@ -3,7 +3,7 @@
  * cursor after a reconnect. If events were missed, it starts a new epoch, which makes all chats resync. Runs only in
  * the leader.
  */
-import { aborted } from '../base/abort';
+import { aborted, childController } from '../base/abort';
 import type { NetworkState } from './network';
 import { hex } from '../base/bytes';
 import type { Cancel } from '../base/environment';
@@ -60,6 +60,8 @@ export class Sync {
   private readonly connection: Connection;
   private inbox: Inbox | undefined;
   private cancelResync: Cancel | undefined;
+  /** Set if the stream is to end after its replay. */
+  private untilReady: AbortController | undefined;
   /** The peer id of the node that has answered last. */
   private peer: string | undefined;
   private approvalBackoffMs = FIRST_WAITING_PAUSE_MS;
@@ -93,14 +95,27 @@ export class Sync {
   }
 
   /** Stays connected until `end`. */
-  async run(end: AbortSignal): Promise<void> {
+  run(end: AbortSignal): Promise<void> {
+    return this.connect(end, end);
+  }
+
+  /**
+   * Reads the missed events and ends the stream, without going live: nothing is sent or re-uploaded. The events are
+   * stored in the background, until `end`.
+   */
+  catchUp(end: AbortSignal): Promise<void> {
+    this.untilReady = childController(end);
+    return this.connect(this.untilReady.signal, end);
+  }
+
+  private async connect(streamEnd: AbortSignal, end: AbortSignal): Promise<void> {
     const stopWatching = this.parts.failover.start(() => this.switched());
     end.addEventListener('abort', () => {
       stopWatching();
       this.cancelResync?.();
       this.inbox?.close();
     });
-    await this.connection.run(end);
+    await this.connection.run(streamEnd);
   }
 
   /** Connects at once. After an interruption a stream may be dead without any error, so it is replaced. */
@@ -200,6 +215,7 @@ export class Sync {
         await session.activity.track(this.begin(peer, String(record?.node), id, gap));
         gap = undefined;
         inbox.pass(id);
+        if (this.untilReady) return this.untilReady.abort();
         board.isListening.value = true;
         session.background(this.goLive(inbox, signal, checking));
         checking = undefined;

@@ -2,7 +2,9 @@
 import { notificationIcons, pushCache, scopedName } from '../../base-url';
 import { type Environment, timeoutSignal } from '../../engine/base/environment';
 import { reportIfUnexpected, tolerate } from '../../engine/base/errors';
+import { Queue } from '../../engine/base/queue';
 import { PushReader, type WireNotification } from '../../engine/views/push/push-reader';
+import { type Notified, receiveInBackground } from '../../engine/worker-replica';
 import { soundOptions } from '../../workarounds';
 import { t } from '../shared/texts';
 import { mayRing } from './alert-limit';
@@ -12,6 +14,8 @@ import { loadLanguage } from './worker-language';
 
 /** The timeout for handling a push, for which browsers give a service worker little time. */
 const TIMEOUT_MS = 8_000;
+/** The timeout for storing the new messages afterwards. */
+const RECEIVE_TIMEOUT_MS = 15_000;
 /** The cache key of the ids that were already notified, so that a dismissed notification does not return. */
 const ANNOUNCED_KEY = 'announced';
 
@@ -21,6 +25,8 @@ const idOf = ({ msg_id, hlc }: WireNotification): string => msg_id ?? hlc;
 interface Outcome {
   /** The tags of the notifications that were shown. */
   readonly shown: Set<string>;
+  /** The chats of the notified messages. */
+  readonly chats: Notified[];
   hasRung: boolean;
   /** Set when it is certain that nothing new was left out. */
   isComplete: boolean;
@@ -31,7 +37,9 @@ interface Outcome {
 export class PushHandler {
   /** The tag of the generic notification "New messages". */
   readonly generalTag: string;
-  private queue: Promise<unknown> = Promise.resolve();
+  private readonly notifying = new Queue();
+  /** A queue of its own, so that storing delays no notification. */
+  private readonly receiving = new Queue();
 
   constructor(
     private readonly env: Environment,
@@ -43,12 +51,20 @@ export class PushHandler {
     this.generalTag = scopedName('new', base);
   }
 
-  /** Handles a push. Pushes are serialized, so that an older message never replaces a newer one. */
-  handle(end = timeoutSignal(this.env, TIMEOUT_MS)): Promise<void> {
+  /** Handles a push: shows its notification, and then stores the new messages. */
+  async handle(): Promise<void> {
+    await this.receive(await this.notify());
+  }
+
+  /**
+   * Shows the notifications of a push, and returns their chats. Pushes are serialized, so that an older message never
+   * replaces a newer one.
+   */
+  notify(end = timeoutSignal(this.env, TIMEOUT_MS)): Promise<Notified[]> {
     const late = new Promise(resolve => end.addEventListener('abort', resolve));
-    const handled = this.queue.then(async () => {
+    return this.notifying.run(async () => {
       await Promise.race([loadLanguage(this.base).catch(tolerate(this.env)), late]);
-      const outcome = { shown: new Set<string>(), hasRung: false, isComplete: false, unreadChats: 0 };
+      const outcome: Outcome = { shown: new Set(), chats: [], hasRung: false, isComplete: false, unreadChats: 0 };
       const isTest = await takeTestMarker(this.base, this.env.now()).catch(() => false);
       if (isTest) await this.showTest(outcome);
       const work = PushReader.use(this.env, this.database, this.base, end, reader =>
@@ -57,9 +73,14 @@ export class PushHandler {
       await Promise.race([work.catch(tolerate(this.env)), late]);
       if (!isTest && (outcome.shown.size === 0 || !outcome.isComplete)) await this.showGeneral(outcome);
       if (!isTest) await this.setBadge(outcome);
+      return outcome.chats;
     });
-    this.queue = handled.catch(() => undefined);
-    return handled;
+  }
+
+  private receive(chats: readonly Notified[]): Promise<void> {
+    const place = { env: this.env, name: this.database, base: this.base };
+    const deadline = timeoutSignal(this.env, RECEIVE_TIMEOUT_MS);
+    return this.receiving.run(() => receiveInBackground(place, deadline, chats));
   }
 
   /** Subscribes again after the browser has ended its subscription. With a passphrase, only a tab can do that. */
@@ -132,6 +153,7 @@ export class PushHandler {
       (await mayRing(this.base, source, this.env.now()));
     await this.show(title, about, rings);
     outcome.shown.add(about.tag);
+    if ('message' in pushed) outcome.chats.push(wire);
     outcome.hasRung ||= rings;
   }
 

@@ -1,6 +1,6 @@
 /** Handles Background Sync events in the service worker, and notifies the user of what could not be sent. */
 import { notificationIcons, scopedName } from '../../base-url';
-import { sendInBackground } from '../../engine/background-sender';
+import { sendInBackground } from '../../engine/worker-replica';
 import { type Environment, timeoutSignal, within } from '../../engine/base/environment';
 import { ExpectedError, reportIfUnexpected, tolerate } from '../../engine/base/errors';
 import { Queue } from '../../engine/base/queue';
@@ -30,7 +30,7 @@ export class SyncHandler {
   async handle(isLastChance: boolean, deadline = timeoutSignal(this.env, TIMEOUT_MS)): Promise<void> {
     try {
       const { pending, failed } = await this.queue.run(() =>
-        sendInBackground(this.env, this.database, this.base, deadline),
+        sendInBackground({ env: this.env, name: this.database, base: this.base }, deadline),
       );
       for (const chat of new Set([...failed, ...(isLastChance ? pending : [])])) await this.notify(chat);
       if (pending.length > 0) throw new ExpectedError('the outbox is not empty');

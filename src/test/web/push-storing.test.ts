@@ -1,0 +1,157 @@
+/** After a push, the service worker stores the new messages, so that they can be read without a network. */
+import assert from 'node:assert/strict';
+import { after, test, type TestContext } from 'node:test';
+import { HOUR } from 'engine/base/time';
+import { receiveInBackground } from 'engine/worker-replica';
+import type { Chat, ChatId, Parley } from 'model';
+import { TestEnvironment } from './environment';
+import { Node } from './nodes.mjs';
+import {
+  addressOf,
+  browser,
+  closeAll,
+  closeTabs,
+  copyOf,
+  databaseOf,
+  dialog,
+  localNode,
+  openGroup,
+  person,
+  rowOf,
+  say,
+  storedIn,
+  texts,
+} from './people';
+import { startProxy } from './proxy';
+import { idle, until } from './wait.mjs';
+import { WebLocks } from './web-locks';
+
+/** More than the node replays. */
+const MANY = 210;
+
+const locks = new WebLocks();
+Object.defineProperty(globalThis, 'navigator', { value: { locks, languages: ['en'], userAgent: '' } });
+Object.assign(globalThis, { caches: { delete: async () => false } });
+after(closeAll);
+
+/** Ada has a dialog with Ben. Her page is still open. */
+async function scene(context: TestContext, node = localNode) {
+  const requests: string[] = [];
+  let streams = 0;
+  const proxy = await startProxy(node, ({ method, url }, response) => {
+    requests.push(`${method} ${url}`);
+    if (url!.startsWith('/events')) streams++;
+    if (url!.startsWith('/events')) response.on('close', () => streams--);
+    return false;
+  });
+  context.after(proxy.close);
+  const [ada, ben] = await Promise.all([person('Ada', proxy.url), person('Ben', node)]);
+  await say(await dialog(ada, ben), 'Hello');
+  const his = await dialog(ben, ada);
+  ada.close();
+  await idle(ada);
+  const env = new TestEnvironment();
+
+  /** Returns the requests of the worker. */
+  async function push(...from: readonly [Chat, Parley][]): Promise<string[]> {
+    const before = requests.length;
+    const notified = from.map(([{ id, conversation }, author]) => ({
+      chat_id: id,
+      ...(conversation.value.peer && { peer: addressOf(author) }),
+    }));
+    await receiveInBackground({ env, name: databaseOf(ada), base: new URL(proxy.url) }, never(), notified);
+    return requests.slice(before);
+  }
+
+  async function openOffline(id: ChatId) {
+    proxy.setConnected(false);
+    const page = await browser(proxy.url, databaseOf(ada));
+    const { unread } = rowOf(page, id)!;
+    await page.open(id);
+    const shown = texts(page.opened.value!);
+    await closeTabs(page);
+    return { unread, last: shown.at(-1) };
+  }
+  return { ada, ben, his, env, proxy, push, openOffline, streams: () => streams };
+}
+
+const never = (): AbortSignal => new AbortController().signal;
+
+test('the text is stored unread, nothing is posted, and the stream ends', async context => {
+  const { ada, ben, his, push, openOffline, streams } = await scene(context);
+  await closeTabs(ada);
+  await say(his, 'The boat leaks');
+
+  const requests = await push([his, ben]);
+
+  assert.deepEqual(
+    requests.filter(one => !one.startsWith('GET')),
+    [],
+  );
+  await until(() => streams() === 0, 'the end of the stream');
+  assert.deepEqual(await openOffline(his.id), { unread: 1, last: 'The boat leaks' });
+});
+
+test('the text is stored behind a proxy that buffers', async context => {
+  const { ada, ben, his, proxy, push, openOffline } = await scene(context);
+  await closeTabs(ada);
+  proxy.setBuffering('response');
+  await say(his, 'The boat leaks');
+
+  await push([his, ben]);
+
+  assert.deepEqual(await openOffline(his.id), { unread: 1, last: 'The boat leaks' });
+});
+
+test('after too many missed events the notified texts are stored, also those of a new group', async context => {
+  const { ada, ben, his, push, openOffline } = await scene(context);
+  const address = addressOf(ada);
+  await closeTabs(ada);
+  const crew = await openGroup(ben, await ben.groups.create('group', 'Crew', [address]));
+  await say(crew, ...Array.from({ length: MANY }, (_, i) => `Text ${i}`));
+  await say(his, 'The boat leaks');
+
+  await push([his, ben], [crew, ben]);
+
+  assert.deepEqual(await openOffline(his.id), { unread: 1, last: 'The boat leaks' });
+  assert.equal((await openOffline(crew.id)).last, `Text ${MANY - 1}`);
+});
+
+test('the worker takes the lock from a suspended tab', async context => {
+  const { ada, ben, his, push, openOffline } = await scene(context);
+  await closeTabs(ada);
+  const suspended = locks.request(`${databaseOf(ada)}-leader`, () => new Promise(() => undefined));
+  await say(his, 'The boat leaks');
+
+  await Promise.all([push([his, ben]), assert.rejects(suspended, { name: 'AbortError' })]);
+
+  assert.deepEqual(await openOffline(his.id), { unread: 1, last: 'The boat leaks' });
+});
+
+test('the worker leaves the events to a running tab', async context => {
+  const { ada, ben, his, push } = await scene(context);
+  await say(his, 'The boat leaks');
+  await until(() => rowOf(ada, his.id)?.unread, 'the text');
+  await idle(ada);
+
+  assert.deepEqual(await push([his, ben]), []);
+});
+
+test('the worker erases a text that has disappeared, and replaces the key of its row', async context => {
+  const server = await new Node('timers').start();
+  const { ada, ben, his, env, push } = await scene(context, server.plainUrl);
+  await closeTabs(ada);
+  await his.setTimer(HOUR / 1_000);
+  await say(his, 'The code is 4711');
+  await push([his, ben]);
+  assert.match(await storedIn(ada), /4711/);
+  const before = await copyOf(databaseOf(ada));
+
+  await closeTabs(ben);
+  await server.setClock(2 * HOUR);
+  env.aheadMs = server.aheadMs;
+  await push();
+
+  assert.doesNotMatch(await storedIn(ada), /4711/);
+  assert.notDeepEqual((await copyOf(databaseOf(ada))).cipher.keys, before.cipher.keys);
+});
