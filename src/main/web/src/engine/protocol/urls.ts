@@ -1,5 +1,4 @@
 import type { Address, Connection } from '../../model';
-import { isAddress } from './wire';
 
 const THIS_MACHINE = ['127.0.0.1', 'localhost', '[::1]'];
 
@@ -14,6 +13,5 @@ export const invitationOf = (address: Address, base: URL): string => `${base.hre
 /** The address after the `#` of a link, or else the first one in a text; undefined if there is none. */
 export function addressIn(text: string): Address | undefined {
   const all = text.toLowerCase().match(/(?<![0-9a-z])0x[0-9a-f]{40}(?![0-9a-z])/g);
-  const found = all?.find(address => text.toLowerCase().includes(`#${address}`)) ?? all?.[0];
-  return isAddress(found) ? found : undefined;
+  return all?.find(address => text.toLowerCase().includes(`#${address}`)) ?? all?.[0];
 }

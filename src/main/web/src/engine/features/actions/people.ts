@@ -1,16 +1,12 @@
 import type { Address, ChatId, Conversation, People as Model, Person } from '../../../model';
 import type { Environment } from '../../base/environment';
-import { activeUser, tolerate } from '../../base/errors';
+import { activeUser } from '../../base/errors';
 import { safetyNumber } from '../../protocol/e2ee/safety';
-import { nameOf } from '../../protocol/identity';
-import { clean, isMisleading } from '../../protocol/names';
-import { keySigner, newPrivateKey } from '../../protocol/signing';
+import { clean } from '../../protocol/names';
 import { addressIn } from '../../protocol/urls';
-import { checkIdentity, type WireIdentity } from '../../protocol/wire';
 import type { Person as Known } from '../../store/documents';
 import type { Messages } from '../../store/messages/messages';
-import { Api } from '../../sync/node/api';
-import { FRESH_MS, identityOf, type People } from '../../sync/people';
+import type { People } from '../../sync/people';
 import { acceptChat, acceptDialog, type AcceptParts } from './accept';
 
 interface PeopleParts extends AcceptParts {
@@ -36,21 +32,9 @@ export class PeopleActions implements Model {
   }
 
   async lookUp(address: Address): Promise<Person> {
-    if (!this.parts()) return this.lookUpAnonymously(address);
-    await this.present.people.ask(address, FRESH_MS);
-    return this.present.people.at(address).peek();
-  }
-
-  /**
-   * Looks up a person with a throwaway key: an invited visitor has no key yet, and nodes answer only signed requests.
-   */
-  private async lookUpAnonymously(address: Address): Promise<Person> {
-    const api = new Api(this.env, this.base.href, keySigner(newPrivateKey(this.env.random)));
-    const identity = await api.get<WireIdentity>(`/identity/${address}`).catch(tolerate(this.env));
-    if (identity) checkIdentity(identity, this.env.now());
-    const isRequested = identity?.address === address;
-    const name = isRequested ? nameOf(identityOf(identity)) : '';
-    return { address, name: isMisleading(name) ? '' : name };
+    const { lookUp, lookUpAnonymously } = await import('./look-up');
+    const people = this.parts()?.people;
+    return people ? lookUp(people, address) : lookUpAnonymously(this.env, this.base, address);
   }
 
   firstKey(address: Address): Address {
