@@ -1,5 +1,6 @@
 import { openParley, OutdatedClient, OutdatedDatabase } from './engine';
 import { show, showFailure } from './ui/app';
+import { painted, prepareFirstScreen } from './ui/first-screen';
 import { pageEnvironment } from './ui/shared/environment';
 import { reportUnexpected, watchErrors } from './ui/shared/errors';
 
@@ -10,7 +11,12 @@ async function start(): Promise<void> {
   try {
     // The first formatter loads the browser's locale data. That is best done while the database opens.
     setTimeout(() => new Intl.DateTimeFormat());
-    show(await openParley(pageEnvironment), root);
+    const preparations = prepareFirstScreen();
+    let startEngine!: () => void;
+    const firstScreen = new Promise<void>(resolve => (startEngine = resolve));
+    await show(await openParley({ ...pageEnvironment, firstScreen }), root, preparations);
+    await painted();
+    startEngine();
   } catch (error) {
     reportUnexpected(error);
     if (error instanceof OutdatedClient) showFailure(root, 'failed.downgraded');

@@ -1,5 +1,5 @@
 /**
- * The service worker: it caches the web client for offline use, shows pushes, sends the outbox, and forwards media
+ * The service worker: it caches the web client for offline use, shows pushes and stores their messages, sends the outbox, and forwards media
  * requests and other apps' shares to a tab. It never intercepts or caches API requests.
  */
 import { filesCache } from './base-url';
@@ -200,7 +200,8 @@ scope.addEventListener('fetch', event => {
 scope.addEventListener('message', event => {
   if (event.data === 'claim') event.waitUntil(scope.clients.claim());
   if (event.data === 'update') scope.skipWaiting();
-  if (event.data === 'ready' && tap) event.source?.postMessage({ chat: tap.chat });
+  // The page delays its first screen for this answer.
+  if (event.data === 'ready') event.source?.postMessage({ chat: tap?.chat });
   if (event.data === 'tap received') tap?.received();
 });
 

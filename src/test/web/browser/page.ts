@@ -17,4 +17,4 @@ const chatNamed = (name: string) =>
     .flatMap(list => list.value)
     .find(chat => (chat.peer?.name ?? chat.title).includes(name))?.id;
 Object.assign(window, { parley, people, nodes, go, chatNamed, openMenu, showToast, incoming, sampleEvent, samplePoll });
-show(parley, document.getElementById('parley')!);
+void show(parley, document.getElementById('parley')!);

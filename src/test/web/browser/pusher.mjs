@@ -16,8 +16,28 @@ export function usePushService(host) {
   };
 }
 
+/** Returns the service worker, and starts it if the browser has only just been launched. */
+async function runningWorker(page, scopeURL) {
+  const context = page.context();
+  const devtools = await context.newCDPSession(page);
+  await devtools.send('ServiceWorker.enable');
+  await devtools.send('ServiceWorker.startWorker', { scopeURL });
+  return context.serviceWorkers()[0] ?? context.waitForEvent('serviceworker');
+}
+
+/** Taps the notification with a tag, while no page is open. Only a real tap may open a window, so the caller does that. */
+export async function tapNotification(page, scopeURL, tag) {
+  const worker = await runningWorker(page, scopeURL);
+  await worker.evaluate(async tag => {
+    const opened = new Promise(resolve => (self.clients.openWindow = async () => resolve()));
+    const notification = { tag, close() {} };
+    self.dispatchEvent(Object.assign(new Event('notificationclick'), { notification, waitUntil() {} }));
+    await opened;
+  }, tag);
+}
+
 /** Gives the worker of a page pushes, and resolves to the notifications that there are afterwards. */
-export async function pusher(page) {
+export async function pusher(page, scopeURL = new URL('.', page.url()).href) {
   const devtools = await page.context().newCDPSession(page);
   const registered = new Promise(resolve =>
     devtools.on(
@@ -26,8 +46,8 @@ export async function pusher(page) {
     ),
   );
   await devtools.send('ServiceWorker.enable');
-  const push = { origin: new URL(page.url()).origin, registrationId: await registered, data: '' };
-  const [worker] = page.context().serviceWorkers();
+  const push = { origin: new URL(scopeURL).origin, registrationId: await registered, data: '' };
+  const worker = await runningWorker(page, scopeURL);
   await worker.evaluate(() => {
     const { waitUntil } = ExtendableEvent.prototype;
     ExtendableEvent.prototype.waitUntil = function (work) {

@@ -146,5 +146,5 @@ export abstract class Replica {
 /** Creates the account's HTTP client, which follows the stored failover. `end` aborts all its requests. */
 export function apiFor(account: Account, store: Store, base: URL, siblings: Siblings, end?: AbortSignal): Api {
   const away = () => store.tables.nodes.at('current').peek()?.away;
-  return new Api(store.env, base.href, keySigner(unhex(account.key)), away, end, siblings);
+  return new Api(store.env, base.href, keySigner(unhex(account.key), account.address), away, end, siblings);
 }

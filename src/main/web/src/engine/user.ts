@@ -142,16 +142,20 @@ export class User extends Replica {
 
   static of(account: Account, store: Store, base: URL, siblings: Siblings, arrived: (arrival: Arrival) => void): User {
     const user = new User(store, apiFor(account, store, base, siblings), new AbortController(), arrived);
-    const { background } = user.session;
-    background(user.deletions.finish());
-    background(
-      new Eraser(user.session, user.groups, user.roster, user.messages, user.history, user.end.signal).start(),
-    );
     user.end.signal.addEventListener('abort', followNode(user.session));
     user.answerTabs();
-    user.supervisor.run().catch(e => user.syncDied(e));
-    background(user.shared());
+    user.session.background(user.start());
     return user;
+  }
+
+  private async start(): Promise<void> {
+    const { session, end } = this;
+    await session.env.firstScreen;
+    if (end.signal.aborted) return;
+    session.background(this.deletions.finish());
+    session.background(new Eraser(session, this.groups, this.roster, this.messages, this.history, end.signal).start());
+    this.supervisor.run().catch(e => this.syncDied(e));
+    session.background(this.shared());
   }
 
   protected override arrived(chat: ChatId, messages: readonly Message[]): void {

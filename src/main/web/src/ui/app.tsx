@@ -7,9 +7,9 @@ import { followAppName } from './app-name';
 import { FlagShapes } from './components/flag';
 import { PresentedLayers } from './components/modal';
 import { Toaster } from './components/toast';
+import { loadFirstScreen, MainLayout } from './first-screen';
 import { fetchShare } from './incoming/incoming';
 import { followLink } from './links/address';
-import { listenForTaps } from './notifications/tapped';
 import { ParleyContext } from './shared/context';
 import { pageEnvironment } from './shared/environment';
 import { lazy } from './shared/lazy';
@@ -23,7 +23,6 @@ import { WelcomeFrame } from './welcome/frame';
 import { LoggedOut } from './welcome/logged-out';
 import { Welcome } from './welcome/welcome';
 
-const MainLayout = lazy(async () => (await import('./main-layout')).MainLayout);
 const Arrive = lazy(async () => (await import('./welcome/arrive')).Arrive);
 const Unlock = lazy(async () => (await import('./welcome/unlock')).Unlock);
 const Unreadable = lazy(async () => (await import('./welcome/unreadable')).Unreadable);
@@ -118,20 +117,24 @@ export function showFailure(root: HTMLElement, text: FailureText): void {
   );
 }
 
-/** Renders the app for an engine, in the user's language and theme. */
-export function show(parley: Parley, root: HTMLElement): void {
+/**
+ * Renders the app for an engine, in the user's language and theme.
+ * @param preparations what `prepareFirstScreen` has begun
+ */
+export async function show(parley: Parley, root: HTMLElement, preparations?: Promise<unknown>): Promise<void> {
+  let translated: Promise<void> | undefined;
   effect(() => {
     const { language } = parley.settings.value;
-    void setLanguage(preferred([language, ...navigator.languages]));
+    translated = setLanguage(preferred([language, ...navigator.languages]));
   });
   followTextSize();
   followTheme(parley);
   followKeyboard();
-  listenForTaps();
   followLink(parley);
   openLink(parley);
   followAppName(parley);
   addEventListener('hashchange', () => openLink(parley));
+  await loadFirstScreen(parley, Promise.all([preparations, translated]));
   render(
     <ParleyContext.Provider value={parley}>
       <ErrorBoundary>

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { useEffect } from 'preact/hooks';
+import { useEffect, useRef } from 'preact/hooks';
 import type { ChatId, Parley } from '../model';
 import { UI_FEATURES } from '../registry/ui';
 import { ChatPane } from './chat/chat';
@@ -82,11 +82,12 @@ function Panes(): JSX.Element {
   const details = at.at === 'details' && opened?.id === at.chat ? opened : undefined;
   const showsList = at.at === 'list' || at.at === 'joining';
   const isNarrow = columns.value === 1;
+  // A page that starts in a chat renders the list only when that is first uncovered.
+  const hasList = useRef(false);
+  hasList.current ||= !isNarrow || showsList;
   return (
     <main class={`layout columns-${columns.value} at-${at.at}`}>
-      <div class={isNarrow && !showsList ? 'list-pane covered' : 'list-pane'}>
-        <List />
-      </div>
+      <div class={isNarrow && !showsList ? 'list-pane covered' : 'list-pane'}>{hasList.current && <List />}</div>
       {!(isNarrow && showsList) && (
         <div class={details && columns.value < 3 ? 'main-pane covered' : 'main-pane'}>
           <Pane />

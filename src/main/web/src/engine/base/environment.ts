@@ -20,6 +20,8 @@ export interface BoxToSeal {
 export interface Environment {
   /** Whether `parley web` serves the web client. If so, the keys are never moved to a client that a node serves. */
   readonly isSelfHosted?: boolean;
+  /** Resolves when the page has painted its first screen. The engine neither connects nor starts a job before. */
+  readonly firstScreen?: Promise<void>;
   readonly clock: CorrectedClock;
   /** The corrected time of `clock`. It may still be wrong, and may jump. */
   readonly now: () => Time;

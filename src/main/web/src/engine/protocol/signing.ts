@@ -34,9 +34,10 @@ function digest(text: string, version: SigVersion): Uint8Array {
   return keccak_256(version === 1 ? bytes : concat(utf8(`\x19Ethereum Signed Message:\n${bytes.length}`), bytes));
 }
 
-export function keySigner(privateKey: Uint8Array): Signer {
+/** @param address if it is known: the first use of the curve is slow, since it computes tables */
+export function keySigner(privateKey: Uint8Array, address = addressOf(privateKey)): Signer {
   return {
-    address: addressOf(privateKey),
+    address,
     async sign(text) {
       const signature = secp256k1.sign(digest(text, 1), privateKey, { prehash: false, format: 'recovered' });
       return { sig: hex(signature.slice(1)) + hex(signature.slice(0, 1)), sig_version: 1 };

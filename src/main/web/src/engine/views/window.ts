@@ -10,6 +10,8 @@ import { isComplete, syncedFrom } from '../sync/history-state';
 import type { Session } from '../sync/session';
 
 export const STEP = 50;
+/** How many messages a chat opens with: two screens of a phone. */
+export const FIRST_STEP = 20;
 const MAX = 300;
 /** The maximum number of pages fetched for one step back. */
 const MAX_PAGES = 5;
@@ -57,12 +59,12 @@ export class Window {
   }
 
   /** Shows the newest local messages first, and then those fetched from the node. */
-  async showNewest(): Promise<void> {
-    this.shown.value = await this.session.store.db.messagesBefore(this.number, LAST, STEP);
+  async showNewest(count = STEP): Promise<void> {
+    this.shown.value = await this.session.store.db.messagesBefore(this.number, LAST, count);
     this.after.value = false;
     await this.fill(this.first);
     this.before.value = 'more';
-    if (this.shown.peek().length < STEP) await this.showEarlier();
+    if (this.shown.peek().length < count) await this.showEarlier();
   }
 
   /** Fetches the messages back to a sort position if this device lacks them, and shows none of them yet. */

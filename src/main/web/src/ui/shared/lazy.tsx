@@ -5,25 +5,28 @@ import { Strip } from '../components/strip';
 import { reportUnexpected } from './errors';
 import { t } from './texts';
 
+interface Lazy<Props> {
+  (props: Props): JSX.Element | null;
+  /** Loads the script ahead, so that the first render shows the component. */
+  preload(): Promise<void>;
+}
+
 /** A component whose script is loaded when it is shown for the first time. */
-export function lazy<Props extends object>(
-  load: () => Promise<ComponentType<Props>>,
-): (props: Props) => JSX.Element | null {
+export function lazy<Props extends object>(load: () => Promise<ComponentType<Props>>): Lazy<Props> {
   const loaded = signal<ComponentType<Props> | null>(null);
-  return function Lazy(props: Props) {
+  const preload = async (): Promise<void> => void (loaded.value = await load());
+  function LazyComponent(props: Props): JSX.Element | null {
     const [failed, setFailed] = useState(false);
     useEffect(() => {
       if (loaded.peek()) return;
-      load().then(
-        component => (loaded.value = component),
-        error => {
-          reportUnexpected(error);
-          setFailed(true);
-        },
-      );
+      preload().catch(error => {
+        reportUnexpected(error);
+        setFailed(true);
+      });
     }, []);
     const Component = loaded.value;
     if (Component) return <Component {...props} />;
     return failed ? <Strip urgent>{t('load.failed')}</Strip> : null;
-  };
+  }
+  return Object.assign(LazyComponent, { preload });
 }

@@ -8,7 +8,7 @@ import type { Chat as StoredChat, Message as Stored } from '../../store/document
 import { idOf } from '../../store/messages/stored';
 import { isOwn } from '../../store/persons';
 import { withShown } from '../../sync/history-state';
-import { STEP } from '../window';
+import { FIRST_STEP, STEP } from '../window';
 import type { ChatScope, Parts } from './scope';
 
 /** The number of new messages that fit on any screen. If more arrive at once, they get an unread divider. */
@@ -31,7 +31,7 @@ export class ReadPosition {
   async start(): Promise<void> {
     const { session } = this.parts;
     const chat = this.scope.peek();
-    if (unreadOf(chat) === 0) return this.scope.window.showNewest();
+    if (unreadOf(chat) === 0) return this.scope.window.showNewest(FIRST_STEP);
     const read = orderAfter(unreadAfter(chat));
     if (unreadOf(chat) >= STEP || unreadOf(chat) > chat.unread) await this.scope.window.fetchBackTo(read);
     const after = await session.store.db.messagesAfter(this.scope.number, read, 2 * STEP);
@@ -40,7 +40,8 @@ export class ReadPosition {
     const isFirstOfDialog = chat.position === '0' && chat.peer && after[0]?.author !== session.self;
     const isFarBack = after.length > STEP;
     if (first && (isFarBack || !isFirstOfDialog)) this.firstUnread = idOf(first);
-    await (first && isFarBack ? this.scope.window.show(first.id) : this.scope.window.showNewest());
+    if (first && isFarBack) await this.scope.window.show(first.id);
+    else await this.scope.window.showNewest(Math.max(FIRST_STEP, after.length + FEW));
   }
 
   /** If many messages arrive at once, marks the first as the first unread one, as when opening the chat. */
