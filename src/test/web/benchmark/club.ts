@@ -2,22 +2,22 @@
 import { hex } from 'engine/base/bytes';
 import { chunks, forEachConcurrently } from 'engine/base/lists';
 import { newEntropy, secretOf, signingKey, wordsOf } from 'engine/features/keys/words';
-import { GRANT, TEXT } from 'engine/protocol/content';
+import { GRANT } from 'engine/protocol/content';
 import { dialogAudience, groupAudience } from 'engine/protocol/e2ee/audience';
-import { type ChatKey, keyId, newKey } from 'engine/protocol/e2ee/chat-key';
+import { type ChatKey, newKey } from 'engine/protocol/e2ee/chat-key';
 import { encodeGrant, grantInfo, MAX_SEEN } from 'engine/protocol/e2ee/grant';
 import { sealBox } from 'engine/protocol/e2ee/hpke';
-import { parse } from 'engine/protocol/e2ee/sealed';
 import { dialogId, groupId, MAX_NAMED, pathOf, readContent } from 'engine/protocol/records';
 import { keyChangesOf } from 'engine/protocol/rules/key-changes';
 import { resolved } from 'engine/protocol/rules/resolve';
-import { controlOf, type WireMessage, type WireOp } from 'engine/protocol/wire';
+import type { WireMessage, WireOp } from 'engine/protocol/wire';
 import type { ChatAddress } from 'engine/store/documents';
 import { type Change, sendOps } from 'engine/sync/op-sender';
 import type { Address, ChatId } from 'model';
 import { joinAll, joinedApi } from '../crowd';
 import { announce, postRecord, postSealed, type Writer } from '../dialogs';
 import { env, random } from '../environment';
+import { until } from '../wait.mjs';
 import { measureReaders } from './readers';
 
 const [CREWS, CREW_SIZE, DIALOGS] = [4, 50, 25];
@@ -41,8 +41,6 @@ interface Room {
 }
 
 export class Club {
-  /** All keys that were made, by id. */
-  readonly keys = new Map<string, ChatKey>();
   private readonly listings = new Map<ChatId, { ops: WireOp[]; cursor: string }>();
   private written = 0;
   private replaced = 0;
@@ -106,7 +104,7 @@ export class Club {
       while (this.replaced < everybody.length * TURNOVER * (2 + period / GROUP_KEYS)) await this.replaceMember();
       if (period === GROUP_KEYS) {
         const last = await this.talk(texts / GROUP_KEYS);
-        for (const room of this.rooms) await this.markRead(room);
+        await this.markAllRead();
         return last;
       }
       const areDialogsDue = period % Math.ceil(GROUP_KEYS / (DIALOG_KEYS - 1)) === 1;
@@ -149,18 +147,27 @@ export class Club {
     return text;
   }
 
+  /** Makes the node list the causes of the user's pushes. It cannot deliver them, so the benchmark does. */
+  async subscribeToPushes(endpoint: string): Promise<void> {
+    await this.rooms[0]!.members[0]!.api.post('/push', { endpoint });
+  }
+
+  /** Resolves when the node has tried to push a text of a chat. */
+  async awaitPush({ chat }: Room): Promise<void> {
+    const { api } = this.rooms[0]!.members[0]!;
+    const listed = async () => (await api.get<{ news: { chat_id: ChatId }[] }>('/push')).news;
+    await until(async () => (await listed()).some(({ chat_id }) => chat_id === chat.id), 'the push');
+  }
+
+  /** The user reads all chats, on another device. */
+  async markAllRead(): Promise<void> {
+    for (const room of this.rooms) await this.markRead(room);
+  }
+
   /** All members listen while somebody writes to everybody, and then they read it. */
   readByAll(cpuOfNode: () => number) {
     const room = this.rooms[0]!;
     return measureReaders(room.members, room.chat.id, () => this.say(room), cpuOfNode);
-  }
-
-  /** The others' newest texts in the group of everybody, as the node lists them, repeated up to `count`. */
-  async sample(count: number): Promise<WireMessage[]> {
-    const { chat, members } = this.rooms[0]!;
-    const { messages } = await members[0]!.api.get<{ messages: WireMessage[] }>(`${pathOf(chat)}/messages?limit=200`);
-    const texts = messages.filter(one => one.msg_type === TEXT && this.keys.has(parse(controlOf(one)).keyId));
-    return Array.from({ length: count }, (_, i) => texts[i % texts.length]!);
   }
 
   /** A chat with many unread texts would open at the first of them, not at its newest page. */
@@ -209,7 +216,6 @@ export class Club {
       ? dialogAudience(new Map(members.map(one => [one.address, one.publicKey])))
       : groupAudience(resolved(await this.opsOf(chat.id))!, keyChangesOf(this.network, await this.opsOf(this.network)));
     const key = (room.key = newKey((history ? states.shared : states.unshared)!, env.now(), history, random(32)));
-    this.keys.set(keyId(key, chat.id), key);
     const seen = removals.slice(0, MAX_SEEN);
     const to = chunks([...readers], MAX_NAMED).find(chunk => chunk.includes(user))!;
     const info = grantInfo({ chat: chat.id, author: maker.address }, user, seen);

@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { onDisk } from '../browser/browser.mjs';
+import { pusher, tapNotification } from '../browser/pusher.mjs';
 import { openPage } from '../browser/user.mjs';
 import { KEY_HASH, MobileLink } from './mobile-link.mjs';
 
@@ -81,7 +82,7 @@ export class Phone {
   async switchOn() {
     await this.switchOff();
     const browser = onDisk(this.profile, [`--ignore-certificate-errors-spki-list=${KEY_HASH}`]);
-    this.page = await openPage(browser, 'about:blank', { phone: true });
+    this.page = await openPage(browser, 'about:blank', { phone: true, permissions: ['notifications'], trace: false });
     this.page.setDefaultTimeout(TIMEOUT_MS);
     await this.page.addInitScript(watchPage, TIMEOUT_MS);
     this.#devTools = await this.page.context().newCDPSession(this.page);
@@ -118,6 +119,23 @@ export class Phone {
 
   load(fragment = '') {
     return this.page.goto(this.link.url + fragment, { waitUntil: 'commit' });
+  }
+
+  /** Delivers a push to the closed page. Returns its cost, with the CPU time of the whole browser but its window. */
+  async push() {
+    await this.switchOn();
+    await this.rests();
+    const [from, cpu] = [Date.now(), cpuOfAll(this.#processes())];
+    const deliver = await pusher(this.page, this.link.url);
+    const [notification] = await deliver();
+    const to = Date.now();
+    const cpuSeconds = cpuOfAll(this.#processes()) - cpu;
+    return { notification, cost: { ms: to - from, ...this.link.costBetween(from, to), cpuSeconds } };
+  }
+
+  /** Taps the notification of a chat. The page then has to be loaded. */
+  tap(chat) {
+    return tapNotification(this.page, this.link.url, chat);
   }
 
   /** Resolves with the time at which each of the texts is in one of the elements. */
@@ -175,12 +193,5 @@ export class Phone {
         longestTaskMs: Math.max(0, ...durations),
       };
     };
-  }
-
-  /** The CPU seconds of a function in the page. */
-  async cpuOf(work, argument) {
-    const cpuSince = this.#startCpuMeter(await this.#cpu());
-    await this.page.evaluate(work, argument);
-    return cpuSince();
   }
 }

@@ -5,6 +5,7 @@
 //   --people=250,1000   the sizes of the club, at least 40
 //   --steps=removal,…   only these steps of steps.mjs
 //   --scale=0.1         a factor for the number of texts that a new device downloads
+//   --repeats=5         how often the daily steps run
 //   --passes=time,…     only these passes
 //   --verbose           prints the requests of each row
 //
@@ -29,6 +30,7 @@ const { values: options, positionals: programs } = parseArgs({
     people: { type: 'string', default: '250,1000' },
     steps: { type: 'string' },
     scale: { type: 'string', default: '1' },
+    repeats: { type: 'string', default: '5' },
     passes: { type: 'string', default: PASSES.join() },
     verbose: { type: 'boolean' },
   },
@@ -37,17 +39,10 @@ const { values: options, positionals: programs } = parseArgs({
 if (programs.length === 0) throw new Error('name a build, such as target/parley');
 
 const directory = mkdtempSync(join(tmpdir(), 'parley-benchmark-'));
-const [clubScript, floorScript] = ['club.mjs', 'floor.js'].map(name => join(directory, name));
+const clubScript = join(directory, 'club.mjs');
 install(join(TESTS, 'browser'));
 await bundle({ entryPoints: [join(TESTS, 'benchmark/club.ts')], outfile: clubScript, plugins: [fastSignatures] });
-await bundle({
-  entryPoints: [join(TESTS, 'benchmark/floor.ts')],
-  outfile: floorScript,
-  platform: 'browser',
-  format: 'iife',
-  globalName: 'floor',
-});
-const [{ Club }, { Phone }, { SCENARIOS }] = await Promise.all(
+const [{ Club }, { Phone }, { DAILY, PUSH_HOST, SCENARIOS }] = await Promise.all(
   [pathToFileURL(clubScript).href, './phone.mjs', './steps.mjs'].map(path => import(path)),
 );
 
@@ -65,6 +60,7 @@ const env = {
   PARLEY_HTTP_LIMITS_ADDRESS_RATE: '0',
   PARLEY_HTTP_LIMITS_IP_RATE: '0',
   PARLEY_HTTP_LIMITS_IP_CONNECTIONS: '4000',
+  PARLEY_HTTP_PUSH_HOSTS: PUSH_HOST,
   PARLEY_PASSPHRASE: 'benchmark',
   PARLEY_KEEP_KEY: '0',
 };
@@ -106,7 +102,7 @@ async function setUp(program, people, pass) {
     () => phone.switchOff(),
     () => newcomer.switchOff(),
   );
-  return { club, phone, newcomer, joinLink, floorScript, pid, scale: Number(options.scale) };
+  return { club, phone, newcomer, joinLink, pid, scale: Number(options.scale) };
 }
 
 const seconds = value => `${value.toFixed(2)} s`;
@@ -126,6 +122,8 @@ const COLUMNS = [
   { title: 'slowed: time', pass: 'slowed', field: 'ms', format: elapsed },
   { title: 'slowed: longest task', pass: 'slowed', field: 'longestTaskMs', format: longestTask },
 ].filter(({ pass }) => passes.includes(pass));
+
+const median = values => values.toSorted((a, b) => a - b)[values.length >> 1];
 
 const printRow = cells => console.log(`| ${cells.join(' | ')} |`);
 
@@ -149,18 +147,19 @@ async function round(people, steps) {
   printRow(titles);
   printRow(titles.map(() => '---'));
   for (const step of steps) {
-    const reports = [];
-    for (const build of builds) reports.push(await rowsOf(step, build));
-    for (const name of reports[0].keys()) {
-      const costs = reports.map(rows => rows.get(name));
+    const reports = builds.map(() => []);
+    for (let repeat = DAILY.includes(step) ? Number(options.repeats) : 1; repeat > 0; repeat--)
+      for (const [i, build] of builds.entries()) reports[i].push(await rowsOf(step, build));
+    for (const name of reports[0][0].keys()) {
+      const costs = reports.map(repeats => repeats.map(rows => rows.get(name)));
       const cellOf = ({ pass, field, format = String }) =>
         costs
-          .flatMap(cost => cost[pass]?.[field] ?? [])
+          .flatMap(repeats => median(repeats.flatMap(cost => cost[pass]?.[field] ?? [])) ?? [])
           .map(value => format(value))
           .join(' → ');
       printRow([name, ...COLUMNS.map(cellOf)]);
       if (options.verbose)
-        for (const { trips, time } of costs)
+        for (const [{ trips, time }] of costs)
           console.log((trips ?? time)?.log?.map(line => `    ${line}\n`).join('') ?? '');
     }
   }

@@ -5,6 +5,7 @@ import { photo } from '../browser/test-media.mjs';
 import { press } from '../browser/user.mjs';
 
 const [TEXTS_OF_A_YEAR, TEXTS_OF_A_MONTH, TEXTS_OF_A_WEEK] = [9_000, 2_800, 700];
+const TEXTS_OF_AN_HOUR = 5;
 const WITHOUT_KEY = 60;
 const MINUTE_MS = 60_000;
 const [ALBUMS, PHOTOS] = [3, 10];
@@ -14,6 +15,8 @@ const VISIBLE_CHATS = 8;
 const PAGE = 20;
 const [FIELD, SEND] = ['[aria-label="Message"]', 'button[aria-label="Send"]'];
 const [ROW, TEXT, SENT] = ['.chat-row', '.message .text', '.message:has([aria-label="Sent"])'];
+
+export const PUSH_HOST = 'push.invalid';
 
 /** Returns the meter, which starts with the last tap. */
 async function logIn(phone, club) {
@@ -33,7 +36,61 @@ async function newDevice({ club, phone, scale, report }) {
   const last = await club.talk(TEXTS_OF_A_MONTH * scale);
   const cost = await logIn(phone, club);
   report('new device: list with previews', await cost(await phone.shows(ROW, ...last.slice(0, VISIBLE_CHATS))));
-  report('… all texts', await cost(await phone.rests()));
+  await phone.rests();
+  await phone.switchOff();
+  await club.subscribeToPushes(`https://${PUSH_HOST}/phone`);
+}
+
+/** Leaves the phone switched off, with all chats read and stored. */
+async function upToDate({ club, phone }) {
+  await club.markAllRead();
+  await start(phone);
+  await phone.switchOff();
+}
+
+/** Somebody writes, and the closed page gets the push. */
+async function notified({ club, phone }, room) {
+  const text = await club.say(room);
+  await club.awaitPush(room);
+  const { notification, cost } = await phone.push();
+  if (!notification) throw new Error('the push has shown no notification');
+  return { text, cost };
+}
+
+async function tap(scene) {
+  const { club, phone, report } = scene;
+  const [crew] = club.rooms.slice(1);
+  await upToDate(scene);
+  const pushed = await notified(scene, crew);
+  report('one push', pushed.cost);
+  await phone.switchOn();
+  await phone.tap(crew.chat.id);
+  const cost = await phone.startMeter();
+  await phone.load();
+  report('a tap on a notification, until its text shows', await cost(await phone.shows(TEXT, pushed.text)));
+  await phone.switchOff();
+}
+
+async function afterAnHour(scene) {
+  const { club, phone, report } = scene;
+  await upToDate(scene);
+  const texts = [];
+  for (const room of club.rooms.slice(0, TEXTS_OF_AN_HOUR)) texts.push((await notified(scene, room)).text);
+  await phone.switchOn();
+  const cost = await phone.startMeter();
+  await phone.load();
+  report(`opening after an hour, ${texts.length} pushed texts`, await cost(await phone.shows(ROW, ...texts)));
+  await phone.switchOff();
+}
+
+async function openingChat({ club, phone, report }) {
+  await club.markAllRead();
+  await start(phone);
+  const row = await titleOf(phone, 'Crew 1').elementHandle();
+  const cost = await phone.startMeter();
+  const shown = phone.shows(TEXT, club.rooms[1].texts.at(-1));
+  await row.evaluate(element => element.click());
+  report('opening a chat', await cost(await shown));
   await phone.switchOff();
 }
 
@@ -42,20 +99,21 @@ async function coldOpen({ club, phone, report }) {
   await phone.switchOn();
   const cost = await phone.startMeter();
   await phone.load();
-  report('cold open: stored list', await cost(await phone.shows(ROW)));
+  report('opening without pushes: stored list', await cost(await phone.shows(ROW)));
   report('… a new text', await cost(await phone.shows(ROW, text)));
   await phone.rests();
 }
 
 const titleOf = (phone, title) => phone.page.locator('.chat-row-title').getByText(title, { exact: true });
 
-/** Starts the page, and returns the cost until it is at rest. */
+/** Starts the page, and lets it come to rest. Returns the cost until the list shows. */
 async function start(phone) {
   await phone.switchOn();
   const cost = await phone.startMeter();
   await phone.load();
-  await phone.shows(ROW);
-  return cost(await phone.rests());
+  const untilList = await cost(await phone.shows(ROW));
+  await phone.rests();
+  return untilList;
 }
 
 async function openChat(phone, title) {
@@ -95,11 +153,10 @@ async function sendAtOnce(phone) {
 async function removal({ club, phone, report }) {
   await openChat(phone, 'Regatta');
   const remove = async () => {
-    const cost = await phone.startMeter();
     await club.removeMember();
-    return cost(await phone.rests());
+    await phone.rests();
   };
-  report('a removal arrives', await remove());
+  await remove();
   const cost = await phone.startMeter();
   report('first text after a removal: typed and tapped at once', await cost(await sendAtOnce(phone)));
   await remove();
@@ -150,7 +207,7 @@ async function joining({ joinLink, phone, newcomer, report }) {
   await newcomer.page.keyboard.press('Enter');
   report('"Join", until one can write', await cost(await newcomer.shows(FIELD)));
   report('… until the first text is sent', await cost(await firstText));
-  report('… with the background work', await cost(await newcomer.rests()));
+  await newcomer.rests();
   await openChat(phone, 'Regatta');
   report('tap to sent, after that join', await send(phone));
   await phone.switchOff();
@@ -175,29 +232,20 @@ async function photos({ phone, newcomer, report }) {
   await phone.load();
   await titleOf(phone, 'Regatta').click();
   report(`cold open, ${ALBUMS * PHOTOS} new photos: the first`, await cost(await phone.shows('.photo-open img')));
-  report('… all', await cost(await phone.rests()));
+  await phone.rests();
   await phone.switchOff();
 }
 
-async function weekAway({ club, phone, report, floorScript }) {
-  await phone.switchOff();
+async function weekAway(scene) {
+  const { club, phone, report } = scene;
+  await upToDate(scene);
   const last = await club.talk(TEXTS_OF_A_WEEK);
   await phone.switchOn();
   const cost = await phone.startMeter();
   await phone.load();
-  report('a week away: newest texts', await cost(await phone.shows(ROW, ...last.slice(0, VISIBLE_CHATS))));
-  report(`… all ${TEXTS_OF_A_WEEK}`, await cost(await phone.rests()));
-
-  report('… a start without news', await start(phone));
-
-  const sample = await club.sample(TEXTS_OF_A_WEEK);
-  await phone.page.goto('about:blank');
-  await phone.page.addScriptTag({ path: floorScript });
-  await phone.page.evaluate(input => (window.input = input), [sample, Object.fromEntries(club.keys)]);
-  const verifyAndOpen = () => window.floor.verifyAndOpen(...window.input);
-  // The first round only lets the browser compile the code.
-  await phone.cpuOf(verifyAndOpen);
-  report('… only verifying and decrypting them', await phone.cpuOf(verifyAndOpen));
+  const shown = await phone.shows(ROW, ...last.slice(0, VISIBLE_CHATS));
+  report('a week away, until the newest texts show', await cost(shown));
+  await phone.rests();
   await phone.switchOff();
 }
 
@@ -226,20 +274,21 @@ async function thirdYear({ club, phone, scale, report }) {
   );
   await titleOf(phone, 'Regatta').dispatchEvent('click');
   report('… and the newest page of a chat', await cost(await phone.shows(TEXT, ...club.rooms[0].texts.slice(-PAGE))));
-  report('… all texts', await cost(await phone.rests()));
+  await phone.rests();
 }
 
 async function missingKey({ club, phone, report }) {
   report('a start in year 3', await start(phone));
-  const cost = await phone.startMeter();
   await club.sayWithLostKey();
-  report('a text arrives whose key is missing for good', await cost(await phone.rests()));
-  report('… the next start', await start(phone));
-  report('… the one after that', await start(phone));
+  await phone.rests();
+  report('… with a text whose key is missing for good', await start(phone));
 }
+
+/** The steps that people feel most often. They are repeated, and their medians are reported. */
+export const DAILY = [tap, afterAnHour, openingChat, weekAway];
 
 /** Each scenario has a club of its own. Its first step logs the user in, and the others need that. */
 export const SCENARIOS = [
-  [newDevice, coldOpen, sending, idling, joining, photos, removal, weekAway, withoutKeys, everybodyReads],
+  [newDevice, ...DAILY, coldOpen, sending, idling, joining, photos, removal, withoutKeys, everybodyReads],
   [thirdYear, missingKey],
 ];
