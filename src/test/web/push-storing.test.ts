@@ -1,6 +1,7 @@
 /** After a push, the service worker stores the new messages, so that they can be read without a network. */
 import assert from 'node:assert/strict';
 import { after, test, type TestContext } from 'node:test';
+import { openDB } from 'idb';
 import { HOUR } from 'engine/base/time';
 import { receiveInBackground } from 'engine/worker-replica';
 import type { Chat, ChatId, Parley } from 'model';
@@ -11,7 +12,6 @@ import {
   browser,
   closeAll,
   closeTabs,
-  copyOf,
   databaseOf,
   dialog,
   localNode,
@@ -145,7 +145,6 @@ test('the worker erases a text that has disappeared, and replaces the key of its
   await say(his, 'The code is 4711');
   await push([his, ben]);
   assert.match(await storedIn(ada), /4711/);
-  const before = await copyOf(databaseOf(ada));
 
   await closeTabs(ben);
   await server.setClock(2 * HOUR);
@@ -153,5 +152,7 @@ test('the worker erases a text that has disappeared, and replaces the key of its
   await push();
 
   assert.doesNotMatch(await storedIn(ada), /4711/);
-  assert.notDeepEqual((await copyOf(databaseOf(ada))).cipher.keys, before.cipher.keys);
+  const db = await openDB(databaseOf(ada));
+  context.after(() => db.close());
+  assert.deepEqual((await db.get('keyState', 'current')).stale, []);
 });
