@@ -45,7 +45,7 @@ export class Connection {
       }
       pause = this.env.now() - began > SILENCE_MS ? INITIAL_BACKOFF_MS : Math.min(longest, 2 * pause);
       const delay = this.restartAfterMs ?? (this.hurried ? 0 : withJitter(pause, this.env.random));
-      if (delay > 0) await this.wait(delay, end);
+      if (delay > 0 && !end.aborted) await this.wait(delay, end);
     }
   }
 
