@@ -251,7 +251,7 @@ test('a small phone shows a long command in full, and addresses it to its own bo
 });
 
 test('a new dialog with a bot offers to start it', async () => {
-  await ada.locator('.message > .flag').last().click();
+  await row(ada, 'Just once').locator('.flag').click();
   await ada
     .getByRole('dialog')
     .getByRole('button', { name: /message/i })

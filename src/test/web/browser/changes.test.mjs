@@ -180,6 +180,8 @@ test('browsers and a terminal react, edit, delete, mention, format, forward and 
   await row(ada, 'At seven').getByText('Forwarded').waitFor();
   await row(ada, 'Gate 1234').getByRole('img', { name: 'Disappearing message' }).waitFor();
   await both(async page => {
+    // Any response of the node would correct the clock.
+    await page.route('**', route => (route.request().resourceType() === 'fetch' ? route.abort() : route.fallback()));
     await page.clock.setSystemTime(Date.now() + 31_000);
     await page.reload();
     await sees(page, 'At seven');
