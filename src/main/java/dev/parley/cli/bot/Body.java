@@ -1,17 +1,14 @@
 package dev.parley.cli.bot;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Utf8;
-import io.netty.handler.codec.DecoderException;
 import io.vertx.core.Future;
-import io.vertx.core.MultiMap;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
-import io.vertx.core.http.HttpServerFileUpload;
 import io.vertx.core.http.HttpServerRequest;
-import java.util.HashMap;
 import java.util.Locale;
-import java.util.Map;
 
 /**
  * A request body, buffered in memory so that a bot's files never reach the disk unencrypted.
@@ -28,9 +25,6 @@ final class Body {
   static final int MAX_HELD_BYTES = 32_000_000;
 
   record File(String name, Buffer content) {}
-
-  /** The files by the names of their fields. */
-  final Map<String, File> files = new HashMap<>();
 
   private final HttpServerRequest request;
   private final Budget room;
@@ -63,17 +57,9 @@ final class Body {
       return Future.succeededFuture(this);
     } else if (request.response().closed()) {
       return Future.failedFuture(CallRefused.badRequest("the connection is closed"));
-    } else if (isMultipart()) {
-      if (!caller.equals(Budget.TOKEN)) {
-        return Future.failedFuture(
-            new CallRefused(415, "a webhook takes JSON or plain text, and no files"));
-      }
-      try {
-        request.setExpectMultipart(true).uploadHandler(this::readFile);
-      } catch (IllegalStateException | IllegalArgumentException | DecoderException e) {
-        return Future.failedFuture(
-            CallRefused.badRequest("a form needs POST, a boundary and a known charset"));
-      }
+    } else if (isMultipart() && !caller.equals(Budget.TOKEN)) {
+      return Future.failedFuture(
+          new CallRefused(415, "a webhook takes JSON or plain text, and no files"));
     }
     request
         .handler(this::add)
@@ -82,17 +68,6 @@ final class Body {
         .endHandler(end -> complete.tryComplete(this))
         .resume();
     return complete.future();
-  }
-
-  private void readFile(HttpServerFileUpload upload) {
-    File file = new File(upload.filename(), Buffer.buffer());
-    files.put(upload.name(), file);
-    upload.handler(
-        piece -> {
-          if (!complete.future().failed()) {
-            file.content.appendBuffer(piece);
-          }
-        });
   }
 
   private void add(Buffer piece) {
@@ -105,9 +80,7 @@ final class Body {
       refuse(new CallRefused(429, "too many bytes arrive at the same time"));
     } else {
       bytes += piece.length();
-      if (!isMultipart()) {
-        content.appendBuffer(piece);
-      }
+      content.appendBuffer(piece);
     }
   }
 
@@ -125,9 +98,9 @@ final class Body {
     complete.tryFail(refusal);
   }
 
-  /** Returns the non-file fields of a multipart form. */
-  MultiMap fields() {
-    return request.formAttributes();
+  MultipartForm form() {
+    return MultipartForm.parse(
+        requireNonNull(request.getHeader(HttpHeaders.CONTENT_TYPE)), content);
   }
 
   String text() {

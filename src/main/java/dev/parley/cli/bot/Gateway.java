@@ -44,7 +44,6 @@ final class Gateway extends VerticleBase {
    */
   static final int MAX_CONNECTIONS = 256;
 
-  private static final int MAX_FORM_FIELDS = 32;
   private static final int MAX_LINE_BYTES = 64 * 1024;
   private static final int IDLE_SECONDS = TelegramApi.MAX_POLL_SECONDS + 40;
   private static final int RETRY_SECONDS = 5;
@@ -109,9 +108,7 @@ final class Gateway extends VerticleBase {
             .setHttp2ClearTextEnabled(false)
             .setHandle100ContinueAutomatically(true)
             .setIdleTimeout(IDLE_SECONDS)
-            .setMaxInitialLineLength(MAX_LINE_BYTES)
-            .setMaxFormFields(MAX_FORM_FIELDS)
-            .setMaxFormAttributeSize(Body.MAX_TEXT_BYTES);
+            .setMaxInitialLineLength(MAX_LINE_BYTES);
     return vertx
         .createHttpServer(options)
         .connectionHandler(this::connected)

@@ -2,17 +2,7 @@ package dev.parley.cli.bot;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.StreamReadConstraints;
-import io.netty.buffer.Unpooled;
-import io.netty.handler.codec.http.DefaultFullHttpRequest;
-import io.netty.handler.codec.http.FullHttpRequest;
-import io.netty.handler.codec.http.HttpHeaderNames;
-import io.netty.handler.codec.http.HttpMethod;
-import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.QueryStringDecoder;
-import io.netty.handler.codec.http.multipart.DefaultHttpDataFactory;
-import io.netty.handler.codec.http.multipart.HttpPostMultipartRequestDecoder;
-import io.netty.handler.codec.http.multipart.InterfaceHttpData;
-import io.netty.handler.codec.http.multipart.MemoryAttribute;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
@@ -58,14 +48,16 @@ final class Parameters {
     JsonObject values = new JsonObject();
     parseForm(Objects.requireNonNullElse(query, "")).forEach(values::put);
     if (body.isMultipart()) {
-      body.fields().forEach(field -> values.put(field.getKey(), field.getValue()));
+      MultipartForm form = body.form();
+      form.fields().forEach(values::put);
+      return new Parameters(values, form.files());
     } else if (body.text().stripLeading().startsWith("{")
         || body.hasType("application/json") && !body.text().isBlank()) {
       values.mergeIn(parseObject(body.text()));
     } else {
       parseForm(body.text()).forEach(values::put);
     }
-    return new Parameters(values, body.files);
+    return new Parameters(values, Map.of());
   }
 
   /**
@@ -79,30 +71,9 @@ final class Parameters {
     } else if (type.startsWith("application/x-www-form-urlencoded")) {
       parseForm(body.toString()).forEach(values::put);
     } else if (type.startsWith("multipart/form-data")) {
-      parseMultipart(contentType, body).forEach(values::put);
+      MultipartForm.parse(contentType, body).fields().forEach(values::put);
     }
     return new Parameters(values, Map.of());
-  }
-
-  /** Returns the fields of a multipart form, without its files. */
-  private static Map<String, String> parseMultipart(String contentType, Buffer body) {
-    FullHttpRequest form =
-        new DefaultFullHttpRequest(
-            HttpVersion.HTTP_1_1, HttpMethod.POST, "/", Unpooled.wrappedBuffer(body.getBytes()));
-    form.headers().set(HttpHeaderNames.CONTENT_TYPE, contentType);
-    HttpPostMultipartRequestDecoder decoder =
-        new HttpPostMultipartRequestDecoder(new DefaultHttpDataFactory(false), form);
-    try {
-      Map<String, String> fields = new HashMap<>();
-      for (InterfaceHttpData part : decoder.getBodyHttpDatas()) {
-        if (part instanceof MemoryAttribute field) {
-          fields.put(field.getName(), field.getValue());
-        }
-      }
-      return fields;
-    } finally {
-      decoder.destroy();
-    }
   }
 
   static Map<String, String> parseForm(String form) {

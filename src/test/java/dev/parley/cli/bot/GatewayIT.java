@@ -13,6 +13,7 @@ import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.Outgoing;
 import dev.parley.client.content.Markup;
+import dev.parley.client.files.FileDownload;
 import dev.parley.client.files.FileUpload;
 import dev.parley.client.network.GroupListing;
 import dev.parley.client.network.LinkOptions;
@@ -297,6 +298,25 @@ class GatewayIT {
   private static String status(RunningBot bot, long chat, Object user) {
     return bot.call("getChatMember", "chat_id", chat, "user_id", user.toString())
         .getString("status");
+  }
+
+  @Test
+  void a_form_is_intact_if_its_chunks_end_inside_a_line_break() throws IOException {
+    RunningBot bot = readyBot("Files");
+    String field = "\n--b\r\nContent-Disposition: form-data; name=";
+
+    HttpResponse<String> answer =
+        bot.postInChunks(
+            "sendDocument",
+            field.stripLeading() + "\"chat_id\"\r\n\r\n" + bot.chatId("Alerts") + "\r",
+            field + "\"caption\"\r\n\r\nGrüße\r",
+            field + "\"document\"; filename=\"ä.txt\"\r\n\r\nA\r",
+            "\n--b--\r\n");
+
+    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+    FileDownload download = seen("Grüße").downloads().get(0);
+    assertThat(download.file().name()).isEqualTo("ä.txt");
+    assertThat(await(ada.read(download))).containsExactly('A');
   }
 
   @Test

@@ -11,8 +11,10 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -104,6 +106,17 @@ final class RunningBot implements AutoCloseable {
       request.POST(HttpRequest.BodyPublishers.ofString(body));
     }
     return await(HTTP.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString()));
+  }
+
+  /** Posts a multipart form with the boundary {@code b}, in one HTTP chunk for each string. */
+  HttpResponse<String> postInChunks(String method, String... chunks) {
+    List<byte[]> bytes = Stream.of(chunks).map(it -> it.getBytes(StandardCharsets.UTF_8)).toList();
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create(url(method)))
+            .header("Content-Type", "multipart/form-data; boundary=b")
+            .POST(HttpRequest.BodyPublishers.ofByteArrays(bytes))
+            .build();
+    return await(HTTP.sendAsync(request, HttpResponse.BodyHandlers.ofString()));
   }
 
   /** The whole answer. The parameters are names and values in turn. */
