@@ -1,7 +1,9 @@
 /** After a push, the service worker stores the new messages, so that they can be read without a network. */
 import assert from 'node:assert/strict';
 import { after, test, type TestContext } from 'node:test';
+import type { ServerResponse } from 'node:http';
 import { openDB } from 'idb';
+import { aborted } from 'engine/base/abort';
 import { HOUR } from 'engine/base/time';
 import { receiveInBackground } from 'engine/worker-replica';
 import type { Chat, ChatId, Parley } from 'model';
@@ -17,6 +19,7 @@ import {
   localNode,
   openGroup,
   person,
+  restored,
   rowOf,
   say,
   storedIn,
@@ -37,12 +40,12 @@ after(closeAll);
 /** Ada has a dialog with Ben. Her page is still open. */
 async function scene(context: TestContext, node = localNode) {
   const requests: string[] = [];
-  let streams = 0;
+  const streams = new Set<ServerResponse>();
+  let isRefused = (_url: string): boolean => false;
   const proxy = await startProxy(node, ({ method, url }, response) => {
     requests.push(`${method} ${url}`);
-    if (url!.startsWith('/events')) streams++;
-    if (url!.startsWith('/events')) response.on('close', () => streams--);
-    return false;
+    if (url!.startsWith('/events')) streams.add(response.on('close', () => streams.delete(response)));
+    return isRefused(url!) && !!response.writeHead(503).end();
   });
   context.after(proxy.close);
   const [ada, ben] = await Promise.all([person('Ada', proxy.url), person('Ben', node)]);
@@ -72,8 +75,20 @@ async function scene(context: TestContext, node = localNode) {
     await closeTabs(page);
     return { unread, last: shown.at(-1) };
   }
-  return { ada, ben, his, env, proxy, push, openOffline, streams: () => streams };
+  return {
+    ada,
+    ben,
+    his,
+    env,
+    proxy,
+    push,
+    openOffline,
+    streams,
+    refuse: (test: typeof isRefused) => (isRefused = test),
+  };
 }
+
+const idOf = (chat: Chat, text: string) => until(() => chat.messages.value[texts(chat).indexOf(text)]?.id, text);
 
 const never = (): AbortSignal => new AbortController().signal;
 
@@ -88,8 +103,20 @@ test('the text is stored unread, nothing is posted, and the stream ends', async 
     requests.filter(one => !one.startsWith('GET')),
     [],
   );
-  await until(() => streams() === 0, 'the end of the stream');
+  await until(() => streams.size === 0, 'the end of the stream');
   assert.deepEqual(await openOffline(his.id), { unread: 1, last: 'The boat leaks' });
+});
+
+test('a node cannot make the worker sign anything with an event about the user’s identity', async context => {
+  const { ada, ben, his, push, refuse } = await scene(context);
+  const address = addressOf(ada);
+  const laptop = await restored(ada);
+  await closeTabs(ada);
+  await laptop.account.rename('Ada L.');
+  await idle(laptop);
+  refuse(url => url === `/identity/${address}`);
+
+  assert.ok(!(await push([his, ben])).includes(`GET /identity/${address}`));
 });
 
 test('the text is stored behind a proxy that buffers', async context => {
@@ -114,7 +141,63 @@ test('after too many missed events the notified texts are stored, also those of 
   await push([his, ben], [crew, ben]);
 
   assert.deepEqual(await openOffline(his.id), { unread: 1, last: 'The boat leaks' });
-  assert.equal((await openOffline(crew.id)).last, `Text ${MANY - 1}`);
+  assert.equal((await openOffline(crew.id)).unread, MANY);
+});
+
+test('texts that the worker has not fetched are not marked as read', async context => {
+  const { ada, ben, his, proxy, push, refuse } = await scene(context);
+  await closeTabs(ada);
+  await say(his, ...Array.from({ length: MANY }, (_, i) => `Text ${i}`));
+  let pages = 0;
+  refuse(url => url.includes('/messages?') && ++pages > 1);
+  await push([his, ben]);
+  proxy.setConnected(false);
+  const offline = await browser(proxy.url, databaseOf(ada));
+  await offline.open(his.id);
+  offline.opened.value!.markRead(await idOf(offline.opened.value!, `Text ${MANY - 1}`));
+  await until(() => offline.connection.value.state === 'offline', 'the failure to connect');
+  await closeTabs(offline);
+
+  refuse(url => url.startsWith('/conversations'));
+  proxy.setConnected(true);
+  const online = await browser(proxy.url, databaseOf(ada));
+  await online.open(his.id);
+
+  const chat = online.opened.value!;
+  assert.equal(chat.firstUnread, await idOf(chat, 'Text 0'));
+});
+
+test('a running tab stores the text itself, although its stream has died silently', async context => {
+  const { ada, ben, his, push, streams } = await scene(context);
+  for (const stream of streams) stream.write = () => true;
+  await say(his, 'The boat leaks');
+
+  await push([his, ben]);
+
+  await until(() => rowOf(ada, his.id)?.unread && streams.size === 1, 'the text', 15_000);
+});
+
+test('a tab that has missed the worker’s broadcasts reloads when it wakes up', async context => {
+  const { ben, his, push, streams } = await scene(context);
+  const reload = context.mock.fn();
+  Object.assign(globalThis, { location: { reload } });
+  context.after(() => Reflect.deleteProperty(globalThis, 'location'));
+  // While it is suspended, the tab hears nothing, and does not request the lock again.
+  for (const stream of streams) stream.write = () => true;
+  const broadcasts = context.mock.method(BroadcastChannel.prototype, 'postMessage', () => undefined);
+  const awake = new AbortController();
+  const request = locks.request.bind(locks);
+  context.mock.method(locks, 'request', async (...args: Parameters<typeof request>) => {
+    if ('signal' in args[1]) await aborted(awake.signal);
+    return request(...args);
+  });
+  await say(his, 'The boat leaks');
+  await push([his, ben]);
+
+  broadcasts.mock.restore();
+  awake.abort();
+
+  await until(() => reload.mock.callCount() === 1, 'the reload', 15_000);
 });
 
 test('the worker takes the lock from a suspended tab', async context => {
@@ -126,15 +209,6 @@ test('the worker takes the lock from a suspended tab', async context => {
   await Promise.all([push([his, ben]), assert.rejects(suspended, { name: 'AbortError' })]);
 
   assert.deepEqual(await openOffline(his.id), { unread: 1, last: 'The boat leaks' });
-});
-
-test('the worker leaves the events to a running tab', async context => {
-  const { ada, ben, his, push } = await scene(context);
-  await say(his, 'The boat leaks');
-  await until(() => rowOf(ada, his.id)?.unread, 'the text');
-  await idle(ada);
-
-  assert.deepEqual(await push([his, ben]), []);
 });
 
 test('the worker erases a text that has disappeared, and replaces the key of its row', async context => {

@@ -101,4 +101,6 @@ test('a tap on a notification shows its text in the first render, without a netw
   assert.deepEqual({ renders, requests, hasList }, { renders: 1, requests: 0, hasList: false });
   assertAtMost('transactions', transactions, MAX_TRANSACTIONS);
   assertAtMost('bytes of script', scriptBytes, MAX_SCRIPT_BYTES);
+  await closed.goBack();
+  await closed.locator('.chat-row:focus').waitFor();
 });

@@ -4,9 +4,10 @@
  * - Resumed, or online again: iOS ends connections without an error, so the event stream and stalled requests start anew.
  * - Frozen: the tab resigns as the leader, since it would keep the others from sending.
  * - Leader unresponsive: Safari suspends a tab without an event, and lets it keep its locks. A visible tab takes over.
+ * - Lock regained: the service worker may have stored messages meanwhile. If its broadcasts are lost, the tab reloads.
  * - Database lost: `DatabaseConnection` reopens it. If that fails, the tab resigns and reloads, and keeps its drafts.
  */
-import { childController } from './base/abort';
+import { aborted, childController } from './base/abort';
 import { allIdle } from './base/activity';
 import { sleep } from './base/environment';
 import { isAbort } from './base/errors';
@@ -19,6 +20,8 @@ const PING_MS = 1_000;
 const MAX_MISSED_PINGS = 3;
 /** The time in which a failed send returns its text to the composer. */
 const RELOAD_DELAY_MS = 250;
+/** The time in which queued broadcasts arrive after a tab has woken up. */
+const BROADCAST_DELAY_MS = 1_000;
 const RELOADED_AT = 'parley-reloaded-at';
 
 /** What a tab does as the leader. */
@@ -34,6 +37,7 @@ export class Supervisor {
   /** Ends this tab's wait for the leader lock, or its term as the leader. */
   private candidacy: AbortController | undefined;
   private missedPings = 0;
+  private hasLed = false;
 
   constructor(
     private readonly session: Session,
@@ -76,7 +80,25 @@ export class Supervisor {
     if (signal.aborted) return;
     this.leads = true;
     signal.addEventListener('abort', () => (this.leads = false));
-    await this.leader.lead(signal);
+    if (this.hasLed && (await this.hasMissedBroadcasts())) return this.reloadNow();
+    this.hasLed = true;
+    if (!signal.aborted) await this.leader.lead(signal);
+  }
+
+  /** The stored event cursor shows whether another leader has received something that this tab has not heard of. */
+  private async hasMissedBroadcasts(): Promise<boolean> {
+    const { env, store } = this.session;
+    const differs = async (): Promise<boolean> =>
+      (await store.db.get('node', 'current'))?.value.cursor !== store.tables.node.at('current').peek()?.cursor;
+    if (!(await differs())) return false;
+    await sleep(env, BROADCAST_DELAY_MS);
+    return differs();
+  }
+
+  /** Keeps the lock until the page is gone, since no write may be based on what this tab has in memory. */
+  private async reloadNow(): Promise<void> {
+    location.reload();
+    await aborted(this.end);
   }
 
   private ping(candidacy: AbortController): void {

@@ -6,7 +6,7 @@ import type { ChatId } from '../model';
 import { aborted, childController } from './base/abort';
 import { allIdle } from './base/activity';
 import { type Environment, sleep, within } from './base/environment';
-import { reportIfUnexpected } from './base/errors';
+import { reportIfUnexpected, tolerate } from './base/errors';
 import { DeviceMap } from './features/devices/device-map';
 import { Eraser } from './features/eraser';
 import { apiFor, Replica } from './replica';
@@ -15,7 +15,7 @@ import { Database } from './store/database';
 import type { Outgoing } from './store/documents';
 import { Store, type WriteNotice } from './store/store';
 import { Tabs } from './store/tabs';
-import { syncedFrom } from './sync/history-state';
+import { isUnreadUnknown, syncedFrom } from './sync/history-state';
 import type { Api } from './sync/node/api';
 import { Siblings } from './sync/node/siblings';
 import type { WireNotification } from './views/push/push-reader';
@@ -27,6 +27,8 @@ const LINGER_MS = 5_000;
 const PING_TIMEOUT_MS = 1_000;
 /** How many texts of a notified chat are fetched if its events were skipped. */
 const FIRST_PAGE = 20;
+/** How many further pages are fetched to reach its first unread text. */
+const MAX_UNREAD_PAGES = 10;
 
 export interface Outcome {
   /** The chats with messages that a later attempt may send. */
@@ -119,8 +121,8 @@ class Leader {
   async leadUnlessAnswered(job: Job): Promise<void> {
     if (await this.leadIfVacant(job)) return;
     const pong = new Promise<true>(resolve => this.tabs.subscribe(notice => notice.pong && resolve(true)));
-    // The tab may be waiting to reconnect.
-    this.tabs.broadcast({ ping: true, resumed: { wasInterrupted: false } });
+    // The tab's stream may have died without an error.
+    this.tabs.broadcast({ ping: true, resumed: { wasInterrupted: true } });
     if ((await within(this.place.env, PING_TIMEOUT_MS, pong)) || this.ended.aborted) return;
     const lock = new AbortController();
     lock.signal.addEventListener('abort', () => this.term?.abort());
@@ -230,21 +232,34 @@ class WorkerReplica extends Replica {
     await this.finish();
   }
 
-  /** Stores the missed events. If they were too many, it fetches the newest page of each notified chat instead. */
+  /** Stores the missed events. If they were too many, it fetches the notified chats instead. */
   async receive(notified: readonly Notified[]): Promise<void> {
-    const { session, chats, history } = this;
+    const { session, history } = this;
     const { db } = session.store;
     // Nothing else erases disappearing texts while the user only reads notifications.
     const eraser = new Eraser(session, this.groups, this.roster, this.messages, history, this.end);
     session.background(eraser.start());
     await this.sync.catchUp(this.end);
     await this.finish();
-    for (const { chat_id: id, peer } of notified) {
-      const chat = session.store.tables.chat.at(id).peek() ?? (await (peer ? chats.dialog(peer) : chats.group(id)));
-      if (chat && syncedFrom(session, chat) === undefined) await history.fetchEarlier(chat.id, FIRST_PAGE);
-    }
+    // The notified texts come first, since the worker may be stopped at any time.
+    for (const chat of notified) await this.fetchNewest(chat).catch(tolerate(session.env));
+    for (const { chat_id: id } of notified) await this.fetchUnread(id).catch(tolerate(session.env));
     await this.finish();
     await db.renewKeys();
+  }
+
+  private async fetchNewest({ chat_id: id, peer }: Notified): Promise<void> {
+    const { session, chats, history } = this;
+    const chat = session.store.tables.chat.at(id).peek() ?? (await (peer ? chats.dialog(peer) : chats.group(id)));
+    if (chat && syncedFrom(session, chat) === undefined) await history.fetchEarlier(chat.id, FIRST_PAGE);
+  }
+
+  private async fetchUnread(id: ChatId): Promise<void> {
+    for (let pages = 0; pages < MAX_UNREAD_PAGES; pages++) {
+      const chat = this.session.store.tables.chat.at(id).peek();
+      if (!chat || !isUnreadUnknown(this.session, chat)) return;
+      await this.history.fetchEarlier(id);
+    }
   }
 
   private async finish(): Promise<void> {

@@ -82,7 +82,7 @@ export class EventHandler {
   private async handleIdentities(identities: readonly WireIdentity[]): Promise<void> {
     await this.people.learnAll(identities, true);
     const addresses = identities.map(({ address }) => address);
-    if (addresses.includes(this.session.self)) this.identity.check();
+    if (addresses.includes(this.session.self)) this.identity.changed();
     await this.roster.identitiesChanged(addresses);
   }
 

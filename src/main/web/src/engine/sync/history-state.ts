@@ -8,6 +8,7 @@ import type { Time } from '../../model';
 import { DAY } from '../base/time';
 import { hlcOf, isBefore } from '../protocol/cursors';
 import { hlcAt, laterHlc, timeOf } from '../protocol/records';
+import { listedUnreadOf, unreadAfter } from '../store/chat-state';
 import type { Chat } from '../store/documents';
 import { isFormerDialog, type Session } from './session';
 
@@ -41,6 +42,14 @@ export function isComplete(session: Session, chat: Chat, since: Time = 0): boole
   const from = syncedFrom(session, chat);
   return from !== undefined && !isBefore(hlcAt(Math.max(since, floorOf(session, chat))), from);
 }
+
+/** Whether this device has all messages after the read position. */
+export const hasAllUnread = (session: Session, chat: Chat): boolean =>
+  isComplete(session, chat, timeOf(unreadAfter(chat)));
+
+/** Whether events were missed, and neither the chat list nor the history has yet shown how many messages are unread. */
+export const isUnreadUnknown = (session: Session, chat: Chat): boolean =>
+  !session.store.tables.node.get('current')?.listed && !listedUnreadOf(chat) && !hasAllUnread(session, chat);
 
 /**
  * Records that a chat was shown up to an HLC timestamp. Messages that are still being backfilled do not count as late.

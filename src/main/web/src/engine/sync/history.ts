@@ -7,15 +7,15 @@ import { type ChatId, Refusal, type Time } from '../../model';
 import { required } from '../base/errors';
 import { TEXT } from '../protocol/content';
 import { type Digest, digestOf, hlcOf, isBefore, isCursor, LAST, orderBefore } from '../protocol/cursors';
-import { compareHlc, hlcAt, pathOf, timeOf } from '../protocol/records';
+import { compareHlc, hlcAt, pathOf } from '../protocol/records';
 import { require, type WireMessage } from '../protocol/wire';
-import { unreadAfter, withRecheck } from '../store/chat-state';
+import { withRecheck } from '../store/chat-state';
 import type { Edit } from '../store/database';
 import type { Chat } from '../store/documents';
 import { inventoryOf } from '../store/inventory';
 import type { Chats } from './chats';
 import type { Groups } from './groups';
-import { floorOf, isComplete, roundOf, syncedFrom } from './history-state';
+import { floorOf, hasAllUnread, isComplete, roundOf, syncedFrom } from './history-state';
 import type { Ingest } from './ingest';
 import { ApiError, type ErrorCode, hasCode } from './node/api';
 import { isOpFailure, isRemoval } from './node/problems';
@@ -246,7 +246,7 @@ export class History {
     const known = syncedFrom(this.session, chat);
     if (round !== roundOf(this.session, chat) || isBefore(before, known) || !isBefore(from, known)) return chat;
     const next = { ...chat, synced: { round, from } };
-    return isComplete(this.session, next, timeOf(unreadAfter(chat))) ? { ...next, listedUnread: undefined } : next;
+    return hasAllUnread(this.session, next) ? { ...next, listedUnread: undefined } : next;
   }
 }
 

@@ -24,6 +24,11 @@ export class IdentityWatch {
     this.session.background(this.checked());
   }
 
+  /** Called for an event about the user's identity. One of the replay needs no check, since going live makes one. */
+  changed(): void {
+    if (this.board.isListening.peek()) this.check();
+  }
+
   /** Starts the identity check of a new account; undefined for any other. */
   checkedIfNew(): Promise<void> | undefined {
     return this.identity.isNew ? this.checked() : undefined;

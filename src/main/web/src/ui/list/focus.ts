@@ -2,7 +2,7 @@
 import { useSignalEffect } from '@preact/signals';
 import type { RefObject, TargetedKeyboardEvent } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
-import { route } from '../shared/route';
+import { previousRoute, route } from '../shared/route';
 import { view } from './view';
 
 const isFocusLost = (): boolean => document.activeElement === null || document.activeElement === document.body;
@@ -55,11 +55,9 @@ export function useFocusReturn(pane: RefObject<HTMLElement | null>): (click: Mou
     if (isFocusLost() || left === 'search') focus(find(`[data-folder="${left}"]`) ?? find('h1'));
   }, [shown]);
 
-  const routeBefore = useRef(route.peek());
   useSignalEffect(() => {
-    const left = routeBefore.current;
-    routeBefore.current = route.value;
-    if (left.at === 'list' || route.value.at !== 'list') return undefined;
+    const left = previousRoute();
+    if (route.value.at !== 'list' || left.at === 'list') return undefined;
     const frame = requestAnimationFrame(() => {
       if (!isFocusLost()) return;
       const button = opener.current?.isConnected ? opener.current : undefined;

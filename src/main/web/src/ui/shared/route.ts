@@ -53,6 +53,12 @@ history.replaceState(here, '');
 
 export const route = signal<Route>(here.route);
 
+let lastTwo = [here.route, here.route] as const;
+route.subscribe(next => (lastTwo = [lastTwo[1], next]));
+
+/** The route that the current one has replaced. */
+export const previousRoute = (): Route => lastTwo[0];
+
 /**
  * How to close each open layer (a sheet, a menu, the photo viewer), the top one last. Each layer has an entry in the
  * history, so that Back closes it and nothing else. A layer that is closed in another way leaves its entry behind,

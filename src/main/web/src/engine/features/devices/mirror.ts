@@ -106,6 +106,8 @@ export class Mirror<T extends Mirrored> {
     const edits = new Map<string, Edit<T>>();
     due.forEach((all, id) =>
       edits.set(id, old => {
+        // The edit runs again if its transaction was rolled back.
+        for (const [, entry] of all) done.delete(entry);
         const before = old ?? this.mapping.create(required(all[0], 'entry')[1].key);
         if (!before || !this.isReady(before)) return old;
         // Skip fields that have changed locally meanwhile: they must become entries first.

@@ -84,8 +84,9 @@ export class Messages {
       await update.add(messages.map(one => (listing && isLate(old, one, self) ? { ...one, late: env.now() } : one)));
       if (edit) update.chat = edit(update.chat);
       const reached = cursor?.();
-      if (reached)
-        node = await changeDocument(rows.write, 'node', 'current', old => old && { ...old, cursor: reached });
+      node = reached
+        ? await changeDocument(rows.write, 'node', 'current', old => old && { ...old, cursor: reached })
+        : undefined;
     });
     if (node) store.tables.node.publish(new Map([['current', node]]));
     return [...(written?.added ?? [])];

@@ -7,7 +7,7 @@ import { isOfShownType, isUnread, unreadAfter, unreadMentions, unreadOf } from '
 import type { Chat as StoredChat, Message as Stored } from '../../store/documents';
 import { idOf } from '../../store/messages/stored';
 import { isOwn } from '../../store/persons';
-import { withShown } from '../../sync/history-state';
+import { isUnreadUnknown, withShown } from '../../sync/history-state';
 import { FIRST_STEP, STEP } from '../window';
 import type { ChatScope, Parts } from './scope';
 
@@ -33,7 +33,8 @@ export class ReadPosition {
     const chat = this.scope.peek();
     if (unreadOf(chat) === 0) return this.scope.window.showNewest(FIRST_STEP);
     const read = orderAfter(unreadAfter(chat));
-    if (unreadOf(chat) >= STEP || unreadOf(chat) > chat.unread) await this.scope.window.fetchBackTo(read);
+    const mayLackSome = unreadOf(chat) > chat.unread || isUnreadUnknown(session, chat);
+    if (unreadOf(chat) >= STEP || mayLackSome) await this.scope.window.fetchBackTo(read);
     const after = await session.store.db.messagesAfter(this.scope.number, read, 2 * STEP);
     const first = after.find(message => !isOwn(session, message.author) && this.isShown(message));
     // Show no unread divider above the first message of a short dialog. A group starts with its notices.
@@ -86,7 +87,9 @@ export class ReadPosition {
     if (chat.markedUnread) session.background(this.scope.change(old => ({ ...old, markedUnread: false })));
     const shown = (old: StoredChat): StoredChat => withShown(session, old, newest.hlc);
     if (shown(chat) !== chat) session.background(this.scope.change(old => shown(old)));
-    session.background(chats.moveTo(this.scope.id, message?.hlc ?? position).then(() => chats.sendReadReceipts()));
+    // The read position would pass messages that the user does not know to exist.
+    if (!isUnreadUnknown(session, chat))
+      session.background(chats.moveTo(this.scope.id, message?.hlc ?? position).then(() => chats.sendReadReceipts()));
     this.markSeen([id]);
   }
 
