@@ -1,17 +1,11 @@
-/** What an admin, a former admin and a spammer can do with events. */
+/** What an admin and a spammer can do with events. */
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { base64 } from 'engine/base/bytes';
-import { DAY, MINUTE } from 'engine/base/time';
+import { DAY } from 'engine/base/time';
 import { type CalendarEvent, eventFormat, MAX_OCCURRENCES, withText } from 'engine/features/events/format';
-import { encodeContent, TEXT } from 'engine/protocol/content';
-import { seal } from 'engine/protocol/e2ee/sealed';
-import { hlcAt, messageId } from 'engine/protocol/records';
-import { contentOfRecord } from 'engine/sync/post';
 import type { ChatId, Parley } from 'model';
-import { keysIn, recordsOf, type Writer } from './dialogs';
-import { env, random } from './environment';
-import { admin, colleague, groupAt, pass, rogueOf } from './key-stories';
+import { env } from './environment';
+import { admin, colleague } from './key-stories';
 import { addressOf, closeAll, dialog, openGroup, previewIn, say, texts } from './people';
 import { until } from './wait.mjs';
 
@@ -30,19 +24,6 @@ async function post(one: Parley, id: ChatId, ...events: ReturnType<typeof eventO
   const chat = await openGroup(one, id);
   for (const event of events) await chat.send(event);
   await say(chat);
-}
-
-/** Uploads an event with any date, as if a node had lost it. */
-async function postBackdated(writer: Writer, id: ChatId, event: ReturnType<typeof eventOf>, ts: number) {
-  const { api, address: author } = writer;
-  const [key] = (await keysIn(await recordsOf(api, groupAt(id), author), writer)).values();
-  const control = seal(key!, { chat: id, author }, encodeContent({ type: TEXT, ...event }), random);
-  const fields = { msg_type: TEXT, text: '', control };
-  const content = contentOfRecord(groupAt(id), fields);
-  const { peer_id: origin } = await api.node();
-  const signed = await api.sign({ record: 'message', content }, ts, origin);
-  const header = { msg_id: messageId(author, ts, content), chat_id: id, kind: 'group', author, origin, hlc: hlcAt(ts) };
-  await api.post('/records', { messages: [{ ...fields, ...signed, ...header, ts, control: base64(control) }] });
 }
 
 test('an admin’s edit of an event does not pass for its author’s words in a preview, an export or a report', async () => {
@@ -64,25 +45,6 @@ test('an admin’s edit of an event does not pass for its author’s words in a 
   }
   cem.search('thief');
   await until(() => cem.found.value?.messages.length === 1, 'the hit');
-});
-
-test('a removed admin cannot take an event off Upcoming with a backdated copy', async () => {
-  const [kai, ben] = [await colleague('Kai'), await colleague('Ben')];
-  const id = await admin.groups.create('group', 'Board', [kai, ben].map(addressOf), true);
-  await admin.groups.setRole(id, addressOf(kai), 'admin');
-  await post(admin, id, eventOf('Annual meeting'));
-  const { id: continues } = await until(async () => (await upcomingOf(ben))[0], 'the event');
-  const whileAdmin = env.now();
-  await pass(MINUTE);
-  await admin.groups.remove(id, addressOf(kai));
-  await pass(10 * MINUTE);
-  const own = await kai.groups.create('group', 'New board', [addressOf(ben)], true);
-  await say(await openGroup(kai, own), 'Hi');
-
-  await postBackdated(await rogueOf(kai), own, eventOf('Wrong day', { continues }), whileAdmin);
-
-  await until(async () => (await titlesOf(ben)).includes('Wrong day'), 'the copy');
-  assert.deepEqual((await titlesOf(ben)).sort(), ['Annual meeting', 'Wrong day']);
 });
 
 test('of a flood of series only the newest 5 000 dates are expanded, and no other author’s are displaced', async () => {

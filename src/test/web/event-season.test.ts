@@ -322,36 +322,19 @@ story('clearing a chat takes its events off the user’s devices, and off nobody
   assert.deepEqual([await titlesOn(ada), await titlesOn(laptop), await titlesOn(ben)], [[], [], ['Training']]);
 });
 
-story('a team that has lost its only admin carries on with one schedule', 1, async cast => {
+story('a group that is started again gets the current schedule', 1, async cast => {
   const { world, ada, ben, cem: coach } = cast;
   const team = (await userActions.createGroup(coach, 'Team', [ada.person, ben.person], false))!;
   await plan(coach, team);
   await relocate(coach, 'Hall', 5);
-  const groupsOn = async (device: Device) => (await eventsOn(device)).views.map(({ chat }) => chat.id).sort();
-  const next = await world.clock.finish(pageOf(ben).groups.recreate(team.id, []));
-  await world.settle(MINUTE);
-  assert.deepEqual(await groupsOn(ada), [team.id, next].sort(), 'a member hides no event that has an organizer');
-
   await accountActions.makeReplacementLink(ada, coach.person);
   await world.settle(MINUTE);
 
-  assert.deepEqual([await groupsOn(ada), (await lastDateOn(ada)).place], [[next], 'Hall']);
-});
-
-story('a copy in a recreated group is found from the event that it replaces', 1, async cast => {
-  const { world, ada, ben, cem: coach } = cast;
-  const team = (await userActions.createGroup(coach, 'Team', [ada.person, ben.person], false))!;
-  await plan(coach, team);
-  const { events, views } = await eventsOn(ada);
-  const copy = await world.clock.finish(events.continuationOf(team.id, views[0]!.id));
-  assert.equal(copy.value?.chat.id, undefined);
-  await accountActions.leaveClub(coach, { deletesData: false });
-  await world.settle(MINUTE);
-
   const next = await world.clock.finish(pageOf(ben).groups.recreate(team.id, []));
   await world.settle(MINUTE);
 
-  assert.equal(copy.value?.chat.id, next);
+  const copy = (await eventsOn(ada)).views.find(({ chat }) => chat.id === next);
+  assert.equal(copy?.occurrences.at(-1)?.place, 'Hall');
 });
 
 story('the dialogs of reminders stay in the archive on a new device, until somebody replies', 1, async cast => {

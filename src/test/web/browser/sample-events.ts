@@ -63,7 +63,6 @@ export const sampleEvents = (scenes: ReadonlyMap<string, Scene>): Events => ({
   upcoming: async () => signal([...scenes.values()].flatMap(viewsIn)),
   own: async () => signal([...scenes.values()].flatMap(viewsIn)),
   watch: async (chat, id) => signal(viewsIn(scenes.get(chat)!).find(view => view.id === id)),
-  continuationOf: async () => signal(undefined),
   nextUnanswered: async () => {
     const [view] = [...scenes.values()].flatMap(viewsIn);
     const occurrence = view?.occurrences[2];

@@ -135,17 +135,7 @@ export const COVERAGE = {
     undoPurge: 'undo purge',
   } satisfies Decisions<Awaited<ReturnType<Parley['admin']>>>,
   events: {
-    ...all(
-      LOCAL,
-      'upcoming',
-      'own',
-      'nextUnanswered',
-      'isNewcomer',
-      'watch',
-      'continuationOf',
-      'attendance',
-      'calendarFile',
-    ),
+    ...all(LOCAL, 'upcoming', 'own', 'nextUnanswered', 'isNewcomer', 'watch', 'attendance', 'calendarFile'),
     ...all(SAME_PATH, 'remind', 'copyAll'),
     answer: 'event answer',
     edit: 'event title',

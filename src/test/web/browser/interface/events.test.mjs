@@ -1,7 +1,7 @@
 import { test } from 'node:test';
 import { expect } from '../expect.mjs';
 import { choose, messageMenu } from '../screens/chat.mjs';
-import { deletingChat, fill, newEvent, repeat, replacedTraining, training } from '../screens/events.mjs';
+import { deletingChat, fill, newEvent, repeat, training } from '../screens/events.mjs';
 import { keepFor } from '../screens/files.mjs';
 import { press, see, steps } from '../screens/steps.mjs';
 import { visit } from './visit.mjs';
@@ -45,15 +45,4 @@ test('deleting a chat names the events that go with it, and waits for consent', 
     await steps(press('Cancel'), press('Chat options'), choose('Delete chat'), see('gone from Upcoming'))(page);
 
     await steps(press('Delete chat'), see('Chat deleted from your devices'))(page);
-  }));
-
-test('an event that continues in a new group shows no date and takes no answer, but leads to its copy', () =>
-  visit('', {}, async page => {
-    await replacedTraining(page);
-    const card = page.locator('.event-card');
-
-    await expect(card.getByRole('button')).toHaveText(['View event']);
-    await expect(card).not.toContainText('boathouse');
-    await card.getByRole('button').click();
-    await expect(page.getByRole('dialog')).toContainText('boathouse');
   }));

@@ -28,14 +28,6 @@ const arriving =
 const club = chat('Rowing club');
 export const training = steps(club, arriving(TRAINING), see('View event'));
 
-/** The sample's events count as replaced, each by itself. */
-const replacingAll = page =>
-  page.evaluate(async () => {
-    const { features } = window.parley;
-    const events = await features.events();
-    features.events = async () => ({ ...events, continuationOf: events.watch });
-  });
-export const replacedTraining = steps(club, replacingAll, arriving(TRAINING), see('continues in the new group'));
 const details = steps(training, press('View event'), see('Add to calendar'));
 export const fill = (label, text) => page => page.getByLabel(label).fill(text);
 export const repeat = page => page.getByRole('switch', { name: 'Repeat every week' }).check();

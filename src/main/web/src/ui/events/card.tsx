@@ -20,36 +20,8 @@ interface Props extends Omit<BodyProps, 'searched'> {
   event: CalendarEvent;
 }
 
-interface ContinuedProps {
-  chat: ChatId;
-  event: MessageId;
-  isTabbable: boolean;
-  children: JSX.Element;
-}
-
-/** Shows its children, unless their event continues in a recreated group. Its dates here would be stale then. */
-function UnlessContinued({ chat, event, isTabbable, children }: ContinuedProps): JSX.Element {
-  const { result: copy } = useEvents(all => all.continuationOf(chat, event));
-  if (!copy) return children;
-  const show = (): void => showDetails(copy.chat.id, copy.id, nextOf(copy.occurrences, currentTime()).index);
-  return (
-    <div class="event-card" role="group" aria-label={copy.event.title}>
-      <small>{t('event.continued')}</small>
-      <Button look="soft" tabIndex={isTabbable ? 0 : -1} aria-haspopup="dialog" onClick={show}>
-        {t('event.details')}
-      </Button>
-    </div>
-  );
-}
-
-export const EventCard = (props: Props): JSX.Element => (
-  <UnlessContinued chat={props.context.chat.id} event={props.message.id} isTabbable={props.isTabbable}>
-    <NextOccurrence {...props} />
-  </UnlessContinued>
-);
-
 /** The next occurrence of an event. If that is cancelled, the next one that takes place follows. */
-function NextOccurrence({ context, message, event, isTabbable }: Props): JSX.Element {
+export function EventCard({ context, message, event, isTabbable }: Props): JSX.Element {
   const { chat } = context;
   const { responses = [] } = message;
   const occurrences = useMemo(() => occurrencesOf(event, responses).sort(byStart), [message]);
@@ -100,14 +72,8 @@ interface LinkProps {
   isTabbable: boolean;
 }
 
-export const LinkCard = (props: LinkProps): JSX.Element => (
-  <UnlessContinued chat={props.link.chat} event={props.link.event} isTabbable={props.isTabbable}>
-    <LinkedOccurrence {...props} />
-  </UnlessContinued>
-);
-
 /** The occurrence that a notice or a reminder is about. A reminder can be answered right there. */
-function LinkedOccurrence({ link: { chat, event, index }, reminder, isTabbable }: LinkProps): JSX.Element {
+export function LinkCard({ link: { chat, event, index }, reminder, isTabbable }: LinkProps): JSX.Element {
   const { events, result: view } = useEvents(all => all.watch(chat, event));
   const occurrence = view?.occurrences[index];
   const tabIndex = isTabbable ? 0 : -1;

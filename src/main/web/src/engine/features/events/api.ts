@@ -64,8 +64,6 @@ export interface Events {
   isNewcomer(): boolean;
   /** The signal is undefined while the event is not on this device, or is deleted. */
   watch(chat: ChatId, id: MessageId): Promise<ReadonlySignal<EventView | undefined>>;
-  /** The copy that replaces an event in a recreated group, if there is one. */
-  continuationOf(chat: ChatId, id: MessageId): Promise<ReadonlySignal<EventView | undefined>>;
   /** Reactive. */
   attendance(view: EventView, occurrence: Occurrence): Attendance;
   /** @param party by default, the people for whom the user has last answered */

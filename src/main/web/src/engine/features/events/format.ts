@@ -38,8 +38,6 @@ export interface CalendarEvent extends NewEvent {
   readonly text: string;
   /** Whether the event is encoded as a poll with a date, as the Java client writes it. */
   readonly isPoll?: true;
-  /** The event of which this is the copy in a recreated group. */
-  readonly continues?: MessageId | undefined;
 }
 
 export const CHOICES = ['yes', 'maybe', 'no'] as const;
@@ -93,7 +91,7 @@ export interface EventLink {
   readonly index: number;
 }
 
-const Item = { poll: 11, pollDate: 12, event: 15, link: 16, continues: 20 } as const;
+const Item = { poll: 11, pollDate: 12, event: 15, link: 16 } as const;
 const Kind = {
   vote: 0,
   rsvp: 1,
@@ -174,15 +172,7 @@ function decodeEvent(text: string, control: Uint8Array): CalendarEvent | undefin
     zone: fromUtf8(reader.rest()),
   }));
   if (!fields?.count || !ZONE.test(fields.zone)) return undefined;
-  const continues = findItem(control, Item.continues, 32);
-  return {
-    ...fields,
-    title,
-    place,
-    text,
-    ...(description && { description }),
-    ...(continues && { continues: hex(continues) }),
-  };
+  return { ...fields, title, place, text, ...(description && { description }) };
 }
 
 function decodeDatedPoll(text: string, control: Uint8Array): CalendarEvent | undefined {
@@ -333,12 +323,7 @@ export const eventFormat: TextFormat<CalendarEvent> = {
     const control = unbase64(extensions);
     return decodeDatedPoll(text, control) ?? decodeEvent(text, control);
   },
-  encode: event => ({
-    text: event.text,
-    extensions: base64(
-      concat(encodeItems(event), event.continues ? encodeItem(Item.continues, unhex(event.continues)) : NOTHING),
-    ),
-  }),
+  encode: event => ({ text: event.text, extensions: base64(encodeItems(event)) }),
   preview: ({ title }) => `📅 ${title}`,
   isEditable: false,
   responses: {

@@ -7,7 +7,7 @@ import { type CalendarEvent, encodeChange, type EventChange, eventFormat, hashOf
 import { addWeeks, isOpen, nextOf, type Occurrence, occurrencesOf } from './occurrences';
 
 export const forwardedCopyOf = (event: CalendarEvent, responses: readonly CountedResponse[], now: Time): Forwarded =>
-  copyOf({ ...event, continues: undefined }, occurrencesOf(event, responses), now);
+  copyOf(event, occurrencesOf(event, responses), now);
 
 export function copyOf(source: CalendarEvent, all: readonly Occurrence[], now: Time): Forwarded {
   if (all.every(({ changes }) => changes.length === 0)) return { ...eventFormat.encode(source), responses: [] };

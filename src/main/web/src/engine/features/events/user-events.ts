@@ -2,7 +2,6 @@ import { computed, type ReadonlySignal } from '@preact/signals';
 import { type Address, type Answer, type ChatId, type MessageId, type Person, Refusal } from '../../../model';
 import { required } from '../../base/errors';
 import { deriveIsolated } from '../../base/isolation';
-import { append } from '../../base/lists';
 import { computedFor } from '../../base/signals';
 import { DAY, HOUR } from '../../base/time';
 import { contentIn, RESPONSE, TEXT } from '../../protocol/content';
@@ -59,8 +58,7 @@ export class UserEvents implements Events {
     const event = content?.type === TEXT && eventFormat.decode(content);
     return event ? { count: event.count, endBound: endBoundOf(event, responses) } : undefined;
   });
-  /** Includes those that a copy replaces. */
-  private readonly allUnfinished = computed(() => {
+  private readonly unfinished = computed(() => {
     const { isAccepted } = this.context;
     const stored = [...this.stored.byId.value.values()].map(({ message }) => message);
     const sent = this.unfinishedAmong(stored).map(({ id }) => this.storedView(id).value);
@@ -69,13 +67,6 @@ export class UserEvents implements Events {
       .flatMap(view => view ?? [])
       .filter(({ chat }) => isAccepted(chat.id) && (chat.peer ? !chat.peer.blocked : chat.role));
   });
-  /** The copies in recreated groups, by the event that they continue. */
-  private readonly copies = computed(() => {
-    const bySource = new Map<MessageId, EventView[]>();
-    for (const view of this.allUnfinished.value) if (view.event.continues) append(bySource, view.event.continues, view);
-    return bySource;
-  });
-  private readonly unfinished = computed(() => this.allUnfinished.value.filter(view => !this.copyReplacing(view)));
 
   constructor(private readonly context: UserContext) {
     this.stored = new StoredEvents(context.session.store);
@@ -134,15 +125,6 @@ export class UserEvents implements Events {
     });
   }
 
-  async continuationOf(chat: ChatId, id: MessageId): Promise<ReadonlySignal<EventView | undefined>> {
-    await this.loadAmendable();
-    return computed(() => {
-      const message = this.copies.value.size > 0 ? this.stored.find(chat, id) : undefined;
-      const view = message && this.storedView(message.id).value;
-      return view && this.copyReplacing(view);
-    });
-  }
-
   private loadAmendable(): Promise<void> {
     return this.load(this.tables.chat.peekAll().flatMap(({ id, hasAmendable }) => (hasAmendable ? id : [])));
   }
@@ -159,28 +141,11 @@ export class UserEvents implements Events {
     const entries = this.unfinishedAmong(this.stored.inChat(from)).flatMap(message => {
       const { event, occurrences = [] } = this.storedView(message.id).peek() ?? {};
       if (!event || message.until || !occurrences.some(one => isOpen(one, env.now()))) return [];
-      const { responses, ...text } = copyOf({ ...event, continues: stableIdOf(message) }, occurrences, env.now());
+      const { responses, ...text } = copyOf(event, occurrences, env.now());
       const copy = newOutgoing(env, to, { type: TEXT, ...text, forwarded: true, timer });
       return [copy, ...responses.map(one => newOutgoing(env, to, { ...one, type: RESPONSE, target: copy.id }))];
     });
     if (entries.length > 0) await this.enqueue(entries);
-  }
-
-  private copyReplacing(view: EventView): EventView | undefined {
-    const source = this.rowOf(view.id).value?.message;
-    return source && this.copies.value.get(stableIdOf(source))?.find(copy => this.replaces(copy, view.chat.id, source));
-  }
-
-  /**
-   * Whether a copy in a recreated group replaces its source. Any member's does so only if the old group has no admin.
-   * Otherwise the author's current rights count, since a former admin could backdate a copy.
-   */
-  private replaces(copy: EventView, chat: ChatId, source: Message): boolean {
-    const { messages, people, session } = this.context;
-    const facts = messages.facts(chat);
-    const author = this.rowOf(copy.id).value?.message.author ?? session.self;
-    const isOrphaned = facts.group?.admins.every(admin => people.at(admin).value.outside) ?? false;
-    return isOrphaned ? facts.group?.byUser.has(author) === true : mayAmend(facts, { author, hlc: NOW }, source);
   }
 
   isNewcomer(): boolean {
