@@ -35,7 +35,7 @@ test('the first admin lands in General, makes two more groups, and gets the post
   await write(ada, 'Welcome aboard');
   await createGroup('News', /^Announcements/);
   await write(ada, 'The regatta is on Sunday');
-  await createGroup('Juniors', /^Open to/);
+  await createGroup('Juniors', /^Team or topic/);
   await write(ada, 'Training is at six');
 
   await press(ada, 'Invite people');
@@ -94,7 +94,7 @@ test('she taps Juniors, and is in', async () => {
 
 test('the people who were chosen for an open group are in it at once', async () => {
   await press(ada, 'New chat');
-  await newGroup(ada, 'Masters', { members: ['Mara'], type: /^Open to/ });
+  await newGroup(ada, 'Masters', { members: ['Mara'], type: /^Team or topic/ });
   await write(ada, 'Bring your own oars');
 
   await chatRow(mara, 'Bring your own oars').waitFor({ state: 'attached' });

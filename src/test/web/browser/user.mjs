@@ -28,12 +28,12 @@ export async function joinAndMessageInviter(page, name) {
 }
 
 /** Creates a group, starting from "New chat". It is private unless `type` names another choice. */
-export async function newGroup(page, title, { members = [], type, hidesHistory = false } = {}) {
+export async function newGroup(page, title, { members = [], type = /^Private group/, hidesHistory = false } = {}) {
   await press(page, 'New group');
+  await page.getByRole('region', { name: 'New group' }).getByRole('button', { name: type }).click();
   for (const name of members) await page.getByRole('checkbox', { name }).check();
   await press(page, 'Continue');
   await page.getByLabel('Group name').fill(title);
-  if (type) await page.getByRole('radio', { name: type }).check();
   if (hidesHistory) await page.getByRole('switch', { name: /^New members see earlier/ }).uncheck();
   await press(page, 'Create group');
 }

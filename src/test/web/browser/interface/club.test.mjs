@@ -52,9 +52,10 @@ test('a run of joins and leaves is one line, and the details of a listed group h
     await link.waitFor({ state: 'detached' });
   }));
 
-test('a new group is private, and announcements are for everybody only if an admin has chosen nobody', async () => {
+test('a team is listed, a private group is not, and announcements are for everybody only if an admin has chosen nobody', async () => {
   for (const [role, member, type, expected] of [
-    ['admin', undefined, undefined, ['create']],
+    ['admin', undefined, 'Private group', ['create']],
+    ['member', undefined, 'Team or topic', ['createListed']],
     ['admin', undefined, 'Announcements', ['createListed', 'setForEveryone']],
     ['admin', 'Ada Ferreira', 'Announcements', ['create']],
     ['member', undefined, 'Announcements', ['createListed']],
@@ -79,7 +80,7 @@ test('a new group in a club shows earlier messages unless its creator turns that
   ])
     await visit('', {}, async page => {
       if (isInClub) await inNetwork()(page);
-      await steps(goTo({ at: 'create' }), press('Continue'))(page);
+      await steps(goTo({ at: 'create' }), press(/^Private group/), press('Continue'))(page);
       await page.getByLabel('Group name').fill('Parents');
       if (isToggled) await page.getByRole('switch', { name: /^New members see earlier messages/ }).click();
 
@@ -89,6 +90,22 @@ test('a new group in a club shows earlier messages unless its creator turns that
       await expect.poll(() => page.evaluate(() => window.parley.opened.value.conversation.value.history)).toBe(history);
     });
 });
+
+test('the form of a private group suggests a second admin, and that of a team does not', () =>
+  visit('', {}, async page => {
+    await steps(inNetwork(), goTo({ at: 'create' }), press(/^Team or topic/), press('Continue'))(page);
+    await page.getByLabel('Group name').waitFor();
+    await expect(page.getByText('Second admin')).toHaveCount(0);
+    await steps(press('Back'), see('Choose people now'), press('Back'), press(/^Private group/))(page);
+    await page.getByRole('checkbox', { name: 'Ada Ferreira' }).check();
+    await press('Continue')(page);
+    await page.getByLabel('Group name').fill('Committee');
+
+    await page.getByLabel('Second admin').selectOption({ index: 1 });
+    await press('Create group')(page);
+
+    await called(page, `setRole ${await page.evaluate(() => window.people.ada.address)} admin`);
+  }));
 
 test('the link to the club says what newcomers will see in the groups for everyone', () =>
   visit('', {}, async page => {

@@ -153,6 +153,7 @@ test('Back leads from a new group to the list, and not through the pages that cr
   visit('', { phone: true }, async page => {
     await press('New chat')(page);
     await press('New group')(page);
+    await press(/^Private group/)(page);
     await press('Continue')(page);
     await page.getByLabel('Group name').fill('Crew');
     await press('Create group')(page);

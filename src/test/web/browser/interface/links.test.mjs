@@ -275,7 +275,8 @@ test('10 000 colleagues are paged, and found in New chat, in the search and in t
     await rows.last().scrollIntoViewIfNeeded();
     await rows.nth(shown).waitFor();
     await press('New group')(page);
-    await heading(page, 'New group');
+    await press(/^Private group/)(page);
+    await heading(page, 'Private group');
     await page.getByLabel('Search people').fill('9001');
     await page.getByRole('checkbox', { name: 'Cem Novak 9001' }).check();
     await page.getByLabel('Search people').fill('Ada');

@@ -254,6 +254,7 @@ test('on a phone, Back leads from a result to the results and then ends the sear
 test('a new group needs a name, and takes fellow members and people whose link was pasted', () =>
   visit('', {}, async page => {
     await goTo({ at: 'create' })(page);
+    await button(page, /^Private group/).click();
     const stranger = await page.evaluate(() => window.people.unnamed.address);
     await page.getByLabel('Search people').fill('elise');
     await page.getByRole('checkbox', { name: 'Élise Martin' }).check();
@@ -265,7 +266,7 @@ test('a new group needs a name, and takes fellow members and people whose link w
     await hasFocus(button(page, /Remove.*Unknown person/));
 
     await button(page, 'Continue').click();
-    await expect(page.getByRole('radio')).toHaveCount(2);
+    await page.getByLabel('Second admin').waitFor();
     await goBack(page);
     await button(page, /Remove.*Élise/).waitFor();
     await button(page, 'Continue').click();

@@ -106,7 +106,18 @@ export default [
   ['search', '', steps(inNetwork(), page => page.getByRole('searchbox').fill('jun'), see('Groups to join'))],
   ['no chats', '', steps(inNetwork(), noChats, see('Juniors'))],
   ['no groups', '', steps(noGroups, inNetwork({ people: 1, role: 'admin' }), noChats, see('Then invite your people'))],
-  ['new group', '', steps(asAdmin, goTo({ at: 'create' }), press('Continue'), see('Everybody joins automatically'))],
+  ['new group', '', steps(asAdmin, goTo({ at: 'create' }), see('What is it for?'))],
+  [
+    'new announcements',
+    '',
+    steps(
+      asAdmin,
+      goTo({ at: 'create' }),
+      press(/^Announcements/),
+      press('Continue'),
+      see('Everybody joins automatically'),
+    ),
+  ],
   ['chat', '', steps(inNetwork(), chat('Rowing club'), listed, comings, see('left the group'))],
   [
     'details',

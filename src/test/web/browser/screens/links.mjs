@@ -42,6 +42,7 @@ export const inviteAsMember = steps(
 
 export const emptyGroup = steps(
   goTo({ at: 'create' }),
+  press(/^Private group/),
   press('Continue'),
   page => page.getByLabel('Group name').fill('Eight'),
   press('Create group'),

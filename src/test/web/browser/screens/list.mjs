@@ -82,11 +82,17 @@ export default [
   ['new chat', '', steps(goTo({ at: 'begin' }), fill('Paste an invite link', 'hello'))],
   ['invite link', '', steps(goTo({ at: 'begin' }), press('Your invite link'), dialog)],
   ['invited', '', steps(goTo({ at: 'invited', by: LINK.split('#')[1] }), see('Jonas Weber'))],
-  ['new group', '', steps(goTo({ at: 'create' }), pick('Ada'), pick('Diego'), pick('Élise'))],
+  ['new group', '', steps(goTo({ at: 'create' }), press(/^Private group/), pick('Ada'), pick('Diego'), pick('Élise'))],
   [
-    'new group for announcements',
+    'new private group',
     '',
-    steps(goTo({ at: 'create' }), press('Continue'), page => page.getByLabel('Announcements').check()),
+    steps(
+      goTo({ at: 'create' }),
+      press(/^Private group/),
+      pick('Ada'),
+      press('Continue'),
+      see('if you lose your phone'),
+    ),
   ],
   ['keyboard', '', steps(page => page.keyboard.press('?'), dialog)],
 ];

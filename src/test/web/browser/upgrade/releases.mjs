@@ -1,5 +1,5 @@
 // The steps that depend on the two releases. Each release brings this file up to date.
-import { confirm, newGroup, press, readWords } from '../user.mjs';
+import { confirm, press, readWords } from '../user.mjs';
 
 /** Screens as the previous release has them. */
 export const previous = {
@@ -13,7 +13,10 @@ export const previous = {
   /** Creates a private group, and returns its link. */
   async createGroup({ page }, title) {
     await press(page, 'New chat');
-    await newGroup(page, title);
+    await press(page, 'New group');
+    await press(page, 'Continue');
+    await page.getByLabel('Group name').fill(title);
+    await press(page, 'Create group');
     await page.locator('.chat-header').getByRole('heading', { name: title }).waitFor();
     await page.locator('.log').getByRole('button', { name: 'Invite with a link' }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Copy link' }).click();
