@@ -36,8 +36,6 @@ async function eventsOn(device: Device) {
 const titlesOn = async (device: Device): Promise<string[]> =>
   (await eventsOn(device)).views.map(({ event }) => event.title);
 
-const lastDateOn = async (device: Device) => (await eventsOn(device)).views[0]!.occurrences[LAST]!;
-
 /** Acts on a device's only event. */
 async function act(device: Device, action: (events: Events, view: EventView) => Promise<void>): Promise<void> {
   const { events, views } = await eventsOn(device);

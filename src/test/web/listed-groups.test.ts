@@ -133,7 +133,7 @@ test('a colleague’s group stays among the chats when the colleague’s account
   await admin.replace(addressOf(otto));
 
   const chat = await openGroup(pia, id);
-  await until(() => chat.withoutAdmin.value, 'the offer to carry on');
+  await until(() => chat.withoutAdmin.value, 'that no admin is left');
   // The device stores the removal a moment before the replacement.
   await eventually(() => assert.deepEqual(pia.requests.value, []));
   await Promise.all([otto, pia].map(closeTabs));
@@ -276,7 +276,7 @@ test('who is removed from a listed group stays out of it, and who is removed fro
   await Promise.all([gus, again].map(closeTabs));
 });
 
-test('a member carries on a closed group whose admin is out, and a new account comes along only if she says so', async () => {
+test('a member starts a closed group again whose admin is out, and a new account comes along only if she says so', async () => {
   const [ivo, juno, kai, lou] = [
     await colleague('Ivo'),
     await colleague('Juno'),
@@ -299,7 +299,7 @@ test('a member carries on a closed group whose admin is out, and a new account c
     () => kais.messages.value.some(({ content }) => content.type === 'moved' && content.to === next),
     'the line',
   );
-  const ticked = await juno.groups.recreate(id, [], [addressOf(newLou)]);
+  const ticked = await juno.groups.recreate(id, [], new Map([[addressOf(newLou), 'member']]));
   await hasMembers(await openGroup(juno, ticked), juno, kai, newLou);
 });
 

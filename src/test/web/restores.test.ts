@@ -466,7 +466,7 @@ storyOfBoth('people join a listed group and its admin removes them while its nod
   await runOracle(world);
 });
 
-story('a member carries on a listed group that has lost its node and its admin', 2, async cast => {
+story('a member recreates a listed group that has lost its node and its admin', 2, async cast => {
   const { world, b, ada, ben, cem } = cast;
   const juniors = await userActions.createListed(ben, 'Juniors');
   await world.rest();

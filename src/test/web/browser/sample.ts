@@ -632,7 +632,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     rename: async (id, title) => change(id, { title }),
     setDescription: async (id, description) => put({ ...scenes.get(id)!, description }),
     leave: async id => change(id, { role: undefined }),
-    recreate: async (id, without, also = []) => (called('recreate', without.length, ...also), id),
+    recreate: async (id, without, also) => (called('recreate', without.length, ...[...(also ?? [])].flat()), id),
     revokeOverdue: async () => called('revokeOverdue'),
     trustSenior: async () => called('trustSenior'),
   };

@@ -33,10 +33,12 @@ export interface Chat {
   /** The members with a successor account that the user, as an admin, can substitute for the old one. */
   readonly replacements: ReadonlySignal<readonly Replacement[]>;
   /**
-   * Set if the group has no admin left, so that a member has to recreate it. `newAccounts` are the successors of
-   * members who have left the network.
+   * Set if the group has no admin left, so that any member may start it again. `newAccounts` are the successors of
+   * members who have left the network, and `awaited` the admins whose locked account has no successor yet.
    */
-  readonly withoutAdmin: ReadonlySignal<{ readonly newAccounts: readonly Replacement[] } | undefined>;
+  readonly withoutAdmin: ReadonlySignal<
+    { readonly newAccounts: readonly Replacement[]; readonly awaited: readonly Person[] } | undefined
+  >;
   /**
    * Open decisions for an admin: dead links that are not revoked yet, or a former admin whose authority nobody can
    * terminate.

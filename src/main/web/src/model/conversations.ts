@@ -29,8 +29,10 @@ export interface Conversation {
   readonly newAccount?: NewAccount;
   /** For a dialog with a replaced account: the dialog that continues and displays it. */
   readonly continuedIn?: ChatId;
-  /** In a group, a member whose new account waits for the user to add it. A later message ends this. */
+  /** In a group, a member whose new account waits for the user to add it. Set for 30 days after the change. */
   readonly returning?: Person;
+  /** Somebody has started this group again, with the user. While this chat is archived, it is read-only. */
+  readonly restart?: Restart;
   readonly last?: Line;
   /** In a dialog: only the user has written, so the peer may still have it as a message request. */
   readonly awaitsReply?: true;
@@ -54,6 +56,12 @@ export interface Conversation {
   /** When the mute ends; `Infinity` for never. Absent unless the chat is muted. */
   readonly mutedUntil?: Time;
   readonly draft: string;
+}
+
+/** An offer to follow to a new group. It counts only from an admin, or if no admin is left. */
+export interface Restart {
+  readonly by: Person;
+  readonly to: ChatId;
 }
 
 /** The preview of a chat's last message. In a group without one, it says how the user joined. */

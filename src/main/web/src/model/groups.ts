@@ -40,13 +40,13 @@ export interface Groups {
   setPicture(chat: ChatId, picture: Uint8Array | undefined): Promise<void>;
   leave(chat: ChatId): Promise<void>;
   /**
-   * Creates a new group, and announces it in the old one. Its members are the old ones plus `also`, minus `without` and
-   * those who have left the network.
+   * Starts a group again: creates a new one, offers it in the old one, and archives that. Its members are the old ones
+   * plus `also`, minus `without` and those who have left the network.
    */
-  recreate(chat: ChatId, without: readonly Address[], also?: readonly Address[]): Promise<ChatId>;
+  recreate(chat: ChatId, without: readonly Address[], also?: ReadonlyMap<Address, Role>): Promise<ChatId>;
   /** Revokes the dead links and departed admins that `Chat.housekeeping` reports as overdue. */
   revokeOverdue(chat: ChatId): Promise<void>;
-  /** Declines to replace a group whose most senior admin has left. */
+  /** Declines to recreate a group whose most senior admin has left. */
   trustSenior(chat: ChatId): Promise<void>;
 }
 

@@ -65,7 +65,7 @@ test('the owner locks the thief out, and is back in all groups', async () => {
   await comeBack(dora.page, await makeReplacementLink(ada.page));
   await press(dora.page, 'Done');
   await thief.page.getByText('This account was replaced by a new one').waitFor();
-  await chatRow(ada.page, /^\W*Rowing.*has a new account/).waitFor();
+  await chatRow(ada.page, /^\W*Rowing.*Add .*new account/).waitFor();
   await putBack('Rowing', 'You confirmed this');
   for (const group of ['Rowing', 'Choir']) {
     await tell(ada, dora, group, 'after');

@@ -1,7 +1,7 @@
 import { test } from 'node:test';
 import { expect } from '../expect.mjs';
 import { admin } from '../screens/admin.mjs';
-import { ask, comings, hasPoster, listed, losesAdmin } from '../screens/club.mjs';
+import { ask, comings, hasPoster, listed, losesAdmin, restarted } from '../screens/club.mjs';
 import { training } from '../screens/events.mjs';
 import { emptyGroup, groupLinks, privateServer } from '../screens/links.mjs';
 import { changeAccount } from '../screens/lost.mjs';
@@ -149,36 +149,41 @@ test('a member passes on the poster’s link, and prints a page with only the po
     await expect.poll(async () => (await page.locator('.poster .qr').boundingBox()).width).toBeGreaterThan(400);
   }));
 
-test('who carries on a group adds a new account only by ticking it', () =>
+test('whoever starts a group again must decide about a returning admin, and adds a member only by a tick', () =>
   visit('', {}, async page => {
-    await inNetwork()(page);
-    await chat('Rowing club')(page);
-    await losesAdmin(page);
-    await press('Carry on')(page);
-    await confirm(page, 'Create new group');
-    await called(page, 'recreate 0');
+    await steps(inNetwork(), chat('Rowing club'), losesAdmin, press('Start group again'))(page);
+    await see('can’t be removed from it')(page);
+    await expect(page.getByRole('radiogroup')).toContainText(/Ken.* confirmed this/);
+    await expect(page.getByRole('dialog').locator('input:checked')).toHaveCount(0);
+    // The sheet ignores all clicks at first.
+    await page.waitForTimeout(1_000);
+    await expect(page.getByRole('button', { name: 'Start again', exact: true })).toBeDisabled();
+
+    await page.getByRole('radio', { name: 'Yes, as an admin' }).check();
+    await confirm(page, 'Start again');
+    await called(page, `recreate 0 0x${'5a'.repeat(20)} admin`);
     await page.getByRole('dialog').waitFor({ state: 'detached' });
 
-    await press('Carry on')(page);
-    await page.getByRole('checkbox', { name: /Ada/ }).check();
-    await confirm(page, 'Create new group');
-    await called(page, `recreate 0 0x${'5a'.repeat(20)}`);
+    await press('Start group again')(page);
+    await page.getByRole('radio', { name: 'Don’t add' }).check();
+    await page.getByRole('dialog').getByRole('checkbox').check();
+    await confirm(page, 'Start again');
+    await called(page, `recreate 0 0x${'5b'.repeat(20)} member`);
   }));
 
-test('a member of the new group is led there, and is not offered to create a third', () =>
+test('a member of the new group is led there after a confirmation, which archives the old chat', () =>
   visit('', {}, async page => {
-    await inNetwork()(page);
-    await chat('Rowing club')(page);
-    await losesAdmin(page);
+    await steps(inNetwork(), chat('Rowing club'), losesAdmin, restarted())(page);
+    const old = await page.evaluate(() => window.parley.opened.value.id);
+    await expect(page.locator('.strip', { hasText: 'again' }).getByRole('button')).toHaveText([
+      'Move to the new group',
+    ]);
 
-    await page.evaluate(() => {
-      const { parley, people } = window;
-      const { id } = parley.opened.value;
-      const next = parley.conversations.value.find(one => one.role && one.id !== id);
-      parley.arrive(people.ken, id, { type: 'moved', to: next.id });
-    });
+    await press('Move to the new group')(page);
+    await confirm(page, 'Move and archive');
 
-    await expect(page.locator('.strip', { hasText: 'no admin' }).getByRole('button')).toHaveText(['Open new group']);
+    await called(page, `archive ${old} true`);
+    await page.waitForFunction(old => window.parley.opened.value?.id !== old, old);
   }));
 
 test('the admin’s page begins with people and groups, and makes a group one for everybody', () =>

@@ -38,13 +38,29 @@ export const comings = page =>
     messages.value = [...messages.value, ...lines];
   });
 
-/** The open group loses its last admin, and Ada has a new account. */
+/** The open group loses Ada, its last admin. She and Noor have new accounts. */
 export const losesAdmin = page =>
   page.evaluate(() => {
-    const { ada } = window.people;
-    const now = { ...ada, address: `0x${'5a'.repeat(20)}` };
-    window.parley.opened.value.withoutAdmin.value = { newAccounts: [{ before: ada, now }] };
+    const { ada, noor, ken } = window.people;
+    const renewed = (before, byte) => ({ before, now: { ...before, address: `0x${byte.repeat(20)}` } });
+    const newAccounts = [{ ...renewed(ada, '5a'), becomesAdmin: true, confirmedBy: ken }, renewed(noor, '5b')];
+    window.parley.opened.value.withoutAdmin.value = { newAccounts, awaited: [] };
   });
+
+const awaitsAdmin = page =>
+  page.evaluate(() => {
+    window.parley.opened.value.withoutAdmin.value = { newAccounts: [], awaited: [window.people.ada] };
+  });
+
+/** Ken has started the open group again. */
+export const restarted =
+  (archived = false) =>
+  page =>
+    page.evaluate(archived => {
+      const { id, conversation } = window.parley.opened.value;
+      const to = window.parley.conversations.value.find(one => one.role && one.id !== id).id;
+      conversation.value = { ...conversation.value, restart: { by: window.people.ken, to }, archived };
+    }, archived);
 
 const askAdmin = question => page =>
   page.evaluate(
@@ -130,7 +146,23 @@ export default [
   ['senior has left', '', steps(chat('Rowing club'), askAdmin('senior'), see('could still add people'))],
   ['no admin', '', steps(inNetwork(), chat('Rowing club'), losesAdmin, see('no admin any more'))],
   ['returned', '', steps(inNetwork(), chat('Rowing club'), twoReturn, see('is back in this group'))],
-  ['carry on', '', steps(inNetwork(), chat('Rowing club'), losesAdmin, press('Carry on'), see('these new accounts'))],
+  [
+    'start again',
+    '',
+    steps(inNetwork(), chat('Rowing club'), losesAdmin, press('Start group again'), see('as an admin again')),
+  ],
+  [
+    'start again too early',
+    '',
+    steps(inNetwork(), chat('Rowing club'), awaitsAdmin, press('Start group again'), see('can’t be removed')),
+  ],
+  ['started again', '', steps(inNetwork(), chat('Rowing club'), restarted(), see('has started this group again'))],
+  [
+    'started again, follow',
+    '',
+    steps(inNetwork(), chat('Rowing club'), restarted(), press('Move to the new group'), see('leave Upcoming')),
+  ],
+  ['started again, archived', '', steps(inNetwork(), chat('Rowing club'), restarted(true), see('read-only'))],
   ['report a photo', '', reportPhoto],
   ['leave', '', steps(inNetwork(), leave)],
   ['leave and delete', '', steps(inNetwork(), leave, page => page.getByLabel('Delete everything').check())],

@@ -39,6 +39,10 @@ export default [
   ['member', '', member('Harbour crew', 'Ada')],
   ['remove a member', '', steps(member('Harbour crew', 'Ada'), pressInSheet(/^Remove$/), ready(/^Remove$/))],
   ['undo an admin', '', steps(member('Harbour crew', 'Ada'), pressInSheet('undo'), ready(/^Remove and undo$/))],
-  ['continue without', '', steps(member('Harbour crew', 'Ken'), pressInSheet('Continue'), ready('Create new group'))],
+  [
+    'start again without',
+    '',
+    steps(member('Harbour crew', 'Ken'), pressInSheet('Start group again'), ready('Start again')),
+  ],
   ['add people', '', steps(details('Harbour crew'), pick('Jonas', 'Lena'))],
 ];

@@ -121,12 +121,21 @@ export const mutedUntil = ({ muted }: Chat): Time => (muted === true ? Infinity 
 /** The `archivedUpTo` of a dialog that was archived before its first message, as that of a reminder is. */
 export const ARCHIVED_EMPTY = '0';
 
+/** Returns the fields that move a chat to the archive. */
+export const archiving = ({ last }: Chat): Partial<Chat> => ({
+  archived: true,
+  archivedUpTo: last?.hlc ?? ARCHIVED_EMPTY,
+  pinned: undefined,
+});
+
 /**
  * Whether a message leaves an archived chat in the archive, although it may be new to this device. The user's own
- * reminder is later than the archiving of its empty dialog.
+ * reminder is later than the archiving of its empty dialog, and her own offer later than that of the old group.
  */
-export const keepsArchived = ({ peer }: Chat, archivedUpTo: string, { author, hlc }: Timestamped): boolean =>
-  compareHlc(hlc, archivedUpTo) <= 0 || (archivedUpTo === ARCHIVED_EMPTY && peer !== undefined && author !== peer);
+export const keepsArchived = ({ peer, moves }: Chat, archivedUpTo: string, { author, hlc }: Timestamped): boolean =>
+  compareHlc(hlc, archivedUpTo) <= 0 ||
+  (archivedUpTo === ARCHIVED_EMPTY && peer !== undefined && author !== peer) ||
+  (moves ?? []).some(move => move.isOwn && move.author === author && move.hlc === hlc);
 
 /**
  * Relists a deleted chat after a new message, and unarchives it unless it is muted.

@@ -1,5 +1,7 @@
 import type { Address } from '../../model';
+import type { GroupState } from '../protocol/group';
 import { keyChangesOf } from '../protocol/rules/key-changes';
+import { resolved } from '../protocol/rules/resolve';
 import type { Store } from './store';
 
 /**
@@ -12,4 +14,15 @@ export function hasDeparted({ tables, personMap }: Store, key: Address): boolean
   const roster = ops && keyChangesOf(id, ops);
   const current = personMap.value.currentKey(key);
   return !!roster && roster.isOut(key) && roster.isRemoved(current) && !roster.isRetired(current);
+}
+
+/** Whether a group has an admin in the network, or is a listed one whose node can still appoint one. Reactive. */
+export function hasAdminLeft({ tables }: Store, state: GroupState, isInNetwork: (key: Address) => boolean): boolean {
+  if (state.admins.some(isInNetwork)) return true;
+  if (!state.listed) return false;
+  const roster = resolved(tables.group.get(tables.network.get('current')?.roster?.id ?? '')?.ops ?? []);
+  const node = state.create.author;
+  return (
+    roster?.grants.some(({ user, role, until }) => user === node && role === 'node' && until === undefined) ?? true
+  );
 }

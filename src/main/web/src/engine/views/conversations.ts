@@ -1,15 +1,16 @@
 /** The view models of the chat list, with one signal per conversation. */
 import { computed, type ReadonlySignal } from '@preact/signals';
-import type { Address, ChatId, Conversation, Encryption, Line, NewAccount, Person } from '../../model';
+import type { Address, ChatId, Conversation, Encryption, Line, NewAccount, Person, Restart } from '../../model';
 import { required } from '../base/errors';
 import { computedFor } from '../base/signals';
+import { DAY } from '../base/time';
 import type { Deletions } from '../features/deletions';
 import type { Files } from '../features/files/files';
-import { vacanciesIn } from '../features/succession/groups';
+import { lastLeave, vacanciesIn } from '../features/succession/groups';
 import type { Successors } from '../features/succession/successors';
 import type { Typing } from '../features/typing';
 import { TIMER } from '../protocol/content';
-import { type GroupState, membersOf } from '../protocol/group';
+import { type GroupState, membersOf, type Op, roleOf } from '../protocol/group';
 import { keyOf } from '../protocol/identity';
 import { timeOf } from '../protocol/records';
 import { resolved } from '../protocol/rules/resolve';
@@ -23,7 +24,8 @@ import {
   unreadMentions,
   unreadOf,
 } from '../store/chat-state';
-import { hasDeparted } from '../store/departures';
+import type { Move } from '../store/chat/summary';
+import { hasAdminLeft, hasDeparted } from '../store/departures';
 import type { Chat, Outgoing } from '../store/documents';
 import { timerOf } from '../store/messages/outgoing';
 import { MAX_UNREAD } from '../store/messages/summary';
@@ -37,6 +39,9 @@ import type { Contents } from './contents';
 import { isUndelivered, nodesWith, progressOf, readingOf, storedOn } from './delivery';
 
 const UNKNOWN: Encryption = { state: 'unknown' };
+
+/** For how long the list tells an admin about a member's new account. The chat itself keeps asking. */
+const RETURNING_MS = 30 * DAY;
 
 /** The list that shows a chat. */
 type List = 'accepted' | 'requests' | 'hidden';
@@ -96,6 +101,16 @@ export class Conversations {
   private readonly nodesWithLast = computedFor(id =>
     nodesWith(this.chats.getRequired(id).last?.hlc ?? '0', this.status.value),
   );
+  /** The old key of a member whose new account is not in the group yet. */
+  private readonly returningTo = computedFor(id => {
+    const { successors } = this;
+    const isRecent = (old: Address): boolean =>
+      this.clock.isBefore(required(successors.of(old), 'succession').time + RETURNING_MS);
+    const ops = successors.replaced.value.some(isRecent) ? this.loadOps(id) : undefined;
+    const state = ops && resolved(ops);
+    const vacancies = state ? vacanciesIn(state, ops, successors) : [];
+    return vacancies.find(({ old, next }) => isRecent(old) && !this.people.at(next).value.outside)?.old;
+  });
   private readonly isPurged = computedFor(id => this.session.store.purges.value.ofChat(id).length > 0);
   private readonly isOffline = computed(() => this.status.value.state !== 'live');
 
@@ -165,7 +180,8 @@ export class Conversations {
     const line = [chat, ...earlier].reduce<Line | undefined>((found, one) => found ?? this.lineOf(one), undefined);
     const newAccount = peer && this.newAccountOf(peer);
     const continuedIn = this.successors.continuedIn(id).value;
-    const returning = role === 'admin' && this.returningTo(chat);
+    const restart = role && this.restartOf(chat);
+    const returning = role === 'admin' && !chat.listed && !(restart && chat.archived) && this.returningTo(id).value;
     const muted = this.clock.isBefore(mutedUntil(chat));
     const typing = this.typing.in(id).value;
     const unread = [chat, ...earlier].reduce((sum, one) => sum + unreadOf(one) + (one.late?.length ?? 0), 0);
@@ -184,6 +200,7 @@ export class Conversations {
       ...(newAccount && { newAccount }),
       ...(continuedIn && { continuedIn }),
       ...(returning && { returning: this.people.at(returning).value }),
+      ...(restart && { restart }),
       ...(line && { last: line }),
       ...(chat.peer && line?.own && !chat.answered && { awaitsReply: true }),
       time: joined ? Math.max(line?.time ?? 0, timeOf(joined)) : (line?.time ?? chat.time),
@@ -224,14 +241,33 @@ export class Conversations {
     };
   }
 
-  /** A member who has changed to a new key since the group's last message. The old key's leave has loaded the ops. */
-  private returningTo({ id, last }: Chat): string | undefined {
-    const { successors } = this;
-    const isNew = (old: string): boolean => required(successors.of(old), 'succession').time > timeOf(last?.hlc ?? '0');
-    const ops = successors.replaced.value.some(isNew) ? this.session.store.tables.group.get(id)?.ops : undefined;
+  /** Returns a group's ops, or undefined while they are read from disk. Reactive. */
+  private loadOps(id: ChatId): readonly Op[] | undefined {
+    const { group } = this.session.store.tables;
+    if (!group.get(id)) this.session.background(group.read(id));
+    return group.get(id)?.ops;
+  }
+
+  /** Returns the user's own offer of a new group, or else the earliest one that counts. */
+  private restartOf({ id, moves, archived }: Chat): Restart | undefined {
+    const ops = moves && this.loadOps(id);
     const state = ops && resolved(ops);
-    const vacancies = state ? vacanciesIn(state, ops, successors) : [];
-    return vacancies.find(({ old, next }) => isNew(old) && !this.people.at(next).value.outside)?.old;
+    if (!state) return undefined;
+    const hasAdmin = hasAdminLeft(this.session.store, state, admin => !this.people.at(admin).value.outside);
+    const isAuthorized = ({ author, hlc }: Move): boolean => {
+      const role = roleOf(state, author, BigInt(hlc));
+      return hasAdmin ? role === 'admin' : role !== undefined;
+    };
+    // Whoever has been removed or demoted could backdate an offer. One that the user has followed stays in force.
+    const isCurrent = ({ author, to }: Move): boolean => {
+      const role = roleOf(state, author);
+      const isInOffice = role ? role === 'admin' || !hasAdmin : lastLeave(state, ops, author) !== undefined;
+      return isInOffice && !this.people.at(author).value.outside && this.chats.get(to)?.addedBy === author;
+    };
+    const joined = moves.filter(({ to }) => to !== id && this.chats.get(to)?.role);
+    const counting = joined.filter(isAuthorized);
+    const move = joined.find(({ isOwn }) => isOwn) ?? counting.find(isCurrent) ?? (archived ? counting[0] : undefined);
+    return move && { by: this.people.at(move.author).value, to: move.to };
   }
 
   private lineOf(chat: Chat): Line | undefined {

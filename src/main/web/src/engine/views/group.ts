@@ -21,7 +21,7 @@ import { pictureChanges } from '../protocol/profile-picture';
 import { compareHlc, isLimited, timeOf } from '../protocol/records';
 import { resolved } from '../protocol/rules/resolve';
 import { addressIn, historyIn, Term } from '../protocol/terms';
-import { hasDeparted } from '../store/departures';
+import { hasAdminLeft, hasDeparted } from '../store/departures';
 import type { AccessChange } from '../store/documents';
 import { admissionsOf, bannedJoins, isAboutMember } from '../store/group-log';
 import { isOwn } from '../store/persons';
@@ -129,8 +129,10 @@ export class GroupView {
   readonly withoutAdmin: Chat['withoutAdmin'] = computed(() => {
     const state = this.state.value;
     if (!state || !this.session.store.tables.chat.get(this.chat)?.role) return undefined;
-    const hasAdmin = state.admins.some(admin => !this.personOf(admin).outside);
-    return hasAdmin || (state.listed && this.hasNode(state)) ? undefined : { newAccounts: this.newAccountsIn(state) };
+    if (hasAdminLeft(this.session.store, state, admin => !this.personOf(admin).outside)) return undefined;
+    const isAwaited = (admin: Address): boolean => !!this.successors.of(this.successors.chain(admin).at(-1) ?? admin);
+    const awaited = state.admins.filter(isAwaited).map(admin => this.people.show(admin));
+    return { newAccounts: this.newAccountsIn(state), awaited };
   });
 
   readonly housekeeping: Chat['housekeeping'] = computed(() => {
@@ -237,17 +239,6 @@ export class GroupView {
         ...(role === 'admin' && { becomesAdmin: true }),
         ...(confirmedBy && { confirmedBy: person(confirmedBy) }),
       }));
-  }
-
-  /** Whether the node that has created a listed group is still in the network, as far as this device knows. */
-  private hasNode({ create }: GroupState): boolean {
-    const ops = this.roster.value?.ops;
-    const roster = ops && resolved(ops);
-    return (
-      roster?.grants.some(
-        ({ user, role, until }) => user === create.author && role === 'node' && until === undefined,
-      ) ?? true
-    );
   }
 
   /** Returns the network admins whom a listed group's node has appointed, by ops whose only parent is the create. */

@@ -28,7 +28,7 @@ import { searchedChat } from './search-state';
 const NewAccountPrompt = lazy(async () => (await import('../lost/prompts')).NewAccountPrompt);
 const DepartedPrompt = lazy(async () => (await import('../lost/prompts')).DepartedPrompt);
 const ReturnedPrompt = lazy(async () => (await import('../lost/prompts')).ReturnedPrompt);
-const NoAdminStrip = lazy(async () => (await import('./no-admin')).NoAdminStrip);
+const RestartStrip = lazy(async () => (await import('./restart')).RestartStrip);
 const ChatSearch = lazy(async () => (await import('../search/chat-search')).ChatSearch);
 
 /** The pane of the open chat. Callers must set its `key` to the chat's id. */
@@ -37,7 +37,7 @@ export function ChatPane({ chat }: { chat: Chat }): JSX.Element {
   const scroller = useRef<HTMLDivElement>(null);
   const isUnderDetails = route.value.at === 'details' && columns.value < 3;
   const isSearching = searchedChat.value === chat.id && !isUnderDetails;
-  const { continuedIn } = chat.conversation.value;
+  const { continuedIn, restart } = chat.conversation.value;
   const onSend = (): void => void showNewest(chat, scroller.current!);
   useEffect(() => closeSearch, []);
   useLayoutEffect(() => {
@@ -52,7 +52,9 @@ export function ChatPane({ chat }: { chat: Chat }): JSX.Element {
         {chat.conversation.value.peer && <NameWarning person={chat.conversation.value.peer} />}
         <RepairStrips chat={chat} />
         <HousekeepingStrip chat={chat} />
-        {chat.withoutAdmin.value && !isOutside(parley) && !isRequest(parley, chat.id) && <NoAdminStrip chat={chat} />}
+        {(restart || chat.withoutAdmin.value) && !isOutside(parley) && !isRequest(parley, chat.id) && (
+          <RestartStrip chat={chat} />
+        )}
         {!isRequest(parley, chat.id) && <NotificationOffer chat={chat.conversation.value} />}
         <Log chat={chat} scroller={scroller} isCovered={isUnderDetails || isSearching} />
         <div class="chat-foot">
@@ -72,7 +74,8 @@ export function ChatPane({ chat }: { chat: Chat }): JSX.Element {
  */
 function Prompts({ chat }: { chat: Chat }): JSX.Element | null {
   const parley = useParley();
-  const { newAccount, role, listed } = chat.conversation.value;
+  const { newAccount, role, listed, restart, archived } = chat.conversation.value;
+  if (restart && archived) return null;
   const returned = chat.members.value.flatMap(({ person, hasReturned, can }) =>
     hasReturned && can.remove ? person : [],
   );

@@ -17,6 +17,7 @@ import { useParley } from '../shared/context';
 import { focusComposer, focusLastMessage } from '../shared/focus';
 import { lazy } from '../shared/lazy';
 import { nameOf } from '../shared/person';
+import { go } from '../shared/route';
 import { t } from '../shared/texts';
 import { hasMouse } from '../shared/viewport';
 import { CompletionList, MentionMarks } from '../text/completion-list';
@@ -52,6 +53,11 @@ export function Composer({ chat, onSend }: Props): JSX.Element | null {
   return (
     <p class="read-only centered quiet">
       {reason === 'peerOutside' ? cannotReach(conversation.peer!) : t(`composer.${reason}`)}{' '}
+      {reason === 'restarted' && (
+        <Button look="link" onClick={() => go({ at: 'chat', chat: conversation.restart!.to })}>
+          {t('restart.open')}
+        </Button>
+      )}
       {reason === 'blocked' && (
         <Button look="link" onClick={() => void parley.people.unblock(conversation.peer!.address)}>
           {t('composer.unblock')}

@@ -6,40 +6,22 @@ import { Confirm } from '../components/confirm';
 import { present } from '../components/modal';
 import { Row } from '../components/row';
 import { Strip } from '../components/strip';
+import { isOutside } from '../network/membership';
 import { useParley } from '../shared/context';
+import { lazy } from '../shared/lazy';
 import { nameOf } from '../shared/person';
-import { startOver } from '../shared/route';
-import { splitAtValues, t } from '../shared/texts';
+import { t } from '../shared/texts';
 
-/** The old group's title is truncated to this length, which leaves room for a prefix within a title's 256 bytes. */
-const OLD_TITLE_CHARS = 56;
+const RestartSheet = lazy(async () => (await import('./restart')).RestartSheet);
 
-function askToReplace({ groups }: Parley, chat: Chat, text: string): void {
-  const recreate = async (): Promise<void> => {
-    const title = [...chat.conversation.value.title].slice(0, OLD_TITLE_CHARS).join('');
-    const next = await groups.recreate(chat.id, []);
-    await groups.trustSenior(chat.id);
-    startOver({ at: 'chat', chat: next });
-    // Rename the old group, or members would confuse the two and keep writing in the unsafe one.
-    await groups.rename(chat.id, splitAtValues(t('housekeeping.oldTitle', { title })).join(''));
-  };
-  present(close => (
-    <Confirm
-      title={t('lost.recreate.title', { title: chat.conversation.value.title })}
-      text={`${text} ${t('recreate.events')}`}
-      action={t('lost.recreate')}
-      onConfirm={recreate}
-      onClose={close}
-    />
-  ));
-}
+const askToRestart = (chat: Chat): void => present(close => <RestartSheet chat={chat} onClose={close} />);
 
-/** Offers to replace a group that the user's own lost account has created. That is no reason for a warning. */
-export function LostPhoneRow({ chat }: { chat: Chat }): JSX.Element | null {
+/** Offers to start a group again where no banner may do so: after the user's lost phone, or beside another offer. */
+export function RestartRow({ chat }: { chat: Chat }): JSX.Element | null {
   const parley = useParley();
-  if (!isOwn(parley, chat.housekeeping.value.departedSenior)) return null;
-  const text = `${t('housekeeping.lostPhone')} ${t('lost.recreate.text')}`;
-  return <Row icon="group" label={t('lost.recreate')} onClick={() => askToReplace(parley, chat, text)} />;
+  const isDue = chat.withoutAdmin.value || chat.housekeeping.value.departedSenior;
+  if (!isDue || chat.conversation.value.restart?.by.isMe || isOutside(parley)) return null;
+  return <Row icon="group" label={t('restart')} onClick={() => askToRestart(chat)} />;
 }
 
 const isOwn = ({ me }: Parley, person: Person | undefined): boolean => !!person && person.current === me.value?.address;
@@ -71,11 +53,11 @@ export function HousekeepingStrip({ chat }: { chat: Chat }): JSX.Element | null 
       </Strip>
     );
   }
-  if (!departedSenior || isOwn(parley, departedSenior)) return null;
+  if (!departedSenior || isOwn(parley, departedSenior) || chat.conversation.value.restart) return null;
   const actions = (
     <>
-      <Button look="link" onClick={() => askToReplace(parley, chat, t('lost.recreate.text'))}>
-        {t('lost.recreate')}
+      <Button look="link" onClick={() => askToRestart(chat)}>
+        {t('restart')}
       </Button>
       <Button look="link" onClick={() => void groups.trustSenior(chat.id)}>
         {t('housekeeping.keep')}

@@ -12,7 +12,6 @@ import { event, someNames } from '../shared/descriptions';
 import { pageEnvironment } from '../shared/environment';
 import { lazy } from '../shared/lazy';
 import { nameOf } from '../shared/person';
-import { go } from '../shared/route';
 import { ELEMENT, richText, splitAtValues, t } from '../shared/texts';
 import { date } from '../shared/time';
 import { isWritten, type Stretch } from './entries';
@@ -85,11 +84,6 @@ export function EventLine({ context, message }: { context: MessageContext; messa
         {withNamesSetApart(event(content, nameOf(message.author), message.own, me))}
       </p>
       {isUsersEntry && chat.description.value && <Welcome text={chat.description.value} />}
-      {content.type === 'moved' && (
-        <Button look="link" onClick={() => go({ at: 'chat', chat: content.to })}>
-          {t('log.openGroup')}
-        </Button>
-      )}
       {delivery?.state === 'failed' && <SendFailure chat={chat} message={message} problem={delivery.problem} />}
     </li>
   );

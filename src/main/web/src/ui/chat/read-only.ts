@@ -11,9 +11,12 @@ export function whyReadOnly({
   role,
   awaitsAdmin,
   peer,
-}: Conversation): 'blocked' | 'peerOutside' | 'left' | 'awaitsAdmin' | 'adminsOnly' | undefined {
+  restart,
+  archived,
+}: Conversation): 'blocked' | 'peerOutside' | 'left' | 'awaitsAdmin' | 'restarted' | 'adminsOnly' | undefined {
   if (kind === 'dialog') return peer?.blocked ? 'blocked' : peer?.outside && 'peerOutside';
   if (!role) return awaitsAdmin ? 'awaitsAdmin' : 'left';
+  if (restart && archived) return 'restarted';
   return kind === 'channel' && role !== 'admin' ? 'adminsOnly' : undefined;
 }
 

@@ -1,7 +1,7 @@
 /** The actions in a chat's details: tiles at the top and rows at the end, without duplicates. */
 import type { JSX } from 'preact';
 import type { Chat, Conversation, Parley } from '../../model';
-import { LostPhoneRow } from '../chat/housekeeping';
+import { RestartRow } from '../chat/housekeeping';
 import { searchIn } from '../chat/search-state';
 import { Confirm } from '../components/confirm';
 import { Icon, type IconName } from '../components/icon';
@@ -62,7 +62,7 @@ export function ActionRows({ chat }: { chat: Chat }): JSX.Element {
   return (
     <Card>
       <Row icon="download" label={t('export')} onClick={showExport} />
-      <LostPhoneRow chat={chat} />
+      <RestartRow chat={chat} />
       {last && <Row icon={last.icon} label={last.label} danger={last.danger} onClick={last.select} />}
     </Card>
   );

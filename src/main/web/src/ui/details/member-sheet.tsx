@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Address, Chat, Member } from '../../model';
+import { RestartSheet } from '../chat/restart';
 import { Badge } from '../components/badge';
 import { PersonFlag } from '../components/flag';
 import { Card, Row } from '../components/row';
@@ -14,7 +15,6 @@ import { t } from '../shared/texts';
 import { date } from '../shared/time';
 import { ConfirmBlock } from './confirm-block';
 import { PersonNotes } from './profile';
-import { RecreateGroup } from './recreate-group';
 import { RemoveMember } from './remove-member';
 import { RevertAdmin } from './revert-admin';
 
@@ -28,7 +28,7 @@ interface Props {
 /** Who a member is, and what the user may do. An action that needs a confirmation replaces this sheet. */
 export function MemberSheet({ chat, opened, onClose }: Props): JSX.Element {
   const { groups, me, people } = useParley();
-  const [next, setNext] = useState<'block' | 'remove' | 'revert' | 'recreate' | null>(null);
+  const [next, setNext] = useState<'block' | 'remove' | 'revert' | 'restart' | null>(null);
   const { problem, run } = useAction();
   const current = chat.members.value.find(({ person }) => person.address === opened.person.address);
   const member = current ?? opened;
@@ -36,7 +36,7 @@ export function MemberSheet({ chat, opened, onClose }: Props): JSX.Element {
   if (next === 'block') return <ConfirmBlock person={person} onClose={onClose} />;
   if (next === 'remove') return <RemoveMember chat={chat} person={person} onClose={onClose} />;
   if (next === 'revert') return <RevertAdmin chat={chat} person={person} onClose={onClose} />;
-  if (next === 'recreate') return <RecreateGroup chat={chat} person={person} onClose={onClose} />;
+  if (next === 'restart') return <RestartSheet chat={chat} without={person} onClose={onClose} />;
 
   const conversation = chat.conversation.value;
   const name = nameOf(person);
@@ -78,7 +78,13 @@ export function MemberSheet({ chat, opened, onClose }: Props): JSX.Element {
           {can.remove ? (
             <Row icon="leave" label={t('member.remove')} danger onClick={() => setNext('remove')} />
           ) : (
-            <Row icon="group" label={t('recreate.open', { name })} danger onClick={() => setNext('recreate')} />
+            <Row
+              icon="group"
+              label={t('restart')}
+              detail={t('restart.leaveOut', { name })}
+              danger
+              onClick={() => setNext('restart')}
+            />
           )}
           {can.undo && <Row icon="refresh" label={t('revert.open')} danger onClick={() => setNext('revert')} />}
         </Card>

@@ -78,12 +78,15 @@ function preview(chat: Conversation, me: Address | undefined): JSX.Element {
       </>
     );
   }
-  const replaced = newAccount?.now && peer?.replaced ? peer : returning;
-  if (replaced) {
+  const replaced = newAccount?.now && peer?.replaced ? peer : undefined;
+  const notice = replaced
+    ? t('they.newAccount', { author: nameOf(replaced) })
+    : returning && t('list.returning', { name: nameOf(returning) });
+  if (notice) {
     return (
       <>
         <Icon name="buoy" inline />
-        <span class="preview-text">{t('they.newAccount', { author: nameOf(replaced) })}</span>
+        <span class="preview-text">{notice}</span>
       </>
     );
   }

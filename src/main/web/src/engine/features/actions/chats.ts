@@ -1,5 +1,6 @@
 import type { ChatId, Chats as Model, Deletion, ExportWords, Time } from '../../../model';
 import { activeUser } from '../../base/errors';
+import { archiving } from '../../store/chat-state';
 import type { Chat } from '../../store/documents';
 import type { Chats } from '../../sync/chats';
 import type { ExportParts } from '../archive/chat-export';
@@ -33,11 +34,7 @@ export class ChatActions implements Model {
   }
 
   archive(id: ChatId, archived: boolean): void {
-    this.change(id, old => ({
-      archived,
-      archivedUpTo: archived ? (old.last?.hlc ?? '0') : undefined,
-      ...(archived && { pinned: undefined }),
-    }));
+    this.change(id, old => (archived ? archiving(old) : { archived, archivedUpTo: undefined }));
   }
 
   mute(id: ChatId, until: Time): void {

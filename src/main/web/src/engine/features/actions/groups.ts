@@ -20,6 +20,7 @@ import { pictureOfOp, pictureUrl, requireValidPicture } from '../../protocol/pro
 import { groupId, type GroupKind } from '../../protocol/records';
 import { resolved } from '../../protocol/rules/resolve';
 import { type TermValues, writeTerms } from '../../protocol/terms';
+import { archiving } from '../../store/chat-state';
 import { newOutgoing } from '../../store/messages/outgoing';
 import type { KeySharer } from '../../sync/e2ee/key-sharer';
 import { GroupWriter } from '../../sync/group-writer';
@@ -202,15 +203,17 @@ export class GroupActions implements Model {
     );
   }
 
-  async recreate(chat: ChatId, without: readonly Address[], also: readonly Address[] = []): Promise<ChatId> {
+  async recreate(
+    chat: ChatId,
+    without: readonly Address[],
+    also: ReadonlyMap<Address, Role> = new Map(),
+  ): Promise<ChatId> {
     const state = await this.present.groups
       .current(chat)
       .catch(e => Promise.reject(new Refusal(problemOf(this.present.session.env, e))));
     const { session, people } = this.present;
     const stays = (member: Address): boolean => !without.includes(member) && !people.at(member).peek().outside;
-    const members = new Map(
-      [...also.map((one): [Address, Role] => [one, 'member']), ...membersOf(state)].filter(([one]) => stays(one)),
-    );
+    const members = new Map([...membersOf(state), ...also].filter(([one]) => stays(one)));
     const picture = pictureOfOp(state.titled);
     const terms = {
       picture: pictureUrl(picture) ? picture : undefined,
@@ -219,6 +222,7 @@ export class GroupActions implements Model {
     };
     const next = await this.found(state.create.kind, state.title, members, terms, state.description);
     for (const copy of GROUP_COPIERS) await copy(this.present.features, chat, next);
+    await session.store.tables.chat.change(chat, old => old && { ...old, ...archiving(old) });
     // Non-admins cannot post a notice in the old channel. Its members find the new one in their chat lists.
     if (state.create.kind === 'channel' && !state.admins.includes(session.self)) return next;
     const text = `This group goes on as ${next}`;

@@ -1,5 +1,13 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
-import { type Address, type Answer, type ChatId, type MessageId, type Person, Refusal } from '../../../model';
+import {
+  type Address,
+  type Answer,
+  type ChatId,
+  type Conversation,
+  type MessageId,
+  type Person,
+  Refusal,
+} from '../../../model';
 import { required } from '../../base/errors';
 import { deriveIsolated } from '../../base/isolation';
 import { computedFor } from '../../base/signals';
@@ -40,6 +48,9 @@ const REMINDER_INTERVAL_MS = HOUR;
 const MAX_OCCURRENCES_PER_AUTHOR = 5_000;
 const WEEK = 7 * DAY;
 
+/** Whether the user is in a group, and has not followed to one that was started in its place. */
+const isInUse = ({ role, restart, archived }: Conversation): boolean => !!role && !(restart && archived);
+
 /** The events in a user's chats. Every action goes through the outbox, so it works offline. */
 export class UserEvents implements Events {
   private readonly stored: StoredEvents;
@@ -65,7 +76,7 @@ export class UserEvents implements Events {
     const unsent = this.tables.outgoing.ids.value.map(id => this.unsentView(id));
     return [...sent, ...unsent]
       .flatMap(view => view ?? [])
-      .filter(({ chat }) => isAccepted(chat.id) && (chat.peer ? !chat.peer.blocked : chat.role));
+      .filter(({ chat }) => isAccepted(chat.id) && (chat.peer ? !chat.peer.blocked : isInUse(chat)));
   });
 
   constructor(private readonly context: UserContext) {
@@ -183,7 +194,7 @@ export class UserEvents implements Events {
     const event = content?.type === TEXT && currentEventOf(content, responses);
     if (!event) return undefined;
     const chat = conversationOf(chatId);
-    const isActive = isAccepted(chatId) && (chat.peer ? !chat.peer.blocked && !chat.peer.outside : !!chat.role);
+    const isActive = isAccepted(chatId) && (chat.peer ? !chat.peer.blocked && !chat.peer.outside : isInUse(chat));
     return {
       chat,
       id: message.id,

@@ -1,4 +1,4 @@
-import type { Address, Attachment, Extensions, MessageId, Time } from '../../../model';
+import type { Address, Attachment, ChatId, Extensions, MessageId, Time } from '../../../model';
 import type { Posted } from '../../protocol/conversation/posted';
 import type { Previous } from '../../protocol/items';
 
@@ -17,10 +17,18 @@ export interface SummaryFields {
   readonly timers?: readonly Pick<Posted, 'id' | 'ts' | 'content'>[] | undefined;
   /** Each author's newest unerased text that sets or removes a reply keyboard, oldest first. Only those of bots count. */
   readonly replyKeyboards?: readonly Pick<Posted, 'id' | 'hlc' | 'author'>[] | undefined;
+  /** Each author's newest offer of a new group, oldest first, whether or not it counts. */
+  readonly moves?: readonly Move[] | undefined;
   /** Whether the chat has ever had a text that can be amended, such as an event. Other chats need not be searched. */
   readonly hasAmendable?: true | undefined;
   /** The messages whose pictures or voice messages the device has yet to fetch. */
   readonly unfetched?: readonly MessageId[] | undefined;
+}
+
+/** A `MOVED` message. */
+export interface Move extends Pick<Posted, 'author' | 'hlc'> {
+  readonly to: ChatId;
+  readonly isOwn: boolean;
 }
 
 /** A truncated message with its changes applied, for the chat list. */

@@ -10,7 +10,7 @@ import { isCleared, isOfShownType } from '../chat-state';
 import type { Chat, Message } from '../documents';
 import { viewOf } from './stored';
 
-const CHAT_ID_BYTES = 32;
+export const CHAT_ID_BYTES = 32;
 
 const isMalformedMove = ({ type, closed, control }: Message): boolean =>
   type === MOVED && !closed && unbase64(control).length !== CHAT_ID_BYTES;

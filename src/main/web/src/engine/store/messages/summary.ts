@@ -1,10 +1,11 @@
 /**
- * Derives what the document of a chat says about its messages: the preview, the unread count, mentions, reply keyboards
- * and timers. It adds what is new, and reads the stored messages again when that cannot tell the result.
+ * Derives what the document of a chat says about its messages: the preview, the unread count, mentions, reply keyboards,
+ * timers and moves. It adds what is new, and reads the stored messages again when that cannot tell the result.
  */
 import type { MessageId, Time } from '../../../model';
+import { hex, unbase64 } from '../../base/bytes';
 import { required } from '../../base/errors';
-import { contentIn, TEXT, TIMER } from '../../protocol/content';
+import { contentIn, MOVED, TEXT, TIMER } from '../../protocol/content';
 import type { ChatFacts } from '../../protocol/conversation/chat-facts';
 import { latestTimer } from '../../protocol/conversation/chat-timer';
 import { isDeletedOrPurged } from '../../protocol/conversation/deletes';
@@ -16,7 +17,7 @@ import { compareHlc, timeOf } from '../../protocol/records';
 import { accepts, backInList, isBeforeJoining, isOfShownType, isUnread, unreadAfter } from '../chat-state';
 import type { Chat, Message } from '../documents';
 import type { Rows } from '../rows';
-import { hasRow, shownOf } from './shown';
+import { CHAT_ID_BYTES, hasRow, shownOf } from './shown';
 import { addressesUser, previewOf, viewOf } from './stored';
 
 /** The cap on the unread count. */
@@ -55,6 +56,7 @@ export class Summary {
   async after(saved: readonly Saved[], isStale: boolean): Promise<Chat> {
     let needsRecount = isStale;
     for (const one of saved) {
+      this.noteMove(one.after);
       if (!one.before || !isOfShownType(one.before)) this.noteNew(one.after);
       this.count(one);
       this.noteDecrypted(one);
@@ -194,6 +196,16 @@ export class Summary {
       : await this.rows.newest(one => one.author === after.author && hasReplyKeyboard(one));
     const own = text ? [{ id: text.id, hlc: text.hlc, author: text.author }] : [];
     this.change({ replyKeyboards: newestOf([...replyKeyboards.filter(one => one !== known), ...own]) });
+  }
+
+  private noteMove({ type, closed, author, hlc, control }: Message): void {
+    if (type !== MOVED || closed || this.chat.peer || unbase64(control).length !== CHAT_ID_BYTES) return;
+    const { moves = [] } = this.chat;
+    const known = moves.find(one => one.author === author);
+    const to = hex(unbase64(control));
+    if (known && (known.to === to ? known.hlc === hlc : compareHlc(known.hlc, hlc) > 0)) return;
+    const move = { author, hlc, to, isOwn: this.facts.isMine(author) };
+    this.change({ moves: [...moves.filter(one => one !== known), move].sort((a, b) => compareHlc(a.hlc, b.hlc)) });
   }
 
   private noteTimer({ after: { id, ts }, view: { content } }: Saved): void {
