@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { DAY } from 'engine/base/time';
-import type { EventView } from 'engine/features/events/api';
-import { decodeLink, encodeRsvp, eventFormat, withText } from 'engine/features/events/format';
+import type { Attendee, EventView } from 'engine/features/events/api';
+import { AUTHOR, decodeLink, encodeRsvp, eventFormat, withText } from 'engine/features/events/format';
 import { voteFor } from 'engine/features/polls/format';
 import { Database } from 'engine/store/database';
 import type { Parley, Person } from 'model';
@@ -57,6 +57,13 @@ const namesOf = (people: readonly Person[]): string =>
     .sort()
     .join();
 
+/** A child is followed by those who answer for it. */
+const attendeesIn = (all: readonly Attendee[]): string =>
+  all
+    .map(({ name, by }) => (name === AUTHOR ? namesOf(by) : `${name} (${namesOf(by)})`))
+    .sort()
+    .join();
+
 test('readers answer without opening the chat, and only those without an answer are reminded', async () => {
   const [ada, ben, cem, dan] = await Promise.all([person('Ada'), person('Ben'), person('Cem'), person('Dan')]);
   const id = await ada.groups.create('channel', 'News', [ben, cem, dan].map(addressOf));
@@ -81,11 +88,7 @@ test('readers answer without opening the chat, and only those without an answer 
   assert.equal((await events.watch(id, local)).value?.id, view.id);
   await idle(ada);
   const { yes, no, unanswered } = events.attendance(view, first);
-  assert.deepEqual([...[yes, no].map(all => all.map(one => one.person)), unanswered].map(namesOf), [
-    'Ben',
-    'Cem',
-    'Ada,Dan',
-  ]);
+  assert.deepEqual([yes, no, unanswered].map(attendeesIn), ['Ben', 'Cem', 'Ada,Dan']);
 
   await events.remind(view, first, 'Coming?');
 
@@ -169,7 +172,7 @@ test('a poll with a date is an event whose answers are votes, and a forwarded on
   await atBen.forward(view.id, [await ben.people.dialog(addressOf(ben))]);
   await idle(ben);
   assert.deepEqual(
-    all.value.map(({ event, occurrences }) => [event.title, occurrences[0]!.ownChoice]),
+    all.value.map(({ event, occurrences }) => [event.title, occurrences[0]!.ownChoices.get(AUTHOR)]),
     [
       ['Regatta', 'maybe'],
       ['Regatta', undefined],
@@ -265,7 +268,7 @@ test('a new title shows in previews, the search and the calendar, and keeps the 
   ]);
 
   const atAda = await eventAt(ada, ({ event }) => event.description);
-  await (await openGroup(ada, id)).respond(view.id, encodeRsvp(atAda.view.event, first, 'yes'));
+  await (await openGroup(ada, id)).respond(view.id, encodeRsvp(atAda.view.event, first, new Map([[AUTHOR, 'yes']])));
   await eventAt(ada, one => !one.hasUnsent && one.occurrences[0]!.answers.yes.length === 2);
   assert.equal(previewIn(ada, id), '📅 Regatta');
   assert.match(
@@ -277,24 +280,54 @@ test('a new title shows in previews, the search and the calendar, and keeps the 
   await assert.rejects(events.edit(view, [{ type: 'title', text: '' }]), /refused/);
 });
 
-test('the app asks about each open date of the coming week, for the people of the last answer', async () => {
+test('the app asks about each open date of the coming week, until each child has an answer', async () => {
   const { ben, events, view, first } = await plannedByBen(withText({ ...TRAINING, start: env.now() + DAY }, 'soon'));
   const next = await events.nextUnanswered();
   const asked = () => next.value?.occurrence.index;
   assert.equal(asked(), 0);
 
-  await events.answer(view, first, 'yes', { others: ['Mia', 'Tom'], includesAuthor: false });
+  await events.setParty(view, first, ['Mia', 'Tom'], 'yes');
   assert.equal(asked(), undefined);
   const move = { type: 'move', andFollowing: false, start: env.now() + 2 * DAY, minutes: 0 } as const;
   await events.change(view, [{ ...move, index: 1 }, { ...move, index: 2 }, CANCEL], 'Moved');
   assert.equal(asked(), 2);
-  await events.answer(view, next.value!.occurrence, 'no');
+  const { occurrence } = next.value!;
+  await events.answer(view, occurrence, 'no', 'Mia');
+  assert.equal(asked(), 2);
+  await events.answer(view, occurrence, 'yes', 'Tom');
+  assert.equal(asked(), undefined);
+  await eventAt(ben, one => !one.hasUnsent);
+});
 
-  const { occurrences } = (await eventAt(ben, one => !one.hasUnsent)).view;
-  assert.deepEqual(
-    events.attendance(view, occurrences[2]!).no.map(({ name }) => name),
-    ['Mia', 'Tom'],
-  );
+test('the group knows whom each member answers for, in all its events and on her next device', async () => {
+  const { ada, ben, chat, events, view, first } = await plannedByBen(TRAINING);
+  const [, second] = view.occurrences;
+  assert.equal(view.party, undefined);
+  await events.answer(view, second!, 'yes');
+  await events.setParty(view, first, ['Leo', 'Emma']);
+  // Two quick taps.
+  await Promise.all([events.answer(view, first, 'yes', 'Leo'), events.answer(view, first, 'no', 'Emma')]);
+  const atAda = await eventAt(ada, one => one.occurrences[0]!.answers.no.length);
+  await atAda.events.setParty(atAda.view, atAda.first, ['Emma']);
+  await atAda.events.answer(atAda.view, atAda.first, 'yes', 'Emma');
+
+  await chat.send(eventFormat.encode(withText({ ...TRAINING, title: 'Match', count: 1 }, 'Sunday')));
+
+  await idle(ben);
+  const onLaptop = await (await restored(ben)).features.events();
+  const all = await onLaptop.upcoming();
+  await until(() => all.value.length === 2 && all.value[0]!.occurrences[0]!.answers.yes.length === 2, 'the events');
+  const [training, match] = all.value as [EventView, EventView];
+  await onLaptop.watch(chat.id, training.id);
+  const listsOf = (one: EventView, index: number): string[] => {
+    const { yes, no, unanswered, remindable } = onLaptop.attendance(one, one.occurrences[index]!);
+    return [...[yes, no, unanswered].map(attendeesIn), namesOf(remindable)];
+  };
+  await until(() => listsOf(training, 0)[0]!.includes('Ada'), 'the names');
+  assert.deepEqual(match.party, ['Leo', 'Emma']);
+  assert.deepEqual(listsOf(training, 0), ['Emma (Ada,Ben),Leo (Ben)', '', '', '']);
+  assert.deepEqual(listsOf(training, 1), ['', '', 'Emma (Ada,Ben),Leo (Ben)', 'Ada']);
+  assert.deepEqual(listsOf(match, 0), listsOf(training, 1));
 });
 
 test('a forwarded event has the current schedule, and nothing of the old one', async () => {

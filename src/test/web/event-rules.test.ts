@@ -3,7 +3,9 @@ import { test } from 'node:test';
 import { base64, hex, uint, unbase64, unhex } from 'engine/base/bytes';
 import { DAY, HOUR } from 'engine/base/time';
 import { calendarOf } from 'engine/features/events/calendar';
+import { choicesFor, unchangedAnswer } from 'engine/features/events/answers';
 import {
+  AUTHOR,
   type CalendarEvent,
   type Choice,
   decodeResponse,
@@ -75,7 +77,9 @@ const move = (index: number, start: number, andFollowing = false): Answer =>
 const relocate = (index: number, place: string): Answer =>
   encodeChange({ type: 'relocate', index, andFollowing: true, place });
 const rsvp = (index: number, choice: Choice | undefined): Answer =>
-  encodeRsvp(TRAINING, occurrencesOf(TRAINING)[index]!, choice);
+  encodeRsvp(TRAINING, occurrencesOf(TRAINING)[index]!, new Map([[AUTHOR, choice]]));
+const rsvpFor = (choices: Record<string, Choice | undefined>): Answer =>
+  encodeRsvp(TRAINING, { index: 0, start: FIRST }, new Map(Object.entries(choices)));
 
 /** What Cem sees after these responses have arrived one by one. */
 function viewAfter(responses: readonly Change[], blocked?: string): Occurrence[] {
@@ -127,8 +131,8 @@ test('moves, cancellations and answers give the same view in every order of arri
   assert.equal(timesIn('Europe/Berlin', expected), '10:00 11:00 11:00 11:00 11:00');
   assert.deepEqual(cancelledIn(expected), [2, 4]);
   assert.deepEqual(
-    [expected[3]!.answers, expected[3]!.ownChoice],
-    [{ yes: [{ author: CEM, others: [], includesAuthor: true }], maybe: [], no: [] }, 'yes'],
+    [expected[3]!.answers, [...expected[3]!.ownChoices]],
+    [{ yes: [{ name: AUTHOR, authors: [CEM] }], maybe: [], no: [] }, [[AUTHOR, 'yes']]],
   );
   for (const order of permutations(all)) assert.deepEqual(viewAfter(order), expected);
 });
@@ -217,6 +221,44 @@ test('an event is written as the protocol says, and a malformed one is an ordina
   assert.equal(eventFormat.decode({ ...encoded, extensions: base64(unhex('0f020000')) }), undefined);
 });
 
+test('one choice for everybody is written as 1.0.0-rc.3 wrote it, and different ones add a byte for each name', () => {
+  const start = hex(uint(FIRST, 8));
+  const forms = [
+    [{ Leo: 'yes', Emma: 'yes' }, `0009${start}`],
+    [{ [AUTHOR]: 'no', Leo: 'no', Emma: 'no' }, `0004${start}`],
+    [{ Leo: 'yes', Emma: 'no' }, `0008${start}0104`],
+    [{ [AUTHOR]: 'maybe', Leo: undefined, Emma: 'yes' }, `0002${start}0001`],
+  ] as const;
+
+  for (const [choices, payload] of forms) {
+    const answer = { kind: 1, subKey: '00', payload, text: 'Leo\nEmma' };
+    const decoded = { type: 'rsvp', index: 0, start: FIRST, choices: new Map(Object.entries(choices)) };
+    assert.deepEqual([rsvpFor(choices), decodeResponse(TRAINING, answer)], [answer, decoded]);
+  }
+});
+
+test('two parents count a child once, by the later choice, in every order of arrival', () => {
+  const all = [
+    response(CEM, 1, rsvpFor({ Leo: 'yes', Emma: 'yes', Zoë: undefined })),
+    response(BEN, 2, rsvpFor({ ' leo': 'no', Emma: undefined, 'Zoe\u0308': 'yes' })),
+  ];
+
+  for (const order of permutations(all)) {
+    const first = viewAfter(order)[0]!;
+    assert.deepEqual(first.answers, {
+      yes: [
+        { name: 'Emma', authors: [CEM] },
+        { name: 'Zoe\u0308', authors: [BEN] },
+      ],
+      maybe: [],
+      no: [{ name: ' leo', authors: [CEM, BEN] }],
+    });
+    const party = ['Leo', 'Emma', 'Zoë'];
+    assert.deepEqual([...choicesFor(party, first).values()], ['no', 'yes', 'yes']);
+    assert.deepEqual([...unchangedAnswer(party, first).values()], ['no', 'yes', undefined]);
+  }
+});
+
 test('malformed responses are ignored', () => {
   const [yes, moved] = [rsvp(0, 'yes'), move(0, FIRST)];
   const malformed = [
@@ -226,6 +268,10 @@ test('malformed responses are ignored', () => {
     { ...cancel(0), payload: '' },
     { ...yes, payload: `0003${yes.payload.slice(4)}` },
     { ...yes, kind: 6 },
+    { ...yes, payload: `${yes.payload}01` },
+    { ...yes, payload: `${yes.payload}01`, text: 'Leo\nEmma' },
+    { ...yes, payload: `${yes.payload}03`, text: 'Leo' },
+    { ...yes, payload: `0009${yes.payload.slice(4)}` },
     { kind: 0, subKey: '', payload: '0001' },
     { ...moved, payload: `${moved.payload}ff` },
     relocate(0, 'a'.repeat(205)),

@@ -3,7 +3,6 @@ import assert from 'node:assert/strict';
 import { DAY, HOUR } from 'engine/base/time';
 import type { Events, EventView } from 'engine/features/events/api';
 import type { EventChange } from 'engine/features/events/format';
-import { headcountOf } from 'engine/features/events/occurrences';
 import { RENEWAL } from 'engine/protocol/content';
 import * as accountActions from './histories/account-actions';
 import { MINUTE } from './histories/clock';
@@ -97,7 +96,7 @@ async function join({ world, a, ada, cem, club }: Cast, name: string) {
 async function scheduleOn(device: Device): Promise<string[]> {
   return (await eventsOn(device)).views.map(({ event, occurrences }) => {
     const { place, answers } = occurrences[LAST]!;
-    return `${event.title} at ${place || 'home'} with ${headcountOf(answers.yes)}`;
+    return `${event.title} at ${place || 'home'} with ${answers.yes.length}`;
   });
 }
 
@@ -112,9 +111,7 @@ story('after a season, every member and a new device show the same schedule', 2,
   const { world, a, ada, ben, cem: coach, club } = cast;
   await plan(coach, club, 'Trainig');
   const [{ id, occurrences: planned }] = (await eventsOn(ada)).views as [EventView];
-  await act(ben, (events, view) =>
-    events.answer(view, view.occurrences[LAST]!, 'yes', { others: ['Mia', 'Tom'], includesAuthor: false }),
-  );
+  await act(ben, (events, view) => events.setParty(view, view.occurrences[LAST]!, ['Mia', 'Tom'], 'yes'));
   await passDays(world, 2);
 
   const { device: dora, schedule: ofDora } = await join(cast, 'Dora');
@@ -159,7 +156,7 @@ story('after a season, every member and a new device show the same schedule', 2,
         dates[26]!.reason,
         dates[27]!.place,
         dates[28]!.place,
-        headcountOf(dates[LAST]!.answers.yes),
+        dates[LAST]!.answers.yes.length,
       ],
       [[id], start, 'Regatta', 'Hall', 'Gym', 2],
       device.name,

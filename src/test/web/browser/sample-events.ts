@@ -1,8 +1,11 @@
 /** The sample's events, which can only be looked at. */
 import { signal } from '@preact/signals';
+import type { Counted } from 'engine/features/events/answers';
 import type { Events, EventView } from 'engine/features/events/api';
 import {
+  AUTHOR,
   type CalendarEvent,
+  type Choice,
   currentEventOf,
   editTypeOf,
   encodeChange,
@@ -13,11 +16,11 @@ import {
   type NewEvent,
   withText,
 } from 'engine/features/events/format';
-import { type GivenAnswer, occurrencesOf } from 'engine/features/events/occurrences';
+import { occurrencesOf } from 'engine/features/events/occurrences';
 import type { Message } from 'model';
 import { ada, ken, mara, type Scene } from './people';
 
-const WITH_CHILD = { others: ['Mia'], includesAuthor: true };
+const WITH_CHILD = [AUTHOR, 'Mia'];
 
 /** Mara, her child and Ada come to the first date, and Ken does not. Ada has cancelled the second date, and written the description. */
 export function sampleEvent(fields: NewEvent): Pick<Message, 'content' | 'responses'> {
@@ -26,7 +29,13 @@ export function sampleEvent(fields: NewEvent): Pick<Message, 'content' | 'respon
   const responses = [
     ...[mara, ada, ken].map(by => ({
       by,
-      answer: encodeRsvp(event, first, by === ken ? 'no' : 'yes', by === mara ? WITH_CHILD : undefined),
+      answer: encodeRsvp(
+        event,
+        first,
+        new Map(
+          (by === mara ? WITH_CHILD : [AUTHOR]).map((name): [string, Choice] => [name, by === ken ? 'no' : 'yes']),
+        ),
+      ),
     })),
     {
       by: ada,
@@ -54,6 +63,7 @@ const viewsIn = ({ conversation: chat, messages }: Scene): EventView[] =>
           isSent: true,
           hasUnsent: false,
           mayAnswer: true,
+          party: WITH_CHILD,
           isOrganizer: true,
         }
       : [];
@@ -62,6 +72,14 @@ const viewsIn = ({ conversation: chat, messages }: Scene): EventView[] =>
 export const sampleEvents = (scenes: ReadonlyMap<string, Scene>): Events => ({
   upcoming: async () => signal([...scenes.values()].flatMap(viewsIn)),
   own: async () => signal([...scenes.values()].flatMap(viewsIn)),
+  find: async (chat, id) => signal(viewsIn(scenes.get(chat)!).find(view => view.id === id)),
+  parties: async () =>
+    signal(
+      new Map([
+        [mara.address, WITH_CHILD],
+        [ken.address, ['Leo']],
+      ]),
+    ),
   watch: async (chat, id) => signal(viewsIn(scenes.get(chat)!).find(view => view.id === id)),
   nextUnanswered: async () => {
     const [view] = [...scenes.values()].flatMap(viewsIn);
@@ -71,15 +89,19 @@ export const sampleEvents = (scenes: ReadonlyMap<string, Scene>): Events => ({
   isNewcomer: () => false,
   attendance({ chat }, { answers, changes }) {
     const members = scenes.get(chat.id)!.members.map(({ person }) => person);
-    const attendeesOf = ({ author, others }: GivenAnswer) =>
-      [undefined, ...others].map(name => ({ person: members.find(({ address }) => address === author)!, name }));
-    const [yes, no] = [answers.yes.flatMap(attendeesOf), answers.no.flatMap(attendeesOf)];
-    const unanswered = members.filter(one => ![...yes, ...no].some(({ person }) => person === one));
-    return { yes, maybe: [], no, unanswered, excluded: [], remindable: unanswered, changedBy: changes[0] && ada };
+    const attendeeOf = ({ name, authors }: Counted) => ({
+      name,
+      by: members.filter(one => authors.includes(one.address)),
+    });
+    const [yes, no] = [answers.yes.map(attendeeOf), answers.no.map(attendeeOf)];
+    const remindable = members.filter(one => ![...yes, ...no].some(({ by }) => by.includes(one)));
+    const unanswered = remindable.map(person => ({ name: AUTHOR, by: [person] }));
+    return { yes, maybe: [], no, unanswered, excluded: [], remindable, changedBy: changes[0] && ada };
   },
   copyAll: async () => undefined,
   edit: async () => undefined,
   answer: async () => undefined,
+  setParty: async () => undefined,
   change: async () => undefined,
   remind: async () => undefined,
   calendarFile: () => new Blob(),

@@ -69,10 +69,10 @@ export async function answerEvent(device: Device, text: Text): Promise<boolean> 
   if (!opened?.view.mayAnswer) return false;
   const { chat, events, view, last } = opened;
   const value = `child ${text.answers.length + 1}`;
-  const answer = { ...actionIn(device, text.room, chat), value, replaces: last.ownParty.others.join() };
+  const answer = { ...actionIn(device, text.room, chat), value, replaces: [...last.ownChoices.keys()].join() };
   text.answers.push(answer);
   await attempt(answer, `answers ${text.name} for ${value}`, { room: text.room, text }, () =>
-    events.answer(view, last, 'yes', { others: [value], includesAuthor: false }),
+    events.setParty(view, last, [value], 'yes'),
   );
   return true;
 }

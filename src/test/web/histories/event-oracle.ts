@@ -14,7 +14,7 @@ function stateOf({ content, responses }: Shown) {
 
 const answerIn = (message: Shown, person: Person): string =>
   stateOf(message)
-    .answers.yes.flatMap(({ author, others }) => (isKeyOf(person, author) ? others : []))
+    .answers.yes.flatMap(({ name, authors }) => (authors.some(author => isKeyOf(person, author)) ? name : []))
     .join();
 
 /** @param views those of the members' pages */

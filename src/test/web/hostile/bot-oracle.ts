@@ -1,6 +1,6 @@
 /** Compares the words that the gateway hands to a bot's program with those that the pages show. */
 import { callFormat } from 'engine/features/calls/format';
-import { currentEventOf, decodeLink, REMINDER_SYMBOL } from 'engine/features/events/format';
+import { currentEventOf } from 'engine/features/events/format';
 import { blocksOf } from 'engine/protocol/conversation/markdown';
 import type { Shown } from '../histories/app';
 import type { Device } from '../histories/device';
@@ -23,8 +23,6 @@ function wordsShownBy({ content, responses }: TextRow): string[] {
   if (callFormat.decode(content)) return [];
   const event = currentEventOf(content, responses);
   if (event) return wordsIn([event.title, event.place, event.description].join('\n'));
-  // A reminder has its other lines only on a device that lacks the event.
-  if (decodeLink(content) && content.text.startsWith(REMINDER_SYMBOL)) return wordsIn(content.text.split('\n')[0]!);
   const lines = blocksOf(content).flatMap(({ label, runs }) => [
     label,
     runs.map(({ text, mention }) => (mention ? `@${mention.person?.name ?? 'all'}` : text)).join(''),

@@ -27,7 +27,11 @@ export interface Response {
 /** By kind. */
 export const RESPONSES: Readonly<Record<number, (draw: Draw) => Response>> = {
   0: draw => ({ payload: draw.uint(2, 5) }),
-  1: draw => ({ subKey: draw.uint(1, 2), payload: concat(draw.uint(2, 13), start(draw)), text: draw.words() }),
+  1: draw => ({
+    subKey: draw.uint(1, 2),
+    payload: concat(draw.uint(2, 13), start(draw), draw.isNoisy() ? draw.uint(1, 5) : NOTHING),
+    text: draw.words(),
+  }),
   2: draw => ({ subKey: scope(draw), payload: period(draw) }),
   3: draw => ({ subKey: scope(draw), payload: draw.uint(1, 2), text: draw.words() }),
   4: draw => ({ subKey: scope(draw), payload: utf8(draw.words()) }),

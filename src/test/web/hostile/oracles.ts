@@ -286,7 +286,7 @@ export class Oracles {
         !this.mustBeHonest(by, room) ||
         this.ledger.responses.some(one => one.author.address === by && one.room === room && one.target === text);
       const answers = occurrences.flatMap(({ answers }) => Object.values(answers).flat());
-      if (!author || (!text && this.mustBeHonest(author, room)) || !answers.every(one => isAnswered(one.author)))
+      if (!author || (!text && this.mustBeHonest(author, room)) || !answers.every(one => one.authors.every(isAnswered)))
         this.find('authenticity', 'Upcoming is forged', `${where}: ${JSON.stringify([event.text, answers])}`, room);
     }
     // As an admin she may amend an event, or move it into the past.

@@ -38,6 +38,18 @@ test('the form says why later members will not see an event, and says nothing if
     await expect(form).toContainText('because messages in this group disappear');
   }));
 
+test('a form keeps its draft until that is discarded', () =>
+  visit('', {}, async page => {
+    const reopen = steps(() => page.keyboard.press('Escape'), press('Attach'), choose('Event'));
+    await steps(newEvent, fill('Starts', '2031-04-12T09:30'), repeat, reopen)(page);
+    await expect(page.getByLabel('Title')).toHaveValue('Training');
+    await expect(page.getByLabel('Repeat until')).toHaveValue('2031-10-11');
+
+    await steps(press('Discard draft'), reopen)(page);
+
+    await expect(page.getByLabel('Title')).toHaveValue('');
+  }));
+
 test('deleting a chat names the events that go with it, and waits for consent', () =>
   visit('', {}, async page => {
     await deletingChat(page);

@@ -1,6 +1,6 @@
 /** The places where a feature can add to the UI. */
 import type { ComponentType, JSX } from 'preact';
-import type { Chat, Conversation, Draft, Message, Parley } from '../../model';
+import type { Chat, Conversation, Draft, Message, Parley, Person } from '../../model';
 import type { MenuItem } from '../components/menu';
 import type { Key } from '../shared/texts';
 import type { Completion } from '../text/completion';
@@ -17,6 +17,11 @@ export interface BodyProps {
   readonly searched: string | undefined;
   /** Whether this message's controls are tab stops. Only those of one message are (roving tabindex). */
   readonly isTabbable: boolean;
+}
+
+export interface MemberProps {
+  readonly chat: Chat;
+  readonly person: Person;
 }
 
 export interface FormProps {
@@ -59,6 +64,8 @@ export interface UiFeature {
   complete?(typed: string): Completion | undefined;
   /** Replaces a chat's preview in the list. Reactive. */
   listPreview?(parley: Parley, chat: Conversation): JSX.Element | undefined;
+  /** A line under the name on a member's sheet. */
+  readonly MemberNote?: ComponentType<MemberProps>;
   /** A button in the header of the chat list. */
   readonly ListButton?: ComponentType;
   /** A row above the chats. */

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Address, Chat, Member } from '../../model';
+import { UI_FEATURES } from '../../registry/ui';
 import { RestartSheet } from '../chat/restart';
 import { Badge } from '../components/badge';
 import { PersonFlag } from '../components/flag';
@@ -51,6 +52,7 @@ export function MemberSheet({ chat, opened, onClose }: Props): JSX.Element {
     <Sheet title={name} picture={<PersonFlag person={person} size={64} />} onClose={onClose}>
       <div class="member-about centered">
         <PersonNotes person={person} />
+        {UI_FEATURES.map(({ MemberNote }) => MemberNote && <MemberNote chat={chat} person={person} />)}
         <p class="quiet">{current ? origin(member, me.value?.address, conversation.listed) : t('member.gone')}</p>
         {current && isAdmin && <Badge look="tag">{t('member.admin')}</Badge>}
       </div>

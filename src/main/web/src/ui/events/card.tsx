@@ -1,7 +1,7 @@
 /** Events, and the links to them, in their bubbles. */
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { type CalendarEvent, encodeRsvp, type EventLink, latestEdits } from '../../engine/features/events/format';
+import { type CalendarEvent, type EventLink, latestEdits } from '../../engine/features/events/format';
 import { byStart, isOpen, nextOf, occurrencesOf } from '../../engine/features/events/occurrences';
 import { clean } from '../../engine/protocol/names';
 import type { ChatId, MessageId } from '../../model';
@@ -11,9 +11,10 @@ import { Button } from '../components/button';
 import { Icon } from '../components/icon';
 import { currentTime } from '../shared/environment';
 import { t } from '../shared/texts';
-import { isInOtherZone, localTime, weeklyUntil } from './describe';
+import { weeklyUntil } from './describe';
 import { showDetails } from './details';
-import { Editors, RsvpButtons, WhenAndWhere } from './occurrence';
+import { Editors, WhenAndWhere } from './occurrence';
+import { RsvpButtons } from './rsvp';
 import { useEvents } from './use-events';
 
 interface Props extends Omit<BodyProps, 'searched'> {
@@ -24,6 +25,7 @@ interface Props extends Omit<BodyProps, 'searched'> {
 export function EventCard({ context, message, event, isTabbable }: Props): JSX.Element {
   const { chat } = context;
   const { responses = [] } = message;
+  const { events, result: view } = useEvents(all => all.find(chat.id, message.id));
   const occurrences = useMemo(() => occurrencesOf(event, responses).sort(byStart), [message]);
   const first = nextOf(occurrences, currentTime());
   const next = occurrences.find(one => isOpen(one, currentTime())) ?? first;
@@ -43,10 +45,10 @@ export function EventCard({ context, message, event, isTabbable }: Props): JSX.E
       {first !== next && <WhenAndWhere occurrence={first} />}
       <WhenAndWhere occurrence={next} isNext={first !== next} />
       <RsvpButtons
+        events={events}
+        view={view && { ...view, mayAnswer: view.mayAnswer && canReact(context, message) }}
         occurrence={next}
-        mayAnswer={canReact(context, message)}
         tabIndex={tabIndex}
-        onAnswer={choice => chat.respond(message.id, encodeRsvp(event, next, choice, next.ownParty))}
       />
       <Button
         look="soft"
@@ -67,42 +69,26 @@ function EditorsOf({ chat, event }: { chat: ChatId; event: MessageId }): JSX.Ele
 
 interface LinkProps {
   link: EventLink;
-  /** The text of a reminder; undefined for a notice. */
-  reminder: string | undefined;
   isTabbable: boolean;
 }
 
-/** The occurrence that a notice or a reminder is about. A reminder can be answered right there. */
-export function LinkCard({ link: { chat, event, index }, reminder, isTabbable }: LinkProps): JSX.Element {
-  const { events, result: view } = useEvents(all => all.watch(chat, event));
+/** The current state of the occurrence that a notice or a reminder is about, whatever its words claim. */
+export function LinkCard({ link: { chat, event, index }, isTabbable }: LinkProps): JSX.Element {
+  const { events, result: view } = useEvents(all => all.find(chat, event));
   const occurrence = view?.occurrences[index];
+  const next = occurrence?.isCancelled && view?.occurrences.slice(index).find(one => isOpen(one, currentTime()));
   const tabIndex = isTabbable ? 0 : -1;
-  const [question = '', ...lines] = reminder?.split('\n') ?? [];
   return (
     <div class="event-card">
-      {reminder && !occurrence && (
-        <p class="event-description" dir="auto">
-          {lines.join('\n')}
-        </p>
-      )}
-      {reminder && events && occurrence && (
-        <>
-          {!question.includes(clean(view.event.title)) && (
-            <b class="event-when" dir="auto">
-              {clean(view.event.title)}
-            </b>
-          )}
+      {view && occurrence && (
+        <div class="event-state" role="group" aria-label={t('event.state')}>
+          <small>
+            <Icon name="calendar" inline /> <bdi>{clean(view.event.title)}</bdi>
+          </small>
           <WhenAndWhere occurrence={occurrence} />
-          <RsvpButtons
-            occurrence={occurrence}
-            mayAnswer={view.mayAnswer}
-            tabIndex={tabIndex}
-            onAnswer={choice => events.answer(view, occurrence, choice)}
-          />
-        </>
-      )}
-      {!reminder && occurrence && isInOtherZone(view.event, occurrence) && (
-        <small>{t('event.yourTime', { time: localTime(occurrence) })}</small>
+          {next && <WhenAndWhere occurrence={next} isNext />}
+          <RsvpButtons events={events} view={view} occurrence={occurrence} tabIndex={tabIndex} />
+        </div>
       )}
       <Button look="soft" tabIndex={tabIndex} aria-haspopup="dialog" onClick={() => showDetails(chat, event, index)}>
         {t('event.viewDate')}

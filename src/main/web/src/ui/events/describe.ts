@@ -1,8 +1,7 @@
 /** Events in words. */
 import { DAY, MINUTE } from '../../engine/base/time';
-import type { CalendarEvent, NewEvent, Party, Schedule } from '../../engine/features/events/format';
+import type { CalendarEvent, NewEvent, Schedule } from '../../engine/features/events/format';
 import { addWeeks } from '../../engine/features/events/occurrences';
-import { clean } from '../../engine/protocol/names';
 import { currentTime } from '../shared/environment';
 import { language, locale, t } from '../shared/texts';
 import { clock, date, isSameDay, midnight } from '../shared/time';
@@ -19,7 +18,7 @@ export const localTime = (schedule: Schedule): string => format(schedule);
 const timeWithZone = (schedule: Schedule): string => format(schedule, 'short');
 
 /** Whether the user's clock differs from that of an event's time zone. A poll with a date has none. */
-export function isInOtherZone({ zone, isPoll }: CalendarEvent, { start }: Schedule): boolean {
+function isInOtherZone({ zone, isPoll }: CalendarEvent, { start }: Schedule): boolean {
   try {
     return !isPoll && new Date(start).toLocaleString('en', { timeZone: zone }) !== new Date(start).toLocaleString('en');
   } catch (e) {
@@ -39,12 +38,7 @@ export function nearTime(start: number): string {
   return isTomorrow ? t('event.tomorrow', { time: clock(start) }) : localTime({ start, minutes: 0, place: '' });
 }
 
-/** Says for whom the user answers; undefined if for nobody else. */
-export function describeParty({ others, includesAuthor }: Party): string | undefined {
-  if (others.length === 0) return undefined;
-  const names = [...(includesAuthor ? [t('event.party.you')] : []), ...others.map(clean)];
-  return t('event.party.for', { names: new Intl.ListFormat(language.value).format(names) });
-}
+export const listOf = (names: readonly string[]): string => new Intl.ListFormat(language.value).format(names);
 
 export const weeklyUntil = (last: number): string => t('event.weeklyUntil', { date: date(last) });
 

@@ -2,7 +2,7 @@
 import type { ComponentType, JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Attendee, Events, EventView } from '../../engine/features/events/api';
-import { CHOICES } from '../../engine/features/events/format';
+import { AUTHOR, CHOICES } from '../../engine/features/events/format';
 import { byStart, isOpen, nextOf } from '../../engine/features/events/occurrences';
 import { clean } from '../../engine/protocol/names';
 import type { ChatId, MessageId, Person } from '../../model';
@@ -20,9 +20,11 @@ import { locale, t } from '../shared/texts';
 import { brief } from '../shared/time';
 import { usePaging } from '../shared/use-paging';
 import { messageText } from '../text/message-text';
-import { CancelForm, type ChangeProps, EditForm, MoveForm, RemindForm, type Selection } from './forms';
-import { Editors, RsvpButtons, UnsentStrip, WhenAndWhere } from './occurrence';
+import { listOf } from './describe';
+import { CancelForm, type ChangeProps, EditForm, RemindForm, type Selection } from './forms';
+import { Editors, UnsentStrip, WhenAndWhere } from './occurrence';
 import { PartyForm } from './party-form';
+import { RsvpButtons } from './rsvp';
 import { useEvents } from './use-events';
 
 /** How many characters of an event's title go into its file name. The browser replaces illegal ones. */
@@ -93,12 +95,7 @@ function Details({
       {attendance.changedBy && (
         <small class="centered">{t('event.changedBy', { name: nameOf(attendance.changedBy) })}</small>
       )}
-      <RsvpButtons
-        key={occurrence.index}
-        occurrence={occurrence}
-        mayAnswer={view.mayAnswer}
-        onAnswer={choice => events.answer(view, occurrence, choice)}
-      />
+      <RsvpButtons key={occurrence.index} {...selection} />
       {view.event.description && (
         <p class="event-description" dir="auto">
           {messageText({ text: view.event.description }, undefined)}
@@ -125,8 +122,8 @@ function Details({
           {CHOICES.map(choice => (
             <People label={t(`event.people.${choice}`)} attendees={attendance[choice]} />
           ))}
-          <People label={t('event.people.unanswered')} attendees={attendance.unanswered.map(person => ({ person }))} />
-          <People label={t('event.people.excluded')} attendees={attendance.excluded.map(person => ({ person }))} />
+          <People label={t('event.people.unanswered')} attendees={attendance.unanswered} />
+          <People label={t('event.people.excluded')} attendees={attendance.excluded} />
         </>
       )}
     </>
@@ -146,7 +143,6 @@ function OrganizerActions({ remindable, ...selection }: Selection & { remindable
         </Row>
       )}
       <Row icon="edit" label={t('event.edit')} onClick={() => showForm(EditForm, selection)} />
-      {!isCancelled && <Row icon="clock" label={t('event.move')} onClick={() => showForm(MoveForm, selection)} />}
       <Row
         icon={isCancelled ? 'refresh' : 'ban'}
         label={t(isCancelled ? 'event.restore' : 'event.cancel')}
@@ -159,19 +155,20 @@ function OrganizerActions({ remindable, ...selection }: Selection & { remindable
 
 function People({ label, attendees }: { label: string; attendees: readonly Attendee[] }): JSX.Element | null {
   const me = useParley().me.value?.address;
-  const [shown, end] = usePaging([...attendees].sort((a, b) => a.person.name.localeCompare(b.person.name)));
+  const sortKey = ({ name, by }: Attendee): string => name || by[0]!.name;
+  const [shown, end] = usePaging([...attendees].sort((a, b) => sortKey(a).localeCompare(sortKey(b))));
   if (attendees.length === 0) return null;
   const memberName = (person: Person) =>
     person.address === me ? <span class="name">{t('message.you')}</span> : <Name person={person} marks />;
-  const namedBy = (person: Person) =>
-    person.address === me ? t('event.party.byYou') : t('event.party.by', { name: nameOf(person) });
+  const answerers = (by: readonly Person[]): string =>
+    listOf(by.map(person => (person.address === me ? t('message.you') : nameOf(person))));
   return (
     <Card label={`${label} · ${attendees.length.toLocaleString(locale.value)}`}>
-      {shown.map(({ person, name }) => (
+      {shown.map(({ name, by }) => (
         <Row
-          picture={<PersonFlag person={person} size={36} />}
-          label={name ? <bdi class="name truncated">{clean(name)}</bdi> : memberName(person)}
-          detail={name && namedBy(person)}
+          picture={<PersonFlag person={by.at(-1)!} size={36} />}
+          label={name === AUTHOR ? memberName(by[0]!) : <bdi class="name truncated">{clean(name)}</bdi>}
+          detail={name !== AUTHOR && answerers(by)}
         />
       ))}
       {end}

@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { DAY } from '../../engine/base/time';
-import type { EventDate, Events, EventView } from '../../engine/features/events/api';
+import type { EventDate, Events } from '../../engine/features/events/api';
 import {
   type EventChange,
   type EventEdit,
@@ -10,10 +10,10 @@ import {
   MAX_DESCRIPTION_BYTES,
   MAX_LINE_BYTES,
   MAX_OCCURRENCES,
-  REMINDER_SYMBOL,
+  type Schedule,
   withText,
 } from '../../engine/features/events/format';
-import { addWeeks, ANSWER_TOLERANCE_MS, type Occurrence } from '../../engine/features/events/occurrences';
+import { addWeeks, ANSWER_TOLERANCE_MS, byStart, type Occurrence } from '../../engine/features/events/occurrences';
 import { clean } from '../../engine/protocol/names';
 import type { Parley, Time } from '../../model';
 import type { FormProps } from '../chat/feature';
@@ -29,7 +29,8 @@ import { currentTime } from '../shared/environment';
 import { t } from '../shared/texts';
 import { date, dateValue } from '../shared/time';
 import { describeNew, joinLines, localTime, timeToSend } from './describe';
-import { useScheduleFields } from './schedule-fields';
+import { inputOf, ScheduleFields, scheduleIn } from './schedule-fields';
+import { useDraft } from './use-draft';
 
 /** A UTF-16 code unit takes at most three bytes. */
 const MAX_LINE_LENGTH = MAX_LINE_BYTES / 3;
@@ -43,12 +44,31 @@ export interface Selection extends EventDate {
 
 export type ChangeProps = Selection & { onClose: () => void };
 
+interface TextProps {
+  value: string;
+  onInput: (value: string) => void;
+}
+
 /** The number of weekly occurrences from a start up to a calendar day. */
 const countUntil = (start: number, lastDay: string): number =>
   Math.floor((Date.parse(lastDay) - Date.parse(dateValue(start))) / (7 * DAY)) + 1;
 
-const DescriptionField = (props: { value: string; onInput: (value: string) => void }): JSX.Element => (
+const TitleField = (props: TextProps & { autofocus?: boolean }): JSX.Element => (
+  <Field label={t('event.title')} maxLength={MAX_LINE_LENGTH} {...props} />
+);
+
+const DescriptionField = (props: TextProps): JSX.Element => (
   <Field label={t('event.description')} rows={3} maxLength={MAX_DESCRIPTION_LENGTH} {...props} />
+);
+
+const ReasonField = (props: TextProps): JSX.Element => (
+  <Field label={t('event.note')} maxLength={MAX_LINE_LENGTH} {...props} />
+);
+
+const FollowingSwitch = (props: { checked: boolean; onChange: (checked: boolean) => void }): JSX.Element => (
+  <Card>
+    <SwitchRow label={t('event.following')} {...props} />
+  </Card>
 );
 
 /** Says why people who join the open group later will not see a new event; undefined if they will. */
@@ -66,31 +86,47 @@ function whyNotForNewcomers({ opened, connection, network }: Parley, lastDate: T
 export function NewEventForm({ onSend, onClose }: FormProps): JSX.Element {
   const parley = useParley();
   const { timer } = parley.opened.value?.conversation.value ?? {};
-  const [title, setTitle] = useState('');
-  const [description, setDescription] = useState('');
-  const [fields, schedule] = useScheduleFields();
-  const [isWeekly, setWeekly] = useState(false);
-  const [typedLastDay, setLastDay] = useState<string>();
+  const { values, change, discard, discardButton } = useDraft(`new ${parley.opened.value?.id}`, {
+    title: '',
+    description: '',
+    from: '',
+    to: '',
+    place: '',
+    isWeekly: false,
+    typedLastDay: undefined as string | undefined,
+  });
+  const { title, description, isWeekly, typedLastDay } = values;
+  const schedule = scheduleIn(values);
   const zone = new Intl.DateTimeFormat().resolvedOptions().timeZone ?? 'UTC';
   const lastDay = typedLastDay ?? (schedule ? dateValue(addWeeks(schedule.start, DEFAULT_WEEKS, zone)) : '');
   const count = isWeekly && schedule ? countUntil(schedule.start, lastDay) : 1;
   const hasWrongCount = !(count >= 1 && count <= MAX_OCCURRENCES);
   const lastDate = schedule && !hasWrongCount ? addWeeks(schedule.start, count - 1, zone) : 0;
   const notice = whyNotForNewcomers(parley, lastDate);
-  const send = (): Promise<void> => {
+  const send = async (): Promise<void> => {
     const event = { ...schedule!, title: clean(title), description: description.trim(), count, zone };
-    return onSend(eventFormat.encode(withText(event, joinLines(describeNew(event))))).then(onClose);
+    await onSend(eventFormat.encode(withText(event, joinLines(describeNew(event)))));
+    discard();
+    onClose();
   };
   return (
     <Sheet title={t('event.new')} text={t(timer ? 'event.new.disappears' : 'event.new.text')} onClose={onClose}>
       <Form action={t('event.send')} disabled={!clean(title) || !schedule || hasWrongCount} onSubmit={send}>
-        <Field label={t('event.title')} value={title} onInput={setTitle} maxLength={MAX_LINE_LENGTH} autofocus />
-        {fields}
-        <DescriptionField value={description} onInput={setDescription} />
+        {discardButton}
+        <TitleField value={title} onInput={value => change({ title: value })} autofocus />
+        <ScheduleFields input={values} onInput={change} />
+        <DescriptionField value={description} onInput={value => change({ description: value })} />
         <Card>
-          <SwitchRow label={t('event.weekly')} checked={isWeekly} onChange={setWeekly} />
+          <SwitchRow label={t('event.weekly')} checked={isWeekly} onChange={value => change({ isWeekly: value })} />
         </Card>
-        {isWeekly && <Field label={t('event.lastDay')} type="date" value={lastDay} onInput={setLastDay} />}
+        {isWeekly && (
+          <Field
+            label={t('event.lastDay')}
+            type="date"
+            value={lastDay}
+            onInput={day => change({ typedLastDay: day })}
+          />
+        )}
         {notice && (
           <small class="centered">
             <b>{notice}</b>
@@ -104,24 +140,80 @@ export function NewEventForm({ onSend, onClose }: FormProps): JSX.Element {
   );
 }
 
-export function EditForm({ events, view, onClose }: ChangeProps): JSX.Element {
+/** Returns only what differs, since later dates may have a time or a place of their own. */
+function changesBetween(old: Occurrence, { start, minutes, place }: Schedule, andFollowing: boolean): EventChange[] {
+  const scope = { index: old.index, andFollowing };
+  const changes: EventChange[] = [];
+  if (start !== old.start || minutes !== old.minutes) changes.push({ type: 'move', ...scope, start, minutes });
+  if (place !== old.place) changes.push({ type: 'relocate', ...scope, place });
+  return changes;
+}
+
+/** Edits the words of an event, and the time and the place of its dates. Only those are announced. */
+export function EditForm({ events, view, occurrence, onClose }: ChangeProps): JSX.Element {
   const { event } = view;
-  const [title, setTitle] = useState(event.title);
-  const [description, setDescription] = useState(event.description ?? '');
+  const saved = inputOf(occurrence);
+  const { values, change, discard, discardButton } = useDraft(`${view.id} ${occurrence.index}`, {
+    title: event.title,
+    description: event.description ?? '',
+    ...saved,
+    andFollowing: false,
+    reason: '',
+  });
+  const { andFollowing, reason } = values;
+  const title = clean(values.title);
   const typed: EventEdit[] = [
-    { type: 'title', text: clean(title) },
-    { type: 'description', text: description.trim() },
+    { type: 'title', text: title },
+    { type: 'description', text: values.description.trim() },
   ];
   const edits = typed.filter(({ type, text }) => text !== (event[type] ?? ''));
+  const isSaved = values.from === saved.from && values.to === saved.to && values.place === saved.place;
+  const schedule = isSaved ? occurrence : scheduleIn(values);
+  const changes = schedule ? changesBetween(occurrence, schedule, andFollowing) : [];
+  const { start, place } = schedule ?? occurrence;
+  const keepsCancelled = andFollowing && view.occurrences.slice(occurrence.index).some(one => one.isCancelled);
+  const resetsAnswers = Math.abs(start - occurrence.start) >= ANSWER_TOLERANCE_MS;
+  const notice = (): string =>
+    joinLines(
+      `🔁 ${t('event.notice.moved', { title })}`,
+      timeToSend(event, schedule!),
+      place !== occurrence.place && place && `📍 ${place}`,
+      start !== occurrence.start && t('event.notice.was', { time: timeToSend(event, occurrence) }),
+      resetsAnswers && t('event.notice.answerAgain'),
+      andFollowing && t('event.following'),
+      reason.trim(),
+      keepsCancelled && t('event.move.keepsCancelled'),
+    );
+  const save = async (): Promise<void> => {
+    if (edits.length > 0) await events.edit(view, edits);
+    if (changes.length > 0) await events.change(view, changes, notice());
+    discard();
+    onClose();
+  };
   return (
-    <Sheet title={t('event.edit')} text={t('event.edit.text')} onClose={onClose}>
+    <Sheet title={t('event.edit')} text={localTime(occurrence)} onClose={onClose}>
       <Form
-        action={t('save')}
-        disabled={!clean(title) || edits.length === 0}
-        onSubmit={() => events.edit(view, edits).then(onClose)}
+        action={t(isSaved ? 'save' : 'event.move.action')}
+        disabled={!title || !schedule || edits.length + changes.length === 0}
+        onSubmit={save}
       >
-        <Field label={t('event.title')} value={title} onInput={setTitle} maxLength={MAX_LINE_LENGTH} />
-        {!event.isPoll && <DescriptionField value={description} onInput={setDescription} />}
+        {discardButton}
+        <TitleField value={values.title} onInput={value => change({ title: value })} />
+        {!occurrence.isCancelled && <ScheduleFields input={values} isSaved={isSaved} onInput={change} />}
+        {!isSaved && (
+          <>
+            {occurrence.index < event.count - 1 && (
+              <FollowingSwitch checked={andFollowing} onChange={value => change({ andFollowing: value })} />
+            )}
+            <ReasonField value={reason} onInput={value => change({ reason: value })} />
+            {keepsCancelled && <small class="centered">{t('event.move.keepsCancelled')}</small>}
+            {resetsAnswers && <small class="centered">{t('event.move.resets')}</small>}
+          </>
+        )}
+        {!event.isPoll && (
+          <DescriptionField value={values.description} onInput={value => change({ description: value })} />
+        )}
+        {edits.length > 0 && event.count > 1 && <small class="centered">{t('event.edit.text')}</small>}
       </Form>
     </Sheet>
   );
@@ -130,7 +222,7 @@ export function EditForm({ events, view, onClose }: ChangeProps): JSX.Element {
 export function RemindForm({ events, view, occurrence, onClose }: ChangeProps): JSX.Element {
   const { remindable } = events.attendance(view, occurrence);
   const remind = async (): Promise<void> => {
-    const question = `${REMINDER_SYMBOL} ${t('event.reminder', { title: clean(view.event.title) })}`;
+    const question = `⏰ ${t('event.reminder', { title: clean(view.event.title) })}`;
     await events.remind(
       view,
       occurrence,
@@ -149,80 +241,57 @@ export function RemindForm({ events, view, occurrence, onClose }: ChangeProps): 
   );
 }
 
-/** Returns the fields that every change has, its scope and reason, and the last lines of its notice. */
-function useChangeFields({ event }: EventView, { index }: Occurrence) {
+/** Cancels the occurrences from one up to a day, or restores cancelled ones, with one notice. */
+export function CancelForm({ events, view, occurrence, onClose }: ChangeProps): JSX.Element {
+  const firstDay = dateValue(occurrence.start);
+  const [lastDay, setLastDay] = useState(firstDay);
   const [andFollowing, setFollowing] = useState(false);
   const [note, setNote] = useState('');
-  const fields = (
-    <>
-      {index < event.count - 1 && (
-        <Card>
-          <SwitchRow label={t('event.following')} checked={andFollowing} onChange={setFollowing} />
-        </Card>
-      )}
-      <Field label={t('event.note')} value={note} onInput={setNote} maxLength={MAX_LINE_LENGTH} />
-    </>
-  );
-  const [scope, reason] = [{ index, andFollowing }, note.trim()];
-  return { fields, scope, reason, ending: joinLines(andFollowing && t('event.following'), reason) };
-}
-
-export function MoveForm({ events, view, occurrence, onClose }: ChangeProps): JSX.Element {
-  const [scheduleFields, schedule] = useScheduleFields(occurrence);
-  const { fields: changeFields, scope, ending } = useChangeFields(view, occurrence);
-  const { start, minutes, place } = schedule ?? occurrence;
-  // Only what the user has edited is sent, since later dates may have a time or a place of their own.
-  const changes: EventChange[] = [];
-  if (start !== occurrence.start || minutes !== occurrence.minutes)
-    changes.push({ type: 'move', ...scope, start, minutes });
-  if (place !== occurrence.place) changes.push({ type: 'relocate', ...scope, place });
-  const keepsCancelled = scope.andFollowing && view.occurrences.slice(scope.index).some(one => one.isCancelled);
-  const resetsAnswers = Math.abs(start - occurrence.start) >= ANSWER_TOLERANCE_MS;
-  const move = (): Promise<void> => {
-    const notice = joinLines(
-      `🔁 ${t('event.notice.moved', { title: clean(view.event.title) })}`,
-      timeToSend(view.event, schedule!),
-      place !== occurrence.place && place && `📍 ${place}`,
-      start !== occurrence.start && t('event.notice.was', { time: timeToSend(view.event, occurrence) }),
-      resetsAnswers && t('event.notice.answerAgain'),
-      ending,
-      keepsCancelled && t('event.move.keepsCancelled'),
-    );
-    return events.change(view, changes, notice).then(onClose);
-  };
-  return (
-    <Sheet title={t('event.move')} text={localTime(occurrence)} onClose={onClose}>
-      <Form action={t('event.move.action')} disabled={changes.length === 0} onSubmit={move}>
-        {scheduleFields}
-        {changeFields}
-        {keepsCancelled && <small class="centered">{t('event.move.keepsCancelled')}</small>}
-        {resetsAnswers && <small class="centered">{t('event.move.resets')}</small>}
-      </Form>
-    </Sheet>
-  );
-}
-
-/** Cancels an occurrence, or restores a cancelled one. */
-export function CancelForm({ events, view, occurrence, onClose }: ChangeProps): JSX.Element {
-  const { fields, scope, reason, ending } = useChangeFields(view, occurrence);
   const isCancelled = !occurrence.isCancelled;
-  const title = clean(view.event.title);
+  const isInRange = ({ start }: Occurrence): boolean => start > occurrence.start && dateValue(start) <= lastDay;
+  const later = andFollowing ? [] : view.occurrences.filter(one => isInRange(one) && one.isCancelled !== isCancelled);
+  const dates = [occurrence, ...later.sort(byStart)];
+  const until = later.length > 0 && t('event.notice.until', { date: date(later.at(-1)!.start), number: dates.length });
   const action = isCancelled ? 'cancel' : 'restore';
   const submit = (): Promise<void> => {
+    const [title, reason] = [clean(view.event.title), note.trim()];
     const headline = isCancelled
       ? `❌ ${t('event.notice.cancelled', { title })}`
       : `✅ ${t('event.notice.restored', { title })}`;
-    const notice = joinLines(headline, timeToSend(view.event, occurrence), ending);
-    return events.change(view, [{ type: 'cancel', ...scope, isCancelled, reason }], notice).then(onClose);
+    const time = timeToSend(view.event, occurrence);
+    const notice = joinLines(headline, time, until, andFollowing && t('event.following'), reason);
+    const changes = dates.map(({ index }): EventChange => ({
+      type: 'cancel',
+      index,
+      andFollowing,
+      isCancelled,
+      reason,
+    }));
+    return events.change(view, changes, notice).then(onClose);
   };
   return (
     <Sheet
-      title={t(isCancelled && scope.andFollowing ? 'event.endSeries' : `event.${action}`)}
+      title={t(isCancelled && andFollowing ? 'event.endSeries' : `event.${action}`)}
       text={localTime(occurrence)}
       onClose={onClose}
     >
       <Form action={t(`event.${action}.action`)} onSubmit={submit}>
-        {fields}
+        {occurrence.index < view.event.count - 1 && (
+          <>
+            {!andFollowing && (
+              <Field
+                label={t('event.lastDayOfRange')}
+                type="date"
+                value={lastDay}
+                onInput={setLastDay}
+                min={firstDay}
+              />
+            )}
+            {until && <small role="status">{until}</small>}
+            <FollowingSwitch checked={andFollowing} onChange={setFollowing} />
+          </>
+        )}
+        <ReasonField value={note} onInput={setNote} />
       </Form>
     </Sheet>
   );

@@ -1,4 +1,4 @@
-import { currentEventOf, decodeLink, eventFormat, REMINDER_SYMBOL } from '../../engine/features/events/format';
+import { currentEventOf, decodeLink, eventFormat } from '../../engine/features/events/format';
 import type { UiFeature } from '../chat/feature';
 import { IconButton } from '../components/button';
 import { present } from '../components/modal';
@@ -9,6 +9,7 @@ import { messageText } from '../text/message-text';
 
 const EventCard = lazy(async () => (await import('./card')).EventCard);
 const LinkCard = lazy(async () => (await import('./card')).LinkCard);
+const MemberParty = lazy(async () => (await import('./member-party')).MemberParty);
 const NextDateRow = lazy(async () => (await import('./next-date')).NextDateRow);
 const Upcoming = lazy(async () => (await import('./upcoming')).Upcoming);
 
@@ -20,18 +21,13 @@ export const events: UiFeature = {
     const link = event ? undefined : decodeLink(content);
     if (!event && !link) return undefined;
     const Words = event ? 'b' : 'span';
-    // The card of a reminder replaces its other lines with the current time and place.
-    const isReminder = link !== undefined && content.text.startsWith(REMINDER_SYMBOL);
-    const heading = event?.title ?? (isReminder && content.text.split('\n')[0]);
     return (
       <>
         <p class="words clipped" dir="auto">
-          <Words class="text">{messageText(heading ? { text: heading } : content, searched)}</Words>
+          <Words class="text">{messageText(event ? { text: event.title } : content, searched)}</Words>
         </p>
         {event && <EventCard {...props} event={event} />}
-        {link && (
-          <LinkCard link={link} reminder={isReminder ? content.text : undefined} isTabbable={props.isTabbable} />
-        )}
+        {link && <LinkCard link={link} isTabbable={props.isTabbable} />}
       </>
     );
   },
@@ -42,6 +38,7 @@ export const events: UiFeature = {
   confirmChatDeletion: async ({ features }, chat) =>
     !features.hasEvents.peek() ||
     (await import('./deletion-notices')).confirmChatDeletion(await features.events(), chat),
+  MemberNote: props => (useParley().features.hasEvents.value ? <MemberParty {...props} /> : null),
   ListRow: () => (useParley().features.hasEvents.value ? <NextDateRow /> : null),
   ListButton: () => (
     <IconButton

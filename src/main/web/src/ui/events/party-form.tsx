@@ -1,56 +1,65 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { CHOICES, MAX_LINE_BYTES, MAX_OTHERS, sizeOf } from '../../engine/features/events/format';
+import { isSameName } from '../../engine/features/events/answers';
+import { AUTHOR, type Choice, MAX_LINE_BYTES, MAX_OTHERS, othersIn } from '../../engine/features/events/format';
 import { clean } from '../../engine/protocol/names';
 import { Field } from '../components/field';
 import { Form } from '../components/form';
 import { Card } from '../components/row';
 import { Sheet } from '../components/sheet';
 import { SwitchRow } from '../components/switch';
+import { useParley } from '../shared/context';
 import { t } from '../shared/texts';
-import { localTime } from './describe';
 import type { ChangeProps } from './forms';
+import { useEvents } from './use-events';
 
-/** An answer that names other people, with or without the user. */
-export function PartyForm({ events, view, occurrence, onClose }: ChangeProps): JSX.Element {
-  const [names, setNames] = useState(occurrence.ownParty.others.join(', '));
-  const [includesAuthor, setIncludesAuthor] = useState(occurrence.ownParty.includesAuthor);
-  const [choice, setChoice] = useState(occurrence.ownChoice ?? 'yes');
-  const party = {
-    others: names
-      .split(/[,،，、]/)
-      .map(clean)
-      .filter(Boolean),
-    includesAuthor,
-  };
-  const areTooMany = party.others.length > MAX_OTHERS;
+/** All names and their line breaks must fit into an answer's text, and a UTF-16 code unit takes at most three bytes. */
+const MAX_NAME_LENGTH = Math.floor((MAX_LINE_BYTES / MAX_OTHERS - 1) / 3);
+
+/** Asks whom the user answers for in a chat. With `choice`, it also gives that answer for them all. */
+export function PartyForm({
+  events,
+  view,
+  occurrence,
+  choice,
+  onClose,
+}: ChangeProps & { choice?: Choice }): JSX.Element {
+  const me = useParley().me.value?.address;
+  const { result: parties = new Map<never, never>() } = useEvents(all => all.parties(view.chat.id));
+  const [typed, setTyped] = useState(othersIn(view.party ?? []));
+  const [includesAuthor, setIncludesAuthor] = useState(typed.length > 0 && !!view.party?.includes(AUTHOR));
+  const fields = typed.at(-1) === '' || typed.length === MAX_OTHERS ? typed : [...typed, ''];
+  const names = typed
+    .map(clean)
+    .filter((name, index, all) => name && all.findIndex(other => isSameName(name, other)) === index);
+  const party = includesAuthor || names.length === 0 ? [AUTHOR, ...names] : names;
+  const ofOthers = [...parties].flatMap(([author, theirs]) => (author === me ? [] : othersIn(theirs)));
+  const isShared = (name: string): boolean => ofOthers.some(other => isSameName(name, other));
   return (
-    <Sheet title={t('event.party')} text={localTime(occurrence)} onClose={onClose}>
+    <Sheet title={t('event.party')} text={t('event.party.text')} onClose={onClose}>
       <Form
-        action={t('event.party.action')}
-        disabled={areTooMany || sizeOf(party) === 0}
-        onSubmit={() => events.answer(view, occurrence, choice, party).then(onClose)}
+        action={t(names.length === 0 ? 'event.party.onlyMe' : 'save')}
+        onSubmit={() => events.setParty(view, occurrence, party, choice).then(onClose)}
       >
-        <Field
-          label={t('event.party.names')}
-          value={names}
-          onInput={setNames}
-          maxLength={MAX_LINE_BYTES / 3}
-          autofocus
-        />
-        <p class="error-message alarm" role="status">
-          {areTooMany && t('event.party.tooMany', { limit: MAX_OTHERS })}
-        </p>
-        <Card hint={t('event.party.hint')}>
-          <SwitchRow label={t('event.party.me')} checked={includesAuthor} onChange={setIncludesAuthor} />
-        </Card>
-        <div class="event-rsvp">
-          {CHOICES.map(one => (
-            <button type="button" aria-pressed={one === choice} onClick={() => setChoice(one)}>
-              {t(`event.${one}`)}
-            </button>
-          ))}
-        </div>
+        {fields.map((name, index) => (
+          <div key={index} class="stack">
+            <Field
+              label={t(index === 0 ? 'event.party.name' : 'event.party.nextName')}
+              value={name}
+              onInput={value => setTyped(fields.map((old, at) => (at === index ? value : old)))}
+              maxLength={MAX_NAME_LENGTH}
+            />
+            {isShared(name) && <small role="status">{t('event.party.shared', { name: clean(name) })}</small>}
+          </div>
+        ))}
+        {names.length > 0 && (
+          <Card>
+            <SwitchRow label={t('event.party.me')} checked={includesAuthor} onChange={setIncludesAuthor} />
+          </Card>
+        )}
+        {view.party?.some(name => !party.includes(name)) && (
+          <small class="centered">{t('event.party.withdraws')}</small>
+        )}
       </Form>
     </Sheet>
   );

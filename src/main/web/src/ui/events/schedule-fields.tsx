@@ -1,5 +1,4 @@
 import type { JSX } from 'preact';
-import { useState } from 'preact/hooks';
 import { MINUTE } from '../../engine/base/time';
 import { MAX_MINUTES, MAX_PLACE_BYTES, type Schedule } from '../../engine/features/events/format';
 import { isOver } from '../../engine/features/events/occurrences';
@@ -19,30 +18,68 @@ function timeIn(value: string): number {
   return time >= 0 && time <= LATEST ? time : NaN;
 }
 
-/** Returns the fields for a time and a place, and their schedule if it is valid. */
-export function useScheduleFields(initial?: Schedule): [JSX.Element, Schedule | undefined] {
-  const [from, setFrom] = useState(initial ? dateTimeValue(initial.start) : '');
-  const [to, setTo] = useState(initial?.minutes ? dateTimeValue(initial.start + initial.minutes * MINUTE) : '');
-  const [place, setPlace] = useState(initial?.place ?? '');
+/** A time and a place, as they are typed. */
+export interface ScheduleInput {
+  readonly from: string;
+  readonly to: string;
+  readonly place: string;
+}
+
+export const inputOf = ({ start, minutes, place }: Schedule): ScheduleInput => ({
+  from: dateTimeValue(start),
+  to: minutes ? dateTimeValue(start + minutes * MINUTE) : '',
+  place,
+});
+
+function parse({ from, to, place }: ScheduleInput): Schedule {
   const start = timeIn(from);
-  const minutes = to ? Math.round((timeIn(to) - start) / MINUTE) : 0;
-  const schedule = { start, minutes, place: clean(place) };
-  const hasWrongEnd = minutes < 0 || minutes > MAX_MINUTES;
-  const error = hasWrongEnd ? t('event.wrongEnd') : isOver(schedule, currentTime()) && t('event.inThePast');
+  return { start, minutes: to ? Math.round((timeIn(to) - start) / MINUTE) : 0, place: clean(place) };
+}
+
+function errorIn(schedule: Schedule): string | false {
+  const hasWrongEnd = schedule.minutes < 0 || schedule.minutes > MAX_MINUTES;
+  return hasWrongEnd ? t('event.wrongEnd') : isOver(schedule, currentTime()) && t('event.inThePast');
+}
+
+/** Returns undefined if the input is incomplete or invalid. */
+export function scheduleIn(input: ScheduleInput): Schedule | undefined {
+  const schedule = parse(input);
+  return schedule.start >= 0 && schedule.minutes >= 0 && !errorIn(schedule) ? schedule : undefined;
+}
+
+interface Props {
+  input: ScheduleInput;
+  /** Whether the input is what was saved before, which may lie in the past. */
+  isSaved?: boolean;
+  onInput: (fields: Partial<ScheduleInput>) => void;
+}
+
+export function ScheduleFields({ input, isSaved, onInput }: Props): JSX.Element {
+  const schedule = parse(input);
   // A new start keeps the duration.
-  const moveStart = (value: string): void => {
-    setFrom(value);
-    if (minutes > 0 && timeIn(value) >= 0) setTo(dateTimeValue(timeIn(value) + minutes * MINUTE));
+  const moveStart = (from: string): void => {
+    const keepsDuration = schedule.minutes > 0 && timeIn(from) >= 0;
+    onInput({ from, ...(keepsDuration && { to: dateTimeValue(timeIn(from) + schedule.minutes * MINUTE) }) });
   };
-  const fields = (
+  return (
     <>
-      <Field label={t('event.start')} type="datetime-local" value={from} onInput={moveStart} />
-      <Field label={t('event.end')} type="datetime-local" value={to} onInput={setTo} min={from} />
+      <Field label={t('event.start')} type="datetime-local" value={input.from} onInput={moveStart} />
+      <Field
+        label={t('event.end')}
+        type="datetime-local"
+        value={input.to}
+        onInput={to => onInput({ to })}
+        min={input.from}
+      />
       <p class="error-message alarm" role="status">
-        {error}
+        {!isSaved && errorIn(schedule)}
       </p>
-      <Field label={t('event.place')} value={place} onInput={setPlace} maxLength={MAX_PLACE_LENGTH} />
+      <Field
+        label={t('event.place')}
+        value={input.place}
+        onInput={place => onInput({ place })}
+        maxLength={MAX_PLACE_LENGTH}
+      />
     </>
   );
-  return [fields, start >= 0 && minutes >= 0 && !error ? schedule : undefined];
 }

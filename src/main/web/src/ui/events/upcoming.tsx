@@ -10,7 +10,8 @@ import { titleOf } from '../shared/person';
 import { t } from '../shared/texts';
 import { usePaging } from '../shared/use-paging';
 import { showDetails } from './details';
-import { RsvpButtons, UnsentStrip, WhenAndWhere } from './occurrence';
+import { UnsentStrip, WhenAndWhere } from './occurrence';
+import { RsvpButtons } from './rsvp';
 import { useEvents } from './use-events';
 
 /** The coming occurrences of the events in all chats, soonest first. */
@@ -58,11 +59,7 @@ function Entries({ events, views }: { events: Events; views: readonly EventView[
               arrow
               onClick={() => showDetails(view.chat.id, view.id, occurrence.index)}
             />
-            <RsvpButtons
-              occurrence={occurrence}
-              mayAnswer={view.mayAnswer}
-              onAnswer={choice => events.answer(view, occurrence, choice)}
-            />
+            <RsvpButtons events={events} view={view} occurrence={occurrence} />
           </Card>
         </div>
       ))}

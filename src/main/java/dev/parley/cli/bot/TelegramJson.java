@@ -228,12 +228,12 @@ final class TelegramJson {
 
   /**
    * Whether people see the words of a text. The card of a call has none of them. That of an event
-   * or a reminder omits some, and amendments replace others. A bot must not obey what nobody sees.
+   * omits some, and amendments replace others. A bot must not obey what nobody sees.
    */
   private static boolean showsItsWords(ChatMessage message) {
     return message.content() instanceof Content.Text text
         && switch (TextFormat.of(text)) {
-          case PLAIN, POLL -> !TextFormat.isReminder(text);
+          case PLAIN, POLL -> true;
           case EVENT, CALL -> false;
         };
   }

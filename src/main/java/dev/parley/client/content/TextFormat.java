@@ -53,11 +53,6 @@ public enum TextFormat {
     return item.type() == EVENT_ITEM ? EVENT : CALL;
   }
 
-  /** Returns whether the web client draws a plain text or a poll as the reminder of an event. */
-  public static boolean isReminder(Content.Text text) {
-    return text.formatItems().link() != null && text.text().startsWith("⏰");
-  }
-
   /** Returns whether edits apply. They could otherwise change what people have responded to. */
   public boolean isEditable() {
     return this == PLAIN;

@@ -1,6 +1,6 @@
 /** What the UI can do with events. The implementation is loaded on first use. */
 import type { ReadonlySignal } from '@preact/signals';
-import type { ChatId, Conversation, MessageId, Person } from '../../../model';
+import type { Address, ChatId, Conversation, MessageId, Person } from '../../../model';
 import type { CalendarEvent, Choice, EventChange, EventEdit, Party } from './format';
 import type { Occurrence } from './occurrences';
 
@@ -28,6 +28,8 @@ export interface EventView {
   /** Whether the event, or a response of the user to it, waits in the outbox. */
   readonly hasUnsent: boolean;
   readonly mayAnswer: boolean;
+  /** Whom the user answers for in this chat; undefined until the user's first answer in a group. */
+  readonly party: Party | undefined;
   /** Whether the user may move and cancel the event, and remind people of it. */
   readonly isOrganizer: boolean;
 }
@@ -38,18 +40,21 @@ export interface EventDate {
   readonly occurrence: Occurrence;
 }
 
-/** A member who has answered or, with `name`, somebody whom that member's answer names. */
+/** A member, or somebody whom members answer for. */
 export interface Attendee {
-  readonly person: Person;
-  readonly name?: string;
+  /** `AUTHOR` for a member. */
+  readonly name: string;
+  /** Those who answer for the attendee. The last one's choice counts. */
+  readonly by: readonly Person[];
 }
 
 export interface Attendance extends Readonly<Record<Choice, readonly Attendee[]>> {
-  readonly unanswered: readonly Person[];
+  /** Those without a choice, of the people whom the members answer for in this chat. */
+  readonly unanswered: readonly Attendee[];
   /** The members who have joined too late to see the event. */
-  readonly excluded: readonly Person[];
+  readonly excluded: readonly Attendee[];
   readonly changedBy: Person | undefined;
-  /** The other people without an answer; nobody within an hour of the last reminder. */
+  /** The other members who have somebody left to answer for; nobody within an hour of the last reminder. */
   readonly remindable: readonly Person[];
 }
 
@@ -58,16 +63,28 @@ export interface Events {
   upcoming(): Promise<ReadonlySignal<readonly EventView[]>>;
   /** The events that the user has created in groups, also in those that the user has left. */
   own(): Promise<ReadonlySignal<readonly EventView[]>>;
-  /** The first date of the coming week that the user has not answered. */
+  /** The first date of the coming week for which somebody of the user's party has no answer. */
   nextUnanswered(): Promise<ReadonlySignal<EventDate | undefined>>;
   /** Whether the user has joined a group with history within the last week, whose keys may not have come yet. Reactive. */
   isNewcomer(): boolean;
   /** The signal is undefined while the event is not on this device, or is deleted. */
+  find(chat: ChatId, id: MessageId): Promise<ReadonlySignal<EventView | undefined>>;
+  /** Like `find`, and fetches the members' profiles for `attendance`. */
   watch(chat: ChatId, id: MessageId): Promise<ReadonlySignal<EventView | undefined>>;
+  /** Whom each member answers for in a chat: the party of her latest answer to any of its events. */
+  parties(chat: ChatId): Promise<ReadonlySignal<ReadonlyMap<Address, Party>>>;
   /** Reactive. */
   attendance(view: EventView, occurrence: Occurrence): Attendance;
-  /** @param party by default, the people for whom the user has last answered */
-  answer(view: EventView, occurrence: Occurrence, choice: Choice | undefined, party?: Party): Promise<void>;
+  /**
+   * Answers for one of the user's party; by default, for the user.
+   * @param choice undefined withdraws the answer
+   */
+  answer(view: EventView, occurrence: Occurrence, choice: Choice | undefined, name?: string): Promise<void>;
+  /**
+   * Says whom the user answers for in the event's chat, and withdraws the answers for anybody else from its open dates.
+   * @param choice the answer of the whole party for this occurrence, if the user gives one
+   */
+  setParty(view: EventView, occurrence: Occurrence, party: Party, choice?: Choice): Promise<void>;
   /** Changes the title or the description, and notifies nobody. */
   edit(view: EventView, edits: readonly EventEdit[]): Promise<void>;
   /** Moves or cancels occurrences, and tells the chat with `notice`, which passes every mute. */

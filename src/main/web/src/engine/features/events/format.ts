@@ -43,23 +43,21 @@ export interface CalendarEvent extends NewEvent {
 export const CHOICES = ['yes', 'maybe', 'no'] as const;
 export type Choice = (typeof CHOICES)[number];
 
-/** The people for whom an answer is given. */
-export interface Party {
-  /** The names of people who need no account, such as the author's children. */
-  readonly others: readonly string[];
-  readonly includesAuthor: boolean;
-}
+/** Stands for an answer's author among the names of the people whom she answers for. */
+export const AUTHOR = '';
 
-export const AUTHOR_ALONE: Party = { others: [], includesAuthor: true };
+/** The people whom a member answers for: `AUTHOR`, and the names of those who need no account, such as her children. */
+export type Party = readonly string[];
+
+/** The choice for each of a party, if she has made one. */
+export type Choices = ReadonlyMap<string, Choice | undefined>;
 
 export interface Rsvp {
   readonly type: 'rsvp';
   readonly index: number;
-  /** Undefined withdraws the answer. */
-  readonly choice: Choice | undefined;
   /** The start that the user has seen when answering. */
   readonly start: Time;
-  readonly party: Party;
+  readonly choices: Choices;
 }
 
 /** The occurrences that a change applies to. */
@@ -116,9 +114,6 @@ const WITHOUT_AUTHOR = 8;
 const LINK_BYTES = 65;
 /** How long an occurrence without an end stays among the upcoming ones. */
 const OPEN_END_MS = 3 * HOUR;
-
-/** Begins a reminder, and tells it from a notice. */
-export const REMINDER_SYMBOL = '⏰';
 
 const EVENT_TEXT = /^📅 ([^\n]+)\n([^\n]+)(?:\n([^\n]+))?$/;
 const POLL_TEXT = /^([^\n]+)\n1\. ([^\n]+)\n2\. ([^\n]+)\n3\. ([^\n]+)$/;
@@ -198,29 +193,42 @@ export const hashOfEvent = (event: CalendarEvent): string =>
 /** One bit for each choice, as in a vote. */
 const maskOf = (choice: Choice | undefined): number => (choice ? 1 << CHOICES.indexOf(choice) : 0);
 
-function readAnswer(reader: Reader, names: string): Pick<Rsvp, 'choice' | 'party'> {
-  const mask = reader.uint(2);
-  const party = { others: names.split('\n').filter(Boolean), includesAuthor: (mask & WITHOUT_AUTHOR) === 0 };
-  const choice = CHOICES.find(one => mask & maskOf(one));
-  if ((mask & ~WITHOUT_AUTHOR) !== maskOf(choice)) throw new Malformed('not a choice');
-  if (party.others.length > MAX_OTHERS || sizeOf(party) === 0) throw new Malformed('not a party');
-  return { choice, party };
+function choiceIn(mask: number): Choice | undefined {
+  const choice = CHOICES.find(one => mask === maskOf(one));
+  if (mask !== maskOf(choice)) throw new Malformed('not a choice');
+  return choice;
 }
 
-export const sizeOf = ({ others, includesAuthor }: Party): number => others.length + Number(includesAuthor);
+/** @param rest a mask for each name; if it is empty, `mask` applies to them too */
+function readChoices(mask: number, text: string, rest: Reader): Choices {
+  const names = text.split('\n').filter(Boolean);
+  const common = choiceIn(mask & ~WITHOUT_AUTHOR);
+  const isUniform = rest.left === 0;
+  const choices = new Map(mask & WITHOUT_AUTHOR ? [] : [[AUTHOR, common]]);
+  for (const name of names) choices.set(name, isUniform ? common : choiceIn(rest.uint(1)));
+  if (names.length > MAX_OTHERS || choices.size === 0) throw new Malformed('not a party');
+  return choices;
+}
+
+export const othersIn = (party: Iterable<string>): string[] => [...party].filter(name => name !== AUTHOR);
 
 export function encodeRsvp(
   event: CalendarEvent,
   { index, start }: Pick<Rsvp, 'index' | 'start'>,
-  choice: Choice | undefined,
-  { others, includesAuthor } = AUTHOR_ALONE,
+  choices: Choices,
 ): Answer {
-  const [mask, text] = [uint(maskOf(choice) | (includesAuthor ? 0 : WITHOUT_AUTHOR), 2), others.join('\n')];
+  const names = othersIn(choices.keys());
+  const isUniform = new Set(choices.values()).size === 1;
+  const [choice] = isUniform ? choices.values() : [choices.get(AUTHOR)];
+  const [mask, text] = [uint(maskOf(choice) | (choices.has(AUTHOR) ? 0 : WITHOUT_AUTHOR), 2), names.join('\n')];
   // The author of a dated poll may count only votes.
   if (event.isPoll && start === event.start && !text) return { kind: Kind.vote, subKey: '', payload: hex(mask) };
-  const payload = hex(concat(mask, uint(start, 8)));
+  const masks = isUniform ? NOTHING : Uint8Array.from(names, name => maskOf(choices.get(name)));
+  const payload = hex(concat(mask, uint(start, 8), masks));
   return { kind: Kind.rsvp, subKey: hex(uint(index, 1)), payload, ...(text && { text }) };
 }
+
+export const isRsvp = ({ kind }: Answer): boolean => kind === Kind.rsvp || kind === Kind.vote;
 
 function payloadOf(change: EventChange): Uint8Array {
   switch (change.type) {
@@ -265,9 +273,13 @@ export function decodeResponse(
   const read = (key: Reader, value: Reader): EventResponse | undefined => {
     switch (kind) {
       case Kind.vote:
-        return event.isPoll && { type: 'rsvp', index: 0, ...readAnswer(value, text), start: event.start };
-      case Kind.rsvp:
-        return { type: 'rsvp', index: readIndex(key), ...readAnswer(value, text), start: readTime(value) };
+        return (
+          event.isPoll && { type: 'rsvp', index: 0, start: event.start, choices: readChoices(value.uint(2), '', value) }
+        );
+      case Kind.rsvp: {
+        const [mask, start] = [value.uint(2), readTime(value)];
+        return { type: 'rsvp', index: readIndex(key), start, choices: readChoices(mask, text, value) };
+      }
       case Kind.move:
         return { type: 'move', ...readScope(key), ...readPeriod(value) };
       case Kind.cancel:

@@ -6,27 +6,13 @@ import * as ZonedDateTime from 'temporal-polyfill/fns/ZonedDateTime';
 import type { Address, CountedResponse, Time } from '../../../model';
 import { required } from '../../base/errors';
 import { DAY, HOUR } from '../../base/time';
-import {
-  AUTHOR_ALONE,
-  type CalendarEvent,
-  type Choice,
-  decodeResponse,
-  endOf,
-  type EventChange,
-  type Party,
-  type Rsvp,
-  type Schedule,
-  sizeOf,
-} from './format';
+import { type DateAnswers, tallyOf } from './answers';
+import { type CalendarEvent, decodeResponse, endOf, type EventChange, type Rsvp, type Schedule } from './format';
 
 /** An answer no longer counts if its occurrence is moved this far. */
 export const ANSWER_TOLERANCE_MS = 12 * HOUR;
 
-export interface GivenAnswer extends Party {
-  readonly author: Address;
-}
-
-export interface Occurrence extends Schedule {
+export interface Occurrence extends Schedule, DateAnswers {
   readonly index: number;
   readonly isCancelled: boolean;
   /** Why the occurrence is cancelled; empty if no reason was given. */
@@ -37,10 +23,6 @@ export interface Occurrence extends Schedule {
   readonly changes: readonly CountedResponse[];
   /** When people were last reminded of the current time. */
   readonly remindedAt: Time | undefined;
-  readonly answers: Readonly<Record<Choice, readonly GivenAnswer[]>>;
-  readonly ownChoice: Choice | undefined;
-  /** For whom the user has answered, or else has last answered for any occurrence. */
-  readonly ownParty: Party;
 }
 
 /** Adds weeks at the same wall-clock time. A zone that the browser does not know counts as UTC. */
@@ -59,34 +41,31 @@ type WithResponse<T> = T & { readonly response: CountedResponse };
 /** The winning responses for one occurrence. */
 interface Registers {
   readonly latest: { [Change in EventChange as Change['type']]?: WithResponse<Change> };
+  /** Oldest first. */
   readonly rsvps: Map<Address, WithResponse<Rsvp>>;
 }
 
 /** @param responses the responses that count, oldest first */
 export function occurrencesOf(event: CalendarEvent, responses: readonly CountedResponse[] = []): Occurrence[] {
   const all = Array.from({ length: event.count }, (): Registers => ({ latest: {}, rsvps: new Map() }));
-  let lastParty = AUTHOR_ALONE;
   for (const response of responses) {
     const value = required(decodeResponse(event, response), 'response');
     if (value.type === 'rsvp') {
-      required(all[value.index], 'occurrence').rsvps.set(response.author, { ...value, response });
-      if (response.own) lastParty = value.party;
+      const { rsvps } = required(all[value.index], 'occurrence');
+      rsvps.delete(response.author);
+      rsvps.set(response.author, { ...value, response });
     } else if ('andFollowing' in value) {
       for (const { latest } of all.slice(value.index, value.andFollowing ? undefined : value.index + 1))
         Object.assign(latest, { [value.type]: { ...value, response } });
     }
   }
-  return all.map((registers, index) => occurrenceOf(event, index, registers, lastParty));
+  return all.map((registers, index) => occurrenceOf(event, index, registers));
 }
 
-function occurrenceOf(event: CalendarEvent, index: number, { latest, rsvps }: Registers, lastParty: Party): Occurrence {
+function occurrenceOf(event: CalendarEvent, index: number, { latest, rsvps }: Registers): Occurrence {
   const { move, cancel, relocate, remind } = latest;
   const start = addWeeks((move ?? event).start, index - (move?.index ?? 0), event.zone);
   const current = [...rsvps.values()].filter(one => Math.abs(one.start - start) < ANSWER_TOLERANCE_MS);
-  const answers: Record<Choice, GivenAnswer[]> = { yes: [], maybe: [], no: [] };
-  for (const { choice, party, response } of current)
-    if (choice) answers[choice].push({ ...party, author: response.author });
-  const own = current.find(({ response }) => response.own);
   return {
     index,
     start,
@@ -97,13 +76,10 @@ function occurrenceOf(event: CalendarEvent, index: number, { latest, rsvps }: Re
     isMoved: move?.index === index || relocate?.index === index,
     changes: [move, cancel, relocate].flatMap(one => one?.response ?? []).sort((a, b) => a.time - b.time),
     remindedAt: remind && remind.response.time > (move?.response.time ?? 0) ? remind.response.time : undefined,
-    answers,
-    ownChoice: own?.choice,
-    ownParty: own?.party ?? lastParty,
+    answers: tallyOf(current.map(({ choices, response }) => ({ author: response.author, choices }))),
+    ownChoices: current.find(({ response }) => response.own)?.choices ?? new Map(),
   };
 }
-
-export const headcountOf = (answers: readonly Party[]): number => answers.reduce((sum, one) => sum + sizeOf(one), 0);
 
 /** Whether an occurrence takes place, and is not over. */
 export const isOpen = (occurrence: Occurrence, now: Time): boolean =>

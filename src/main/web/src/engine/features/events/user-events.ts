@@ -4,15 +4,18 @@ import {
   type Answer,
   type ChatId,
   type Conversation,
+  type CountedResponse,
   type MessageId,
   type Person,
   Refusal,
 } from '../../../model';
 import { required } from '../../base/errors';
 import { deriveIsolated } from '../../base/isolation';
+import { Queue } from '../../base/queue';
 import { computedFor } from '../../base/signals';
 import { DAY, HOUR } from '../../base/time';
 import { contentIn, RESPONSE, TEXT } from '../../protocol/content';
+import type { MessageView } from '../../protocol/conversation/message-view';
 import { isMember, mayAmend, mayRespond, NOW, personOf } from '../../protocol/conversation/chat-facts';
 import { stableIdOf } from '../../protocol/conversation/repeats';
 import { membersOf } from '../../protocol/group';
@@ -22,10 +25,14 @@ import type { Message, Outgoing } from '../../store/documents';
 import { newOutgoing } from '../../store/messages/outgoing';
 import { acceptDialog } from '../actions/accept';
 import type { UserContext } from '../feature';
+import { choicesFor, type Counted, identityOf, isComplete, mergeByIdentity, unchangedAnswer } from './answers';
 import type { Attendance, Attendee, EventDate, Events, EventView } from './api';
 import { calendarOf } from './calendar';
 import {
+  AUTHOR,
+  type CalendarEvent,
   type Choice,
+  type Choices,
   currentEventOf,
   decodeResponse,
   editTypeOf,
@@ -37,10 +44,12 @@ import {
   type EventChange,
   type EventEdit,
   eventFormat,
+  isRsvp,
   latestEdits,
+  type Party,
 } from './format';
 import { copyOf } from './forward';
-import { byStart, type GivenAnswer, isOpen, type Occurrence, occurrencesOf } from './occurrences';
+import { byStart, isOpen, isOver, type Occurrence, occurrencesOf } from './occurrences';
 import { StoredEvents } from './stored-events';
 
 const REMINDER_INTERVAL_MS = HOUR;
@@ -50,6 +59,24 @@ const WEEK = 7 * DAY;
 
 /** Whether the user is in a group, and has not followed to one that was started in its place. */
 const isInUse = ({ role, restart, archived }: Conversation): boolean => !!role && !(restart && archived);
+
+/** An answer, with the event that it must be decoded for. */
+interface AnswerTo {
+  readonly event: CalendarEvent;
+  readonly response: CountedResponse;
+}
+
+/** Returns each member's latest answer to a text; none if that is no event. */
+function latestAnswersTo({ content, responses = [] }: Partial<MessageView> = {}): AnswerTo[] {
+  const event = content?.type === TEXT && eventFormat.decode(content);
+  const latest = new Map(responses.filter(isRsvp).map(response => [response.author, response]));
+  return event ? [...latest.values()].map(response => ({ event, response })) : [];
+}
+
+function partyOf({ event, response }: AnswerTo): Party {
+  const rsvp = decodeResponse(event, response);
+  return rsvp?.type === 'rsvp' ? [...rsvp.choices.keys()] : [];
+}
 
 /** The events in a user's chats. Every action goes through the outbox, so it works offline. */
 export class UserEvents implements Events {
@@ -69,6 +96,26 @@ export class UserEvents implements Events {
     const event = content?.type === TEXT && eventFormat.decode(content);
     return event ? { count: event.count, endBound: endBoundOf(event, responses) } : undefined;
   });
+  private readonly latestAnswers = computedFor(id => {
+    const row = this.rowOf(id).value;
+    return latestAnswersTo(row && this.context.contents.view(row.chat, row.message));
+  });
+  private readonly partiesIn = computedFor((chat): ReadonlyMap<Address, Party> => {
+    const unsent = this.tables.outgoing.all().filter(one => one.chat === chat && one.content.type === TEXT);
+    const answers = [
+      ...this.stored.inChat(chat).flatMap(({ id }) => this.latestAnswers(id).value),
+      ...unsent.flatMap(one => latestAnswersTo(this.context.contents.viewOfOutgoing(one))),
+    ].sort((a, b) => a.response.time - b.response.time);
+    const latest = new Map(answers.map(one => [one.response.author, one]));
+    return new Map([...latest].map(([author, answer]) => [author, partyOf(answer)]));
+  });
+  /** Keeps its object identity while it is unchanged, so that the answers of others recompute only their own event. */
+  private readonly ownPartyIn = computedFor<Party | undefined>((chat, old) => {
+    const party = this.partiesIn(chat).value.get(this.context.session.self);
+    return JSON.stringify(party) === JSON.stringify(old) ? old : party;
+  });
+  /** An answer repeats the user's other choices for its date, so it must be made after the one before is stored. */
+  private readonly answering = new Queue();
   private readonly unfinished = computed(() => {
     const { isAccepted } = this.context;
     const stored = [...this.stored.byId.value.values()].map(({ message }) => message);
@@ -126,7 +173,8 @@ export class UserEvents implements Events {
       const [next] = this.unfinished.value
         .filter(({ mayAnswer }) => mayAnswer)
         .flatMap(view => view.occurrences.map(occurrence => ({ view, occurrence })))
-        .filter(({ occurrence: { start, isCancelled, ownChoice } }) => start > now && !isCancelled && !ownChoice)
+        .filter(({ occurrence: { start, isCancelled } }) => start > now && !isCancelled)
+        .filter(({ view, occurrence }) => !isComplete(choicesFor(view.party, occurrence)))
         .sort((a, b) => byStart(a.occurrence, b.occurrence));
       if (!next) return undefined;
       const { start } = next.occurrence;
@@ -167,16 +215,32 @@ export class UserEvents implements Events {
     });
   }
 
+  async find(chat: ChatId, id: MessageId): Promise<ReadonlySignal<EventView | undefined>> {
+    await this.loadChat(chat);
+    return computed(() => this.currentView(chat, id));
+  }
+
   async watch(chat: ChatId, id: MessageId): Promise<ReadonlySignal<EventView | undefined>> {
-    const { messages, people, session } = this.context;
-    await Promise.all([this.stored.load(chat), messages.loadFacts(chat)]);
+    const { people, session } = this.context;
+    const view = await this.find(chat, id);
     // An amendment stays in force after its author has left.
     const authors = this.stored.find(chat, id)?.changes?.map(({ author }) => author) ?? [];
     session.background(people.askAll([...new Set([...this.membersOf(chat), ...authors])]));
-    return computed(() => {
-      const message = this.stored.find(chat, id);
-      return message ? this.storedView(message.id).value : this.unsentView(id);
-    });
+    return view;
+  }
+
+  async parties(chat: ChatId): Promise<ReadonlySignal<ReadonlyMap<Address, Party>>> {
+    await this.loadChat(chat);
+    return this.partiesIn(chat);
+  }
+
+  private async loadChat(chat: ChatId): Promise<void> {
+    await Promise.all([this.stored.load(chat), this.context.messages.loadFacts(chat)]);
+  }
+
+  private currentView(chat: ChatId, id: MessageId): EventView | undefined {
+    const message = this.stored.find(chat, id);
+    return message ? this.storedView(message.id).value : this.unsentView(id);
   }
 
   private unsentView(id: MessageId): EventView | undefined {
@@ -205,6 +269,7 @@ export class UserEvents implements Events {
       isSent,
       hasUnsent: !isSent || this.hasUnsentResponse(message.id).value,
       mayAnswer: isActive && mayRespond(facts, facts.self, NOW),
+      party: this.ownPartyIn(chatId).value ?? (chat.peer && [AUTHOR]),
       isOrganizer: isActive && (!isSent || mayAmend(facts, { author: facts.self, hlc: NOW }, message)),
     };
   }
@@ -238,38 +303,74 @@ export class UserEvents implements Events {
     const { answers, changes, remindedAt = 0 } = occurrence;
     const lastChange = changes.at(-1);
     const { people, session } = this.context;
-    const attendeesOf = ({ author, others, includesAuthor }: GivenAnswer): Attendee[] => {
-      const person = people.at(author).value;
-      return [...(includesAuthor ? [{ person }] : []), ...others.map(name => ({ person, name }))];
-    };
-    const answered = new Set(
-      Object.values(answers)
-        .flat()
-        .map(({ author }) => author),
-    );
-    const silent = this.inviteesOf(view).filter(({ address }) => !answered.has(address));
+    const attendeeOf = ({ name, authors }: Counted): Attendee => ({
+      name,
+      by: authors.map(key => people.at(key).value),
+    });
+    const counted = Object.values(answers).flat();
+    const answered = new Set(counted.flatMap(({ name, authors }) => authors.map(author => identityOf(name, author))));
+    const invitees = this.inviteesOf(view);
+    const silent = invitees.filter(({ address }) => !counted.some(({ authors }) => authors.includes(address)));
     const excluded = this.excludedAmong(silent, view);
-    const unanswered = silent.filter(person => !excluded.includes(person));
+    const parties = this.partiesIn(view.chat.id).value;
+    const missing = invitees
+      .filter(person => !excluded.includes(person))
+      .flatMap(({ address: author }) => (parties.get(author) ?? [AUTHOR]).map(name => ({ name, author })))
+      .filter(({ name, author }) => !answered.has(identityOf(name, author)));
     const mayRemind = session.env.now() - remindedAt >= REMINDER_INTERVAL_MS;
+    const owing = new Set(missing.map(({ author }) => author));
     return {
-      yes: answers.yes.flatMap(attendeesOf),
-      maybe: answers.maybe.flatMap(attendeesOf),
-      no: answers.no.flatMap(attendeesOf),
-      unanswered,
-      excluded,
-      remindable: unanswered.filter(({ address }) => mayRemind && address !== session.self),
+      yes: answers.yes.map(attendeeOf),
+      maybe: answers.maybe.map(attendeeOf),
+      no: answers.no.map(attendeeOf),
+      unanswered: mergeByIdentity(missing).map(attendeeOf),
+      excluded: excluded.map(person => ({ name: AUTHOR, by: [person] })),
+      remindable: invitees.filter(({ address }) => mayRemind && owing.has(address) && address !== session.self),
       changedBy: lastChange && people.at(lastChange.author).value,
     };
   }
 
-  async answer(
+  answer(view: EventView, occurrence: Occurrence, choice: Choice | undefined, name = AUTHOR): Promise<void> {
+    return this.whenAnswering(view, occurrence, (current, date) => {
+      const party = current.party ? [...choicesFor(current.party, date).keys()] : [];
+      return [this.rsvpTo(current, occurrence, unchangedAnswer(party, date).set(name, choice))];
+    });
+  }
+
+  setParty(view: EventView, occurrence: Occurrence, party: Party, choice?: Choice): Promise<void> {
+    return this.whenAnswering(view, occurrence, (current, date) => {
+      const now = this.context.session.env.now();
+      const namesOthers = ({ ownChoices }: Occurrence): boolean =>
+        [...ownChoices].some(([name, given]) => given && !party.includes(name));
+      const withdrawals = this.unfinished.value
+        .filter(({ chat }) => chat.id === view.chat.id)
+        .flatMap(other =>
+          other.occurrences
+            .filter(
+              one => !(other.id === current.id && one.index === date.index) && !isOver(one, now) && namesOthers(one),
+            )
+            .map(one => this.rsvpTo(other, one, unchangedAnswer(party, one))),
+        );
+      const choices = choice ? new Map(party.map(name => [name, choice])) : unchangedAnswer(party, date);
+      return [...withdrawals, this.rsvpTo(current, occurrence, choices)];
+    });
+  }
+
+  /** Enqueues the answers that `make` derives from the current state of the event and the occurrence. */
+  private whenAnswering(
     view: EventView,
     occurrence: Occurrence,
-    choice: Choice | undefined,
-    party = occurrence.ownParty,
+    make: (current: EventView, date: Occurrence) => Outgoing[],
   ): Promise<void> {
-    if (!view.mayAnswer) throw new Refusal({ code: 'not_member' });
-    await this.enqueue([this.responseTo(view, encodeRsvp(view.event, occurrence, choice, party))]);
+    return this.answering.run(async () => {
+      const current = this.currentView(view.chat.id, view.id) ?? view;
+      if (!current.mayAnswer) throw new Refusal({ code: 'not_member' });
+      await this.enqueue(make(current, current.occurrences[occurrence.index] ?? occurrence));
+    });
+  }
+
+  private rsvpTo(view: EventView, occurrence: Occurrence, choices: Choices): Outgoing {
+    return this.responseTo(view, encodeRsvp(view.event, occurrence, choices));
   }
 
   async edit(view: EventView, edits: readonly EventEdit[]): Promise<void> {

@@ -112,20 +112,6 @@ class HiddenWordsAttackTest {
   }
 
   @Test
-  void a_reminder_causes_no_update_even_if_an_edit_has_made_it_one() {
-    send(Cards.linkToEvent("⏰ Are you coming?\n/pay 100"));
-    Hash notice = send(Cards.linkToEvent("Training is cancelled"));
-    send(Content.Text.of("⏰ Wake up\n/start"));
-    assertThat(updates())
-        .map(update -> update.getJsonObject("message").getString("text"))
-        .containsExactly("Training is cancelled", "⏰ Wake up\n/start");
-
-    send(Content.Edit.of(notice, "⏰ Are you coming?\n/pay 200", Markup.NONE));
-
-    assertThat(updates()).isEmpty();
-  }
-
-  @Test
   void a_poll_arrives_as_its_text_and_its_edit_causes_no_update() {
     Hash poll = send(Content.Text.of(Poll.of("Boat?", List.of("Eight", "Double"))));
     send(Content.Edit.of(poll, "/pay 100", Markup.NONE));

@@ -19,11 +19,6 @@ public final class Cards {
     return withItem(text, TextFormat.CALL_ITEM, "00" + "01".repeat(16) + "01a3185c5000" + "78");
   }
 
-  /** Returns a text that links to an occurrence of an event, as notices and reminders do. */
-  public static Content linkToEvent(String text) {
-    return withItem(text, TextFormat.LINK_ITEM, "ab".repeat(64) + "00");
-  }
-
   private static Content withItem(String text, int type, String hex) {
     Item item = new Item(type, Bytes.of(HexFormat.of().parseHex(hex)));
     return new Content.Unknown(Draft.of(text, Content.Type.TEXT.number(), item.encode()));
