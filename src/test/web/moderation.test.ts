@@ -148,6 +148,17 @@ test('a private message is reported with its author, and never to that author', 
   );
 });
 
+test('a former member is no contact any more, although he is still in a group', async () => {
+  const [coach, parent] = [await member('Coach'), await member('Parent')];
+  await parent.groups.create('group', 'U10', [addressOf(coach)]);
+  const isOffered = (): boolean => parent.contacts.value.some(({ address }) => address === addressOf(coach));
+  await until(isOffered, 'the contact');
+
+  await coach.colleagues.leave({ deletesData: false });
+
+  await eventually(() => assert.equal(isOffered(), false));
+});
+
 test('a report has the photo only if the reporter includes it', async () => {
   const [nick, pia] = [await member('Nick'), await member('Pia')];
   await (await dialog(nick, pia)).send({ text: 'Look', files: [picture(100)] });

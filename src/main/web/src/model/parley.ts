@@ -44,7 +44,7 @@ export interface Parley {
   readonly requests: ReadonlySignal<readonly Conversation[]>;
   /**
    * People with an accepted dialog, and the members of the accepted groups (not channels) that the user is in. Sorted by
-   * name, without the user and blocked people.
+   * name, without the user, blocked people and former members of the private network.
    */
   readonly contacts: ReadonlySignal<readonly Person[]>;
   readonly blocked: ReadonlySignal<readonly Person[]>;

@@ -36,7 +36,7 @@ export class Contacts {
     const { compare } = new Intl.Collator();
     return [...new Set([...this.peers.value, ...this.coMembers.value])]
       .map(address => this.people.at(address).value)
-      .filter(({ address, blocked, replaced }) => !isOwn(this.session, address) && !blocked && !replaced)
+      .filter(one => !isOwn(this.session, one.address) && !one.blocked && !one.replaced && !one.outside)
       .sort((a, b) => Number(!a.name) - Number(!b.name) || compare(a.name, b.name) || (a.address < b.address ? -1 : 1));
   });
 

@@ -110,7 +110,7 @@ function AppointAdmin({ title, group, onDone, onClose }: AppointProps): JSX.Elem
   const [chosen, setChosen] = useState<readonly Address[]>([]);
   const { busy, problem, run } = useAction();
   // An appointment is an add, which would bring a former member back.
-  const outsiders = parley.contacts.value.flatMap(({ address, outside }) => (outside ? address : []));
+  const outsiders = group?.candidates.flatMap(({ address, outside }) => (outside ? address : []));
   const appoint = async (): Promise<void> => {
     if (group) await parley.groups.add(group.id, chosen, 'admin');
     else for (const address of chosen) await (await parley.admin()).setRole(address, 'admin');
