@@ -44,7 +44,7 @@ public final class JoinLink {
   }
 
   /**
-   * Parses an invite link.
+   * Parses an invite link. Parameters after the code are ignored.
    *
    * @throws MalformedException if the link is invalid; the message does not quote the secret code
    */
@@ -53,8 +53,15 @@ public final class JoinLink {
     if (mark < 0) {
       throw new MalformedException("link", "must look like https://HOST/" + MARK + "CODE");
     }
+    String fragment = link.substring(mark + MARK.length()).strip();
+    if (fragment.startsWith("&group=")) {
+      throw new MalformedException(
+          "link", "only names a listed group: members join that by its title or id");
+    }
+    int end = fragment.indexOf('&');
     return new JoinLink(
-        node(link.substring(0, mark).strip()), code(link.substring(mark + MARK.length()).strip()));
+        node(link.substring(0, mark).strip()),
+        code(end < 0 ? fragment : fragment.substring(0, end)));
   }
 
   private static URI node(String text) {

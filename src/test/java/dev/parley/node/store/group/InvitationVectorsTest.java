@@ -133,6 +133,19 @@ class InvitationVectorsTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"&club=A5Wq", "&group=7a28", "&ask=Ada+%C3%96z"})
+  void parameters_after_the_code_are_ignored(String parameters) {
+    String url = VECTORS.get("link").get("url").asText();
+    assertThat(JoinLink.parse(url + parameters).url()).isEqualTo(url);
+  }
+
+  @Test
+  void a_link_without_a_code_says_how_to_join_its_listed_group() {
+    assertThatThrownBy(() -> JoinLink.parse("https://a.example/#join=&group=7a28&ask=Ada"))
+        .hasMessageContaining("by its title or id");
+  }
+
+  @ParameterizedTest
   @ValueSource(
       strings = {
         "https://a.example/",
