@@ -44,6 +44,8 @@ export interface LinkPreview {
   readonly isReturn?: true;
   /** Whether invitees must wait for an admin's approval. */
   readonly needsApproval?: true;
+  /** The link leads on to a listed group, whose title only members can see. */
+  readonly continuesToGroup?: true;
   /** Whether the user is already a member, so that joining only opens the chat. */
   readonly joined: boolean;
 }
@@ -62,7 +64,7 @@ export interface JoinOptions {
 }
 
 export interface Joining {
-  /** The code of the link that the web client was opened with. It stays until `join` or `dismiss`. */
+  /** The code of the link that the web client was opened with, with its parameters. It stays until `join` or `dismiss`. */
   readonly pending: ReadonlySignal<string | undefined>;
   /** Set from a newcomer's join by a link with approval until `ListedGroups.arrive`. It survives a reload. */
   readonly request: ReadonlySignal<JoinRequest | undefined>;
@@ -163,7 +165,10 @@ export interface ListedGroups {
   create(kind: ListedGroup['kind'], title: string, history: boolean): Promise<ChatId>;
   /** Sets whether all members of the network join a group automatically. For network admins only. */
   setForEveryone(chat: ChatId, isOn: boolean): Promise<void>;
-  /** For somebody who has just come into the network: joins the groups for everyone, and resolves to the first. */
+  /**
+   * For somebody who has just come into the network: joins the group of her link and the groups for everyone, and
+   * resolves to the first. If the link's group refuses her, its code becomes `Joining.pending`.
+   */
   arrive(): Promise<ChatId | undefined>;
 }
 

@@ -38,6 +38,7 @@ test('the first admin lands in General, makes two more groups, and gets the post
   await createGroup('Juniors', /^Team or topic/);
   await write(ada, 'Training is at six');
 
+  await press(ada, 'New chat');
   await press(ada, 'Invite people');
   await ada.getByRole('switch', { name: 'Approve new members' }).click();
   await ada.getByText('Never expires').waitFor();
@@ -47,6 +48,7 @@ test('the first admin lands in General, makes two more groups, and gets the post
   const link = await manage('invite', '--approval');
   assert.equal(atHome(link), poster);
   await ada.reload();
+  await chatRow(ada, 'Juniors').click();
 });
 
 test('a newcomer asks to join in the app that she has installed, and still waits after a reload', async () => {

@@ -24,7 +24,7 @@ type NetworkParts = Pick<
 export function networkParts(device: Device, link: PendingLink): NetworkParts {
   const stored = device.store.tables.network;
   const user = () => activeUser(device.user.peek());
-  const joiner = async () => new (await import('./features/network/joiner')).Joiner(device);
+  const joiner = async () => new (await import('./features/network/invite-joiner')).InviteJoiner(device);
   const links = async () => new (await import('./features/network/links')).LinkActions(user());
   const colleagues = async () => new (await import('./features/network/colleagues')).ColleagueActions(user());
 
@@ -89,7 +89,7 @@ export function networkParts(device: Device, link: PendingLink): NetworkParts {
       join: async (...args) => (await listed()).join(...args),
       create: async (...args) => (await listed()).create(...args),
       setForEveryone: async (...args) => (await listed()).setForEveryone(...args),
-      arrive: async () => (await listed()).arrive(),
+      arrive: async () => (await joiner()).arrive(code => (link.code.value = code)),
     },
     colleagues: {
       waiting: computed(() => {

@@ -101,8 +101,8 @@ export type Problem =
   | { readonly code: 'name_taken' }
   /** The link is damaged, the node does not know it, or the node's answer does not match it. */
   | { readonly code: 'link_invalid' }
-  /** The invite link is no longer valid. `ask` is its creator. */
-  | { readonly code: 'link_ended'; readonly reason: LinkEnd; readonly ask?: Person }
+  /** The invite link is no longer valid. `ask` is its creator. `admin` is an unverified name from the link. */
+  | { readonly code: 'link_ended'; readonly reason: LinkEnd; readonly ask?: Person; readonly admin?: string }
   /** The link is for a node, not for a person. */
   | { readonly code: 'link_for_node' }
   /**

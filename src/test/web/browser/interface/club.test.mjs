@@ -1,7 +1,7 @@
 import { test } from 'node:test';
 import { expect } from '../expect.mjs';
 import { admin } from '../screens/admin.mjs';
-import { ask, comings, hasPoster, listed, losesAdmin, restarted } from '../screens/club.mjs';
+import { ask, comings, hasPoster, losesAdmin, restarted } from '../screens/club.mjs';
 import { training } from '../screens/events.mjs';
 import { emptyGroup, groupLinks, privateServer } from '../screens/links.mjs';
 import { changeAccount } from '../screens/lost.mjs';
@@ -35,7 +35,7 @@ test('whoever adds somebody’s new account is told that it can read earlier mes
     await expect(page.locator('.request-bar')).toContainText('also read earlier messages');
   }));
 
-test('a run of joins and leaves is one line, and the details of a listed group have no link', () =>
+test('a run of joins and leaves is one line', () =>
   visit('', {}, async page => {
     await inNetwork()(page);
     await chat('Rowing club')(page);
@@ -44,12 +44,6 @@ test('a run of joins and leaves is one line, and the details of a listed group h
     await expect(page.locator('.event-line').last()).toHaveText(
       /and .?1.? more.? joined\. .* left the group\. .* no longer has access/,
     );
-
-    await details('Rowing club')(page);
-    const link = page.getByRole('button', { name: 'Invite with a link' });
-    await link.waitFor();
-    await listed(page);
-    await link.waitFor({ state: 'detached' });
   }));
 
 test('a team is listed, a private group is not, and announcements are for everybody only if an admin has chosen nobody', async () => {

@@ -201,6 +201,8 @@ export interface StoredNetwork {
   readonly newName?: { readonly network: ChatId; readonly name: string } | undefined;
   /** The name of the network that the user has requested to join, until the user is admitted. */
   readonly asked?: string | undefined;
+  /** The code of the link to the group that the user joins once admitted. */
+  readonly afterApproval?: string | undefined;
   /** The applicants whom this device approves, until they have the groups for everyone and their shared keys. */
   readonly onboarding?: readonly Address[] | undefined;
   /** How many limited ops the user's ops have referenced since a time within the last day. */

@@ -2,7 +2,6 @@ import type { JSX } from 'preact';
 import type { Chat } from '../../model';
 import { Button } from '../components/button';
 import { present } from '../components/modal';
-import { showInviteSheet } from '../links/show-sheets';
 import { isAloneInClub, isOutside } from '../network/membership';
 import { useParley } from '../shared/context';
 import { lazy } from '../shared/lazy';
@@ -16,11 +15,7 @@ export function EmptyGroup({ chat }: { chat: Chat }): JSX.Element | null {
   const parley = useParley();
   const conversation = chat.conversation.value;
   if (conversation.role !== 'admin' || chat.members.value.length !== 1 || isOutside(parley)) return null;
-  // A listed group has no invite links, so people are invited to the network instead.
-  const invite = (): void => {
-    if (!conversation.listed) present(close => <GroupInviteSheet conversation={conversation} onClose={close} />);
-    else showInviteSheet();
-  };
+  const invite = (): void => present(close => <GroupInviteSheet conversation={conversation} onClose={close} />);
   const add = (): void => present(close => <AddPeople chat={chat} onClose={close} />);
   return (
     <div class="empty-group stack centered">

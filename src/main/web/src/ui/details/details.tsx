@@ -77,7 +77,7 @@ function Overview({ chat, hidden, onGallery }: Props): JSX.Element {
         <Tiles chat={chat} />
         <DescriptionCard chat={chat} />
         <GalleryCard key={chat.id} chat={chat} onOpen={onGallery} />
-        {!peer && role === 'admin' && !listed && (
+        {!peer && (listed ? role : role === 'admin') && (
           <Card>
             <GroupLinkRow conversation={conversation} />
           </Card>

@@ -8,10 +8,13 @@ import { useLoad } from '../shared/use-load';
 import { describeState } from './describe';
 import { GroupInviteSheet } from './invite-sheets';
 
-/** The admins' row that opens a group's invite links. It works even if the members fail to load. */
+/** The row that opens a group's invite links. It works even if the members fail to load. */
 export function GroupLinkRow({ conversation }: { conversation: Conversation }): JSX.Element {
   const { links } = useParley();
-  const { value, reload } = useLoad(() => links.list(conversation.id), [conversation.id]);
+  const { value, reload } = useLoad(
+    async () => (conversation.listed ? [] : links.list(conversation.id)),
+    [conversation.id],
+  );
   const live = value?.filter(({ state }) => state === 'live') ?? [];
   const open = (): void =>
     present(close => (

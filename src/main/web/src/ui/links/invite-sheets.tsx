@@ -1,6 +1,7 @@
 /** The sheets that invite people: to a group, to a private network, or to a dialog with the user. */
 import type { JSX } from 'preact';
-import type { Conversation } from '../../model';
+import { extendLink, listedGroupLink } from '../../invite-link';
+import type { ChatId, Conversation } from '../../model';
 import type { Link } from '../../network';
 import { PrintPosterRow } from '../approval/poster';
 import { Card, Row } from '../components/row';
@@ -16,6 +17,7 @@ import { useLoad } from '../shared/use-load';
 import { LinkCode, LinkSheet } from './link-sheet';
 import { PasteField } from './paste-field';
 import { ShareButtons } from './share-link';
+import { useAdmission } from './use-admission';
 import { daysOf, useLink } from './use-link';
 
 interface Props {
@@ -25,7 +27,24 @@ interface Props {
 const DAYS = [1, 7, 30];
 const NETWORK_USES = 100;
 
-export function GroupInviteSheet({ conversation, onClose }: Props & { conversation: Conversation }): JSX.Element {
+export function GroupInviteSheet({
+  conversation,
+  onClose,
+}: Props & { conversation: Conversation }): JSX.Element | null {
+  const { listed, network } = useParley();
+  const { value: groups, problem } = useLoad(async () => (conversation.listed ? listed.list() : []), []);
+  if (!conversation.listed) return <ClosedGroupLink conversation={conversation} onClose={onClose} />;
+  if (!groups && !problem) return null;
+  // Every link to the network leads into the groups for everyone.
+  if (groups?.some(({ id, forEveryone }) => forEveryone && id === conversation.id))
+    return <InviteSheet onClose={onClose} />;
+  const ListedLink = network.value?.role === 'admin' ? AdminsLink : ListedGroupLink;
+  return (
+    <ListedLink title={t('link.title', { title: conversation.title })} group={conversation.id} onClose={onClose} />
+  );
+}
+
+function ClosedGroupLink({ conversation, onClose }: Props & { conversation: Conversation }): JSX.Element {
   const parley = useParley();
   const { id, title } = conversation;
   const opened = parley.opened.value;
@@ -36,6 +55,9 @@ export function GroupInviteSheet({ conversation, onClose }: Props & { conversati
     optionOf: daysOf,
     create: days => parley.links.forGroup(id, { days }),
   });
+  const { admission, problem, text, copied } = useAdmission(isForMembers);
+  const club = admission?.poster && parley.joining.readCode(admission.poster);
+  const isComplete = !isForMembers || admission !== undefined;
   const settings = state.link && (
     <>
       <Row label={t('link.days')}>
@@ -54,13 +76,31 @@ export function GroupInviteSheet({ conversation, onClose }: Props & { conversati
   return (
     <LinkSheet
       title={t('link.title', { title })}
-      text={t(isForMembers ? 'link.membersOnly' : 'link.anyone')}
+      text={isForMembers ? text : t('link.anyone')}
       state={state}
+      url={state.link && isComplete ? extendLink(state.link.url, { club, ask: admission?.ask }) : undefined}
+      copied={copied}
       settings={settings}
       onClose={onClose}
     >
-      {isForMembers && <Admins onOpened={onClose} />}
+      <ErrorMessage of={problem} />
+      {admission && !admission.poster && <Admins onOpened={onClose} />}
     </LinkSheet>
+  );
+}
+
+/** A member's link to a listed group. Every member may join such a group, so the link needs no code of its own. */
+function ListedGroupLink({ title, group, onClose }: Props & { title: string; group: ChatId }): JSX.Element {
+  const base = new URL('.', useParley().me.value!.invitation).href;
+  const { admission, problem, text, copied } = useAdmission(true);
+  const url = admission && extendLink(listedGroupLink(admission.poster ?? base, group), { ask: admission.ask });
+  return (
+    <Sheet title={title} text={text} onClose={onClose}>
+      {!problem && <LinkCode url={url} />}
+      {url && <ShareButtons text={url} copied={copied} />}
+      <ErrorMessage of={problem} />
+      {admission && !admission.poster && <Admins onOpened={onClose} />}
+    </Sheet>
   );
 }
 
@@ -83,7 +123,8 @@ export function InviteSheet({ onClose }: Props): JSX.Element {
 
 const needsApproval = ({ leadsTo }: Link): boolean => leadsTo === 'poster';
 
-function AdminsLink({ title, onClose }: Props & { title: string }): JSX.Element {
+/** @param group a listed group to which the link leads on */
+function AdminsLink({ title, group, onClose }: Props & { title: string; group?: ChatId }): JSX.Element {
   const { links } = useParley();
   const state = useLink<boolean>({
     // A single-use link was made for one particular person or bot.
@@ -94,6 +135,7 @@ function AdminsLink({ title, onClose }: Props & { title: string }): JSX.Element 
   });
   const { link } = state;
   const approval = link !== undefined && needsApproval(link);
+  const url = link && (group ? listedGroupLink(link.url, group) : link.url);
   const settings = (
     <>
       <SwitchRow
@@ -103,7 +145,7 @@ function AdminsLink({ title, onClose }: Props & { title: string }): JSX.Element 
         checked={approval}
         onChange={state.change}
       />
-      {approval && <PrintPosterRow url={link.url} />}
+      {approval && <PrintPosterRow url={url!} />}
     </>
   );
   return (
@@ -111,6 +153,7 @@ function AdminsLink({ title, onClose }: Props & { title: string }): JSX.Element 
       title={title}
       text={t(approval ? 'poster.text' : 'link.anyone')}
       state={state}
+      url={url}
       settings={settings}
       onClose={onClose}
     >

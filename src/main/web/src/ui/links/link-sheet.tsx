@@ -15,8 +15,12 @@ import type { SharedLink } from './use-link';
 
 interface Props {
   title: string;
-  text: string;
+  text: string | undefined;
   state: SharedLink;
+  /** The URL to share; undefined while it is not known. */
+  url: string | undefined;
+  /** Replaces the usual confirmation of a copy. */
+  copied?: string | undefined;
   /** The rows that configure the link. */
   settings: ComponentChildren;
   /** The content below the link. */
@@ -25,7 +29,7 @@ interface Props {
 }
 
 /** One of the user's invite links to share, and below it the other links of its kind. */
-export function LinkSheet({ title, text, state, settings, children, onClose }: Props): JSX.Element {
+export function LinkSheet({ title, text, state, url, copied, settings, children, onClose }: Props): JSX.Element {
   const { link, others, busy, problem, create, markShared, drop } = state;
   const status = useRef<HTMLElement>(null);
   // Restores the focus if the focused button was removed with the link.
@@ -38,11 +42,11 @@ export function LinkSheet({ title, text, state, settings, children, onClose }: P
     ));
   return (
     <Sheet title={title} text={text} onClose={onClose}>
-      {(link || busy) && <LinkCode url={link?.url} />}
+      {(link || busy) && <LinkCode url={url} />}
       <small ref={status} class="centered link-summary" role="status">
         {link && describeUse(link)}
       </small>
-      {link && <ShareButtons text={link.url} disabled={busy} onShared={markShared} />}
+      {link && <ShareButtons text={url ?? ''} copied={copied} disabled={busy || !url} onShared={markShared} />}
       <ErrorMessage of={problem} />
       {!link && !busy && (
         <Button look="main" icon="link" onClick={create}>

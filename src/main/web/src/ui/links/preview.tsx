@@ -108,6 +108,9 @@ function describeLink(
     };
   }
   const count = t('member.count', { count: members });
+  const next = preview.continuesToGroup
+    ? t('join.thenGroup')
+    : chat && preview.needsApproval && t('join.approvalFirst', { club: network ?? '' });
   const who = inviter && <Name person={inviter} />;
   return {
     picture:
@@ -124,6 +127,11 @@ function describeLink(
     ),
     title,
     text: joined ? t('join.member') : network ? `${t('join.inNetwork', { club: network })} · ${count}` : count,
-    body,
+    body: (
+      <>
+        {next && <small class="centered">{next}</small>}
+        {body}
+      </>
+    ),
   };
 }

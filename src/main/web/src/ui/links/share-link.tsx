@@ -16,17 +16,24 @@ export const opensElsewhere = (text: string): boolean =>
 interface Props {
   text: string;
   disabled?: boolean;
+  /** Replaces the usual confirmation of a copy. */
+  copied?: string | undefined;
   onShared?: () => void;
 }
 
-export function ShareButtons({ text, disabled, onShared }: Props): JSX.Element {
+export function ShareButtons({ text, disabled, copied = t('invite.copied'), onShared }: Props): JSX.Element {
   const press = (action: (text: string) => void) => (): void => {
     action(text);
     onShared?.();
   };
   return (
     <div class="button-pair">
-      <Button look={shareLink ? 'soft' : 'main'} icon="copy" disabled={disabled} onClick={press(copyLink)}>
+      <Button
+        look={shareLink ? 'soft' : 'main'}
+        icon="copy"
+        disabled={disabled}
+        onClick={press(link => void copyText(link, copied))}
+      >
         {t('invite.copyShort')}
       </Button>
       {shareLink && (

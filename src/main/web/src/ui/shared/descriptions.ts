@@ -109,8 +109,9 @@ export function describeDelivery(delivery: Delivery): string {
 }
 
 /** The advice on whom to contact when an invite link is no longer valid. */
-export function describeRemedy({ reason, ask }: Extract<Problem, { code: 'link_ended' }>): string {
-  if (reason === 'inviter_left' || reason === 'members_only') return t('linkEnd.askAdmin');
+export function describeRemedy({ reason, ask, admin }: Extract<Problem, { code: 'link_ended' }>): string {
+  if (reason === 'members_only') return admin ? t('linkEnd.askForClub', { name: admin }) : t('linkEnd.askAdminForClub');
+  if (reason === 'inviter_left') return t('linkEnd.askAdmin');
   if (reason === 'removed') return t('linkEnd.askToAdd');
   if (reason === 'too_many_waiting') return t('linkEnd.tryLater');
   if (reason === 'group_full') return ask ? t('linkEnd.tell', { name: nameOf(ask) }) : t('linkEnd.tellSender');

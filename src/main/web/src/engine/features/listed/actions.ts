@@ -77,7 +77,7 @@ export class ListedActions implements ListedGroups {
     const ids = changes?.groupsForEveryone.slice(0, MAX_GROUPS_FOR_EVERYONE) ?? [];
     await Promise.all(ids.map(id => this.acceptIfJoined(id).catch(tolerate(env))));
     await store.tables.network.change('current', old =>
-      old?.asked === undefined ? old : { ...old, asked: undefined },
+      old?.asked === undefined ? old : { ...old, asked: undefined, afterApproval: undefined },
     );
     const joined = ids.flatMap(id => store.tables.chat.at(id).peek() ?? []).filter(({ role }) => role);
     // Prefer a group to a channel, in which a newcomer cannot post.

@@ -58,7 +58,7 @@ interface JoinParts extends ListedParts {
   readonly reconnect: () => void;
 }
 
-interface JoinHost extends Host<JoinParts> {
+export interface JoinHost extends Host<JoinParts> {
   readonly phase: Parley['phase'];
   readonly siblings: Siblings;
 }
@@ -82,7 +82,8 @@ export class Joiner {
     );
   }
 
-  async look(code: string): Promise<LinkPreview> {
+  /** @param hasNetworkLink whether the user has another link that leads into the network */
+  async look(code: string, hasNetworkLink = false): Promise<LinkPreview> {
     const link = JoinLink.parse(code);
     const api = this.apiOf(link);
     const known = await this.previewIfJoined(link);
@@ -90,7 +91,7 @@ export class Joiner {
       const { network, group, inviter, replaces, replaced_identity: identity } = await this.offerFor(link, api);
       const to = required(group ?? network, 'offer');
       const maker = inviter && (await this.personOf(inviter));
-      if (!network && (await this.isOutside(api)))
+      if (!network && !hasNetworkLink && (await this.isOutside(api)))
         throw new Refusal({ code: 'link_ended', reason: 'members_only', ...(maker && { ask: maker }) });
       const isBack = await this.isBack(replaces);
       if (!isBack) this.requireSuitable(replaces);
@@ -123,8 +124,16 @@ export class Joiner {
     return answer?.suffix_found === true;
   }
 
-  /** Joins through an invite link. A lock keeps two tabs from spending one link on two new keys. */
-  async join(code: string, name = '', { networkName, replaces }: JoinOptions = {}): Promise<ChatId | undefined> {
+  /**
+   * Joins through an invite link. A lock keeps two tabs from spending one link on two new keys.
+   * @param afterApproval the code of a group's link, which is stored with a join request
+   */
+  async join(
+    code: string,
+    name = '',
+    { networkName, replaces }: JoinOptions = {},
+    afterApproval?: string,
+  ): Promise<ChatId | undefined> {
     const link = JoinLink.parse(code);
     const asLink = this.apiOf(link);
     let chat: ChatId | undefined;
@@ -140,6 +149,8 @@ export class Joiner {
           const newName = { network: offer.network.chat_id, name: networkName };
           await this.tables.network.change('current', old => ({ ...old, newName }));
         }
+        if (afterApproval && offer.network?.approval)
+          await this.tables.network.change('current', old => ({ ...old, afterApproval }));
         await this.enter(asLink, offer, name);
         chat = await this.acceptDestination(link, offer.group?.chat_id).catch(e =>
           isWaiting(e) ? void this.user?.reconnect() : Promise.reject(e),

@@ -1,7 +1,12 @@
 import { type Signal, signal } from '@preact/signals';
 
-/** Extracts the code of an invite link from a text. A malformed code is returned too, and reported later. */
-export const codeIn = (text: string): string | undefined => text.match(/#join=([\w-]{1,100})/)?.[1];
+const CODE = /#join=([\w-]{0,100}(?:&(?:club|group)=[\w-]{0,100}|&ask=[\w%+*.-]{0,800}){0,2})/;
+
+/**
+ * Extracts the code of an invite link from a text, with its parameters. A malformed code is returned too, and reported
+ * later.
+ */
+export const codeIn = (text: string): string | undefined => text.match(CODE)?.[1] || undefined;
 
 export class PendingLink {
   readonly code: Signal<string | undefined> = signal(undefined);
