@@ -63,3 +63,11 @@ export async function claimName(one: Parley, node: string, name: string): Promis
   const identity = identityOf(await api.get(`/identity/${api.signer.address}`))!;
   await publishBlob(api, encodeIdentity(withName(identity, name)));
 }
+
+/** Adds the bot item to a user's identity. */
+export async function declareBot(one: Parley, node: string): Promise<void> {
+  const api = await apiOf(one, node);
+  const identity = identityOf(await api.get(`/identity/${api.signer.address}`))!;
+  const bot = { type: 3, value: new Uint8Array() };
+  await publishBlob(api, encodeIdentity({ ...identity, items: [bot, ...identity.items] }));
+}

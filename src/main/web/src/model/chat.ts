@@ -9,13 +9,15 @@ import type { Message, Readers } from './messages';
 import type { Person } from './people';
 import type { Problem } from './problems';
 import type { Found, SearchFilter } from './search';
-import type { ChatId, MessageId, Time } from './values';
+import type { Address, ChatId, MessageId, Time } from './values';
 
 export interface ReportOptions {
   /** Words the first line. It gets the author's profile name, since the user's nickname for them is private. */
   readonly heading: (author: string) => string;
   /** Whether the admins get copies of the message's files. The report then fails if one cannot be loaded. */
   readonly includesFiles?: boolean;
+  /** The admins of the message's group who get the report too. */
+  readonly groupAdmins?: readonly Address[];
 }
 
 /** The open conversation. It has separate signals, so that a new message is rendered without the others. */

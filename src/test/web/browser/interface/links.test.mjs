@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { eventually } from '../../wait.mjs';
 import { expect } from '../expect.mjs';
-import { leave, reportPhoto } from '../screens/club.mjs';
+import { leave, reportInGroup, reportPhoto } from '../screens/club.mjs';
 import { chooseMore } from '../screens/details.mjs';
 import { photos, receive } from '../screens/files.mjs';
 import {
@@ -314,6 +314,12 @@ test('a report names a photo, and can include it and block its author', () =>
     for (const label of ['Include the photo', 'Also block']) await page.getByLabel(label).check();
     await press('Report')(page);
     await expect.poll(async () => (await calls(page)).join()).toMatch(/Reported a photo by Ada true.*,block 0x/);
+  }));
+
+test('a report offers the admins of the group, except the author, a bot and an outsider', () =>
+  visit('', {}, async page => {
+    await reportInGroup(page);
+    await expect(page.getByRole('dialog').getByRole('checkbox', { checked: true })).toHaveCount(2);
   }));
 
 test('a screen reader gets a report and its photo without the link', () =>

@@ -1,7 +1,7 @@
 // Listed groups, the link with approval, and groups without an admin.
 import { admin } from './admin.mjs';
 import { photos, receive } from './files.mjs';
-import { noChats } from './links.mjs';
+import { groupLink, noChats } from './links.mjs';
 import { chat, details, dialog, goTo, inNetwork, press, see, steps } from './steps.mjs';
 
 export const ask =
@@ -94,12 +94,44 @@ export const reportPhoto = steps(inNetwork(), chat('Ada'), async page => {
   await see('Include the photo')(page);
 });
 
+/** Opens the report of the last message of a group whose admins are its author, two members, a bot and an outsider. */
+export const reportInGroup = steps(inNetwork(), chat('Rowing club'), async page => {
+  const id = await page.evaluate(() => {
+    const { members, messages } = window.parley.opened.value;
+    const { id, author } = messages.value.findLast(({ own, content }) => !own && content.type === 'text');
+    const others = members.value.filter(({ person }) => !person.isMe && person.address !== author.address);
+    const [first, second, bot, node] = others.map(({ person }) => ({ ...person, admin: undefined }));
+    const admins = [author, first, second, { ...bot, bot: true }, { ...node, outside: true }];
+    members.value = admins.map(person => ({ ...others[0], person, role: 'admin' }));
+    return id;
+  });
+  await page.locator(`[id="${id}"]`).press('Shift+F10');
+  await page.getByText('Report', { exact: true }).click();
+  await see('this group’s admins')(page);
+});
+
 const asAdmin = inNetwork({ role: 'admin' });
 export const leave = steps(goTo({ at: 'settings' }), press(/^Leave/), dialog);
 const three = ask('Noor Haddad', 'Tom', 'W'.repeat(64));
 
 export default [
   ['ask to join', '?welcome#join=poster', see('Ask to join')],
+  ['team link for an outsider', '?welcome#join=team', see('join this group automatically')],
+  ['team link of a listed group', '?welcome#join=listed', see('on to your group')],
+  ['team link for members only', '?welcome#join=members', see('for an invite to the club')],
+  ['team link with a poster', '', steps(inNetwork(), hasPoster, groupLink, see('once a club admin lets them in'))],
+  [
+    'team link without a poster',
+    '',
+    steps(
+      inNetwork(),
+      noGroups,
+      details('Rowing club'),
+      listed,
+      press('Invite with a link'),
+      see('It tells anyone else'),
+    ),
+  ],
   ['too many wait', '?welcome#join=crowded', see('try this link again later')],
   ['waiting', '', steps(request('waiting'), see('has to let you in'))],
   ['declined', '', steps(request('declined'), see('was a mistake'))],
@@ -164,6 +196,7 @@ export default [
   ],
   ['started again, archived', '', steps(inNetwork(), chat('Rowing club'), restarted(true), see('read-only'))],
   ['report a photo', '', reportPhoto],
+  ['report in a group', '', reportInGroup],
   ['leave', '', steps(inNetwork(), leave)],
   ['leave and delete', '', steps(inNetwork(), leave, page => page.getByLabel('Delete everything').check())],
   ['leave as the only admin', '', steps(asAdmin, leave, see('Committee'))],

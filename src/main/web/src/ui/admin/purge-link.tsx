@@ -18,15 +18,13 @@ const close = (): void => replace({ at: 'operator' });
 
 /** Follows the link of a report. */
 export function PurgeLink(): JSX.Element | null {
-  const isAdmin = useParley().network.value?.role === 'admin';
   const at = route.value;
   if (at.at !== 'operator' || !at.purge) return null;
-  if (!isAdmin) return <Sheet title={chatText('report.link')} text={t('reported.adminsOnly')} onClose={close} />;
   return <ReportedMessage key={at.purge.message} {...at.purge} />;
 }
 
 /**
- * Opens the message itself if the admin can read it, since the reporter can write anything beside the link. Any other id
+ * Opens the message itself if the user can read it, since the reporter can write anything beside the link. Any other id
  * may be that of a vote or a key grant, so no purge is offered for it.
  */
 function ReportedMessage({ message: id, author }: Reported): JSX.Element {
@@ -41,6 +39,8 @@ function ReportedMessage({ message: id, author }: Reported): JSX.Element {
     return false;
   }, []);
   if (!isUnreadable) return <ErrorMessage of={problem} />;
+  if (parley.network.value?.role !== 'admin')
+    return <Sheet title={chatText('report.link')} text={t('reported.adminsOnly')} onClose={close} />;
   return (
     <Sheet title={chatText('report.link')} text={t('reported.unreadable')} onClose={close}>
       {person && !person.isMe && (

@@ -1,17 +1,18 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { kindOf } from '../../file-format';
-import type { Attachment, Chat, Conversation, Message } from '../../model';
+import type { Address, Attachment, Chat, Conversation, Message, Person } from '../../model';
 import type { Purge } from '../../network';
 import { Preview } from '../chat/quote';
 import { Confirm } from '../components/confirm';
+import { PersonFlag } from '../components/flag';
 import { Card } from '../components/row';
 import type { SheetProps } from '../components/sheet';
 import { CheckRow } from '../components/switch';
 import { showToast } from '../components/toast';
 import { describeFiles } from '../files/describe-files';
 import { useParley } from '../shared/context';
-import { nameOf, titleOf } from '../shared/person';
+import { Name, nameOf, titleOf } from '../shared/person';
 import { startOver } from '../shared/route';
 import { splitAtValues, t } from '../shared/texts';
 
@@ -25,18 +26,29 @@ function reportedKind([first, second]: readonly Attachment[]) {
   return kind === 'sound' ? 'document' : kind;
 }
 
+/** The group's admins who can get a report. The network's admins get it anyway. */
+function groupAdminsOf(chat: Chat, author: Person): Person[] {
+  return chat.members.value
+    .flatMap(({ person, role }) => (role === 'admin' ? person : []))
+    .filter(one => !one.isMe && !one.admin && !one.bot && !one.outside && !one.replaced && !one.blocked)
+    .filter(one => (one.current ?? one.address) !== (author.current ?? author.address));
+}
+
 export function ReportMessage({ chat, message, onClose }: Props & { chat: Chat; message: Message }): JSX.Element {
   const { people } = useParley();
   const [includesFiles, setIncludesFiles] = useState(false);
   const [blocks, setBlocks] = useState(false);
+  const [omitted, setOmitted] = useState<readonly Address[]>([]);
   const { author, content } = message;
+  const offered = groupAdminsOf(chat, author);
   const attachments = (content.type === 'text' && content.files) || [];
   const kind = reportedKind(attachments);
   const files = describeFiles(attachments);
   const heading = (name: string): string =>
     splitAtValues(t(`report.heading.${kind}`, { name: name || t('person.unknown'), files })).join('');
   const report = async (): Promise<void> => {
-    await chat.report(message.id, { heading, includesFiles });
+    const groupAdmins = offered.map(({ address }) => address).filter(one => !omitted.includes(one));
+    await chat.report(message.id, { heading, includesFiles, groupAdmins });
     if (blocks) {
       await people.block(author.address);
       if (chat.conversation.peek().peer) startOver({ at: 'list' });
@@ -52,6 +64,21 @@ export function ReportMessage({ chat, message, onClose }: Props & { chat: Chat; 
       onClose={onClose}
     >
       <Preview chat={chat} message={message} />
+      {offered.length > 0 && (
+        <Card label={t('report.groupAdmins')}>
+          {offered.map(person => (
+            <CheckRow
+              key={person.address}
+              picture={<PersonFlag person={person} size={36} />}
+              label={<Name person={person} marks />}
+              checked={!omitted.includes(person.address)}
+              onChange={isOn =>
+                setOmitted(isOn ? omitted.filter(one => one !== person.address) : [...omitted, person.address])
+              }
+            />
+          ))}
+        </Card>
+      )}
       <Card>
         {kind !== 'text' && (
           <CheckRow

@@ -174,12 +174,12 @@ export class MessageActions {
     if (isStored(target)) await deleteForMe(this.parts, this.chat, target);
   }
 
-  async report(target: Target, { heading, includesFiles }: ReportOptions): Promise<void> {
+  async report(target: Target, { includesFiles, ...options }: ReportOptions): Promise<void> {
     if (!isStored(target)) return;
     const { content } = this.viewOf(target);
     const words = content?.type === TEXT ? this.parts.contents.withNames(content, true) : '';
     const files = includesFiles && content?.type === TEXT ? await this.copyFiles(target, content) : [];
-    await explained(this.parts.session.env, () => report(this.parts, this.chat, target, { heading, words, files }));
+    await explained(this.parts.session.env, () => report(this.parts, this.chat, target, { ...options, words, files }));
   }
 
   /**

@@ -1,7 +1,7 @@
-/** Reports a message to the admins of a private network, in an ordinary text to each of them. */
-import { type ChatId, type NewFile, Refusal, type ReportOptions } from '../../../model';
+/** Reports a message to the admins of a private network and of its group, in an ordinary text to each of them. */
+import { type Address, type ChatId, type NewFile, Refusal, type ReportOptions } from '../../../model';
 import { reportFragment } from '../../../report-link';
-import { required } from '../../base/errors';
+import { required, tolerate } from '../../base/errors';
 import { TEXT } from '../../protocol/content';
 import { clean } from '../../protocol/names';
 import type { Message } from '../../store/documents';
@@ -13,7 +13,7 @@ import { storedOps } from '../../sync/op-sender';
 import { acceptDialog, type AcceptParts } from '../actions/accept';
 import type { Files } from '../files/files';
 
-/** The maximum number of admins who receive a report, chosen by seniority. */
+/** The maximum number of the network's admins who receive a report, chosen by seniority. */
 const MAX_RECIPIENTS = 10;
 const QUOTED_CHARS = 500;
 
@@ -23,7 +23,7 @@ export interface ReportParts extends AcceptParts {
   readonly roster: Roster;
 }
 
-interface Report extends Pick<ReportOptions, 'heading'> {
+interface Report extends Omit<ReportOptions, 'includesFiles'> {
   /** The message's text as the user sees it, after edits. */
   readonly words: string;
   readonly files: readonly NewFile[];
@@ -33,7 +33,7 @@ export async function report(
   parts: ReportParts,
   chat: ChatId,
   message: Message,
-  { heading, words, files }: Report,
+  { heading, groupAdmins = [], words, files }: Report,
 ): Promise<void> {
   const { session, people, roster } = parts;
   const { self, store, api, env } = session;
@@ -41,8 +41,13 @@ export async function report(
   const changes = await roster.verify();
   const { admins, create } = required(resolved(await storedOps(session, required(roster.id, 'roster'))), 'state');
   const excluded = [self, create.author, ...changes.people.chain(message.author)];
-  const recipients = admins.filter(one => changes.isMember(one) && !excluded.includes(one)).slice(0, MAX_RECIPIENTS);
-  if (recipients.length === 0) throw new Refusal({ code: 'no_other_admin' });
+  const inGroup = groupAdmins.length > 0 ? resolved(await storedOps(session, chat))?.admins : undefined;
+  const chosen = groupAdmins.filter(one => inGroup?.includes(one));
+  await people.askAll([...admins, ...chosen]).catch(tolerate(env));
+  const mayReceive = (one: Address): boolean =>
+    changes.isMember(one) && !excluded.includes(one) && !people.at(one).peek().bot;
+  const recipients = new Set([...admins.filter(mayReceive).slice(0, MAX_RECIPIENTS), ...chosen.filter(mayReceive)]);
+  if (recipients.size === 0) throw new Refusal({ code: 'no_other_admin' });
 
   const { name, profileName = name } = people.show(message.author, true);
   const source = [heading(profileName), store.tables.chat.peekRequired(chat).title].filter(Boolean).join(' · ');
