@@ -15,7 +15,7 @@ const open = link => openPage(browser, linkAt(home, link.trim()), { permissions:
 const heading = (page, name) => page.getByRole('heading', { name }).first().waitFor();
 const opened = (page, name) => page.locator('.chat-header').getByRole('heading', { name }).waitFor();
 
-const TEAMS = { Lions: /^Private/, Tigers: /^Open to/ };
+const TEAMS = { Lions: /^Private/, Tigers: /^Team or topic/ };
 const parents = {};
 let browser, ada, tom;
 
