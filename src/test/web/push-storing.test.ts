@@ -187,9 +187,9 @@ test('a tab that has missed the worker’s broadcasts reloads when it wakes up',
   const broadcasts = context.mock.method(BroadcastChannel.prototype, 'postMessage', () => undefined);
   const awake = new AbortController();
   const request = locks.request.bind(locks);
-  context.mock.method(locks, 'request', async (...args: Parameters<typeof request>) => {
-    if ('signal' in args[1]) await aborted(awake.signal);
-    return request(...args);
+  context.mock.method(locks, 'request', async (name: string, options: LockOptions, work: () => Promise<unknown>) => {
+    if (options.signal) await aborted(awake.signal);
+    return request(name, options, work);
   });
   await say(his, 'The boat leaks');
   await push([his, ben]);
