@@ -25,6 +25,7 @@ import {
   rowOf,
   say,
 } from './people';
+import { startProxy } from './proxy';
 import { idle, until } from './wait.mjs';
 
 after(closeAll);
@@ -268,7 +269,7 @@ test('a new title shows in previews, the search and the calendar, and keeps the 
   ]);
 
   const atAda = await eventAt(ada, ({ event }) => event.description);
-  await (await openGroup(ada, id)).respond(view.id, encodeRsvp(atAda.view.event, first, new Map([[AUTHOR, 'yes']])));
+  await (await openGroup(ada, id)).respond(view.id, encodeRsvp(atAda.view.event, first, 'yes'));
   await eventAt(ada, one => !one.hasUnsent && one.occurrences[0]!.answers.yes.length === 2);
   assert.equal(previewIn(ada, id), '📅 Regatta');
   assert.match(
@@ -286,7 +287,8 @@ test('the app asks about each open date of the coming week, until each child has
   const asked = () => next.value?.occurrence.index;
   assert.equal(asked(), 0);
 
-  await events.setParty(view, first, ['Mia', 'Tom'], 'yes');
+  await events.setParty(view, ['Mia', 'Tom']);
+  for (const child of ['Mia', 'Tom']) await events.answer(view, first, 'yes', child);
   assert.equal(asked(), undefined);
   const move = { type: 'move', andFollowing: false, start: env.now() + 2 * DAY, minutes: 0 } as const;
   await events.change(view, [{ ...move, index: 1 }, { ...move, index: 2 }, CANCEL], 'Moved');
@@ -302,13 +304,12 @@ test('the app asks about each open date of the coming week, until each child has
 test('the group knows whom each member answers for, in all its events and on her next device', async () => {
   const { ada, ben, chat, events, view, first } = await plannedByBen(TRAINING);
   const [, second] = view.occurrences;
-  assert.equal(view.party, undefined);
+  assert.equal(view.isPartyChosen, false);
   await events.answer(view, second!, 'yes');
-  await events.setParty(view, first, ['Leo', 'Emma']);
-  // Two quick taps.
+  await events.setParty(view, ['Leo', 'Emma']);
   await Promise.all([events.answer(view, first, 'yes', 'Leo'), events.answer(view, first, 'no', 'Emma')]);
   const atAda = await eventAt(ada, one => one.occurrences[0]!.answers.no.length);
-  await atAda.events.setParty(atAda.view, atAda.first, ['Emma']);
+  await atAda.events.setParty(atAda.view, ['Emma']);
   await atAda.events.answer(atAda.view, atAda.first, 'yes', 'Emma');
 
   await chat.send(eventFormat.encode(withText({ ...TRAINING, title: 'Match', count: 1 }, 'Sunday')));
@@ -328,6 +329,26 @@ test('the group knows whom each member answers for, in all its events and on her
   assert.deepEqual(listsOf(training, 0), ['Emma (Ada,Ben),Leo (Ben)', '', '', '']);
   assert.deepEqual(listsOf(training, 1), ['', '', 'Emma (Ada,Ben),Leo (Ben)', 'Ada']);
   assert.deepEqual(listsOf(match, 0), listsOf(training, 1));
+});
+
+test('a party that is changed offline applies, whatever else waits in the outbox', async () => {
+  const ada = await person('Ada');
+  const chat = await openGroup(ada, await ada.groups.create('group', 'Lions', []));
+  for (const title of ['Training', 'Match'])
+    await chat.send(eventFormat.encode(withText({ ...TRAINING, title }, 'soon')));
+  await idle(ada);
+  await closeTabs(ada);
+  const proxy = await startProxy(localNode);
+  after(proxy.close);
+  proxy.setConnected(false);
+  const events = await (await browser(proxy.url, databaseOf(ada))).features.events();
+  const all = await events.upcoming();
+  const [training, match] = all.value as [EventView, EventView];
+
+  for (const date of training.occurrences) await events.answer(training, date, 'yes');
+  await events.setParty(match, ['Leo']);
+
+  assert.deepEqual(all.value[0]!.party, ['Leo']);
 });
 
 test('a forwarded event has the current schedule, and nothing of the old one', async () => {

@@ -3,13 +3,14 @@ import { test } from 'node:test';
 import { base64, hex, uint, unbase64, unhex } from 'engine/base/bytes';
 import { DAY, HOUR } from 'engine/base/time';
 import { calendarOf } from 'engine/features/events/calendar';
-import { choicesFor, unchangedAnswer } from 'engine/features/events/answers';
+import { choicesFor } from 'engine/features/events/answers';
 import {
   AUTHOR,
   type CalendarEvent,
   type Choice,
   decodeResponse,
   encodeChange,
+  encodeParty,
   encodeRsvp,
   eventFormat,
   withText,
@@ -77,9 +78,9 @@ const move = (index: number, start: number, andFollowing = false): Answer =>
 const relocate = (index: number, place: string): Answer =>
   encodeChange({ type: 'relocate', index, andFollowing: true, place });
 const rsvp = (index: number, choice: Choice | undefined): Answer =>
-  encodeRsvp(TRAINING, occurrencesOf(TRAINING)[index]!, new Map([[AUTHOR, choice]]));
-const rsvpFor = (choices: Record<string, Choice | undefined>): Answer =>
-  encodeRsvp(TRAINING, { index: 0, start: FIRST }, new Map(Object.entries(choices)));
+  encodeRsvp(TRAINING, occurrencesOf(TRAINING)[index]!, choice);
+const rsvpFor = (name: string, choice?: Choice): Answer =>
+  encodeRsvp(TRAINING, { index: 0, start: FIRST }, choice, name);
 
 /** What Cem sees after these responses have arrived one by one. */
 function viewAfter(responses: readonly Change[], blocked?: string): Occurrence[] {
@@ -221,42 +222,44 @@ test('an event is written as the protocol says, and a malformed one is an ordina
   assert.equal(eventFormat.decode({ ...encoded, extensions: base64(unhex('0f020000')) }), undefined);
 });
 
-test('one choice for everybody is written as 1.0.0-rc.3 wrote it, and different ones add a byte for each name', () => {
-  const start = hex(uint(FIRST, 8));
-  const forms = [
-    [{ Leo: 'yes', Emma: 'yes' }, `0009${start}`],
-    [{ [AUTHOR]: 'no', Leo: 'no', Emma: 'no' }, `0004${start}`],
-    [{ Leo: 'yes', Emma: 'no' }, `0008${start}0104`],
-    [{ [AUTHOR]: 'maybe', Leo: undefined, Emma: 'yes' }, `0002${start}0001`],
-  ] as const;
+const tallyIn = ({ answers }: Occurrence): string[] =>
+  Object.values(answers).map(all =>
+    all.map(({ name, authors }) => `${name}:${authors.map(one => one[2]).join('')}`).join(),
+  );
 
-  for (const [choices, payload] of forms) {
-    const answer = { kind: 1, subKey: '00', payload, text: 'Leo\nEmma' };
-    const decoded = { type: 'rsvp', index: 0, start: FIRST, choices: new Map(Object.entries(choices)) };
-    assert.deepEqual([rsvpFor(choices), decodeResponse(TRAINING, answer)], [answer, decoded]);
-  }
+test('an answer of 1.0.0-rc.3 is one choice for all its names, until one of them gets another', () => {
+  const old = response(CEM, 1, {
+    kind: 1,
+    subKey: '00',
+    payload: `0001${hex(uint(FIRST, 8))}`,
+    text: 'Leo\nEmma\nZoe',
+  });
+  const later = [response(CEM, 2, rsvpFor('Emma', 'no')), response(CEM, 3, rsvpFor('Zoe'))];
+
+  assert.deepEqual(tallyIn(viewAfter([old])[0]!), [':c,Leo:c,Emma:c,Zoe:c', '', '']);
+  assert.deepEqual(tallyIn(viewAfter([old, ...later])[0]!), [':c,Leo:c', '', 'Emma:c']);
 });
 
-test('two parents count a child once, by the later choice, in every order of arrival', () => {
+test('two parents count a child once, by the later choice for that child, in every order of arrival', () => {
   const all = [
-    response(CEM, 1, rsvpFor({ Leo: 'yes', Emma: 'yes', Zoë: undefined })),
-    response(BEN, 2, rsvpFor({ ' leo': 'no', Emma: undefined, 'Zoe\u0308': 'yes' })),
+    response(CEM, 1, rsvpFor('Leo', 'yes')),
+    response(BEN, 2, rsvpFor(' leo', 'no')),
+    response(BEN, 3, rsvpFor('Zoe\u0308', 'yes')),
+    response(CEM, 4, rsvpFor('Emma', 'maybe')),
+    response(BEN, 5, rsvpFor('Emma')),
   ];
 
   for (const order of permutations(all)) {
     const first = viewAfter(order)[0]!;
-    assert.deepEqual(first.answers, {
-      yes: [
-        { name: 'Emma', authors: [CEM] },
-        { name: 'Zoe\u0308', authors: [BEN] },
-      ],
-      maybe: [],
-      no: [{ name: ' leo', authors: [CEM, BEN] }],
-    });
-    const party = ['Leo', 'Emma', 'Zoë'];
-    assert.deepEqual([...choicesFor(party, first).values()], ['no', 'yes', 'yes']);
-    assert.deepEqual([...unchangedAnswer(party, first).values()], ['no', 'yes', undefined]);
+    assert.deepEqual(tallyIn(first), ['Zoe\u0308:b', 'Emma:c', ' leo:cb']);
+    assert.deepEqual([...choicesFor(['Leo', 'Emma', 'Zoë'], first).values()], ['no', 'maybe', 'yes']);
   }
+});
+
+test('a member adds at most eight others to a tally', () => {
+  const all = Array.from({ length: 12 }, (_, i) => response(CEM, i + 1, rsvpFor(`Guest ${i}`, 'yes')));
+
+  assert.equal(viewAfter(all)[0]!.answers.yes.length, 8);
 });
 
 test('malformed responses are ignored', () => {
@@ -268,9 +271,9 @@ test('malformed responses are ignored', () => {
     { ...cancel(0), payload: '' },
     { ...yes, payload: `0003${yes.payload.slice(4)}` },
     { ...yes, kind: 6 },
-    { ...yes, payload: `${yes.payload}01` },
-    { ...yes, payload: `${yes.payload}01`, text: 'Leo\nEmma' },
-    { ...yes, payload: `${yes.payload}03`, text: 'Leo' },
+    { ...yes, subKey: '0001' },
+    { ...encodeParty(['Leo']), payload: '0009' },
+    encodeParty([' ']),
     { ...yes, payload: `0009${yes.payload.slice(4)}` },
     { kind: 0, subKey: '', payload: '0001' },
     { ...moved, payload: `${moved.payload}ff` },

@@ -111,7 +111,9 @@ story('after a season, every member and a new device show the same schedule', 2,
   const { world, a, ada, ben, cem: coach, club } = cast;
   await plan(coach, club, 'Trainig');
   const [{ id, occurrences: planned }] = (await eventsOn(ada)).views as [EventView];
-  await act(ben, (events, view) => events.setParty(view, view.occurrences[LAST]!, ['Mia', 'Tom'], 'yes'));
+  await act(ben, (events, view) => events.setParty(view, ['Mia', 'Tom']));
+  for (const child of ['Mia', 'Tom'])
+    await act(ben, (events, view) => events.answer(view, view.occurrences[LAST]!, 'yes', child));
   await passDays(world, 2);
 
   const { device: dora, schedule: ofDora } = await join(cast, 'Dora');

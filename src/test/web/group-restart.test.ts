@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { DAY } from 'engine/base/time';
+import type { EventView } from 'engine/features/events/api';
 import { eventFormat, withText } from 'engine/features/events/format';
 import type { ChatId, Parley } from 'model';
 import { env } from './environment';
@@ -47,23 +48,22 @@ test('a member’s offer counts only once no admin is left', async () => {
   await until(() => rowOf(mia, id)?.restart?.to === next, 'that the offer counts');
 });
 
-test('an admin’s offer counts, and the old events are out of Upcoming and closed while the chat is archived', async () => {
+test('an admin’s offer counts, and the old events are out of Upcoming and closed for good', async () => {
   const { coach, mia, id } = await team();
   const events = await mia.features.events();
   const old = await events.watch(id, (await events.upcoming()).value[0]!.id);
+  await events.setParty(old.value!, ['Leo']);
   const next = await coach.groups.recreate(id, []);
   await until(() => rowOf(mia, id)?.restart?.by.address === addressOf(coach), 'the offer');
-  await eventually(async () => assert.deepEqual(await upcomingOf(mia), [id, next].sort()));
-
-  mia.chats.archive(id, true);
 
   await eventually(async () => assert.deepEqual(await upcomingOf(mia), [next]));
+  const [{ party, isPartyChosen }] = (await events.upcoming()).value as [EventView];
+  assert.deepEqual([party, isPartyChosen], [['Leo'], false]);
   await assert.rejects(events.answer(old.value!, old.value!.occurrences[0]!, 'yes'));
   const later = await reopened(mia);
   await until(() => rowOf(later, id)?.restart, 'the offer after a restart of the page');
   assert.deepEqual(await upcomingOf(later), [next]);
-  later.chats.archive(id, false);
-  await eventually(async () => assert.deepEqual(await upcomingOf(later), [id, next].sort()));
+  assert.equal(rowOf(later, id)!.archived, false);
 });
 
 test('whoever starts a group again has the old chat archived on all devices', async () => {
@@ -83,9 +83,10 @@ test('the offer of an admin ends with a removal, unless the user has followed it
   const { coach, mia, ben, id } = await team();
   await coach.groups.setRole(id, addressOf(ben), 'admin');
   await until(() => rowOf(ben, id)?.role === 'admin', 'the role');
-  await ben.groups.recreate(id, []);
+  const next = await ben.groups.recreate(id, []);
   for (const one of [coach, mia]) await until(() => rowOf(one, id)?.restart, 'the offer');
-  mia.chats.archive(id, true);
+  mia.chats.follow(id, next);
+  coach.chats.archive(id, true);
   const chat = await openGroup(mia, id);
 
   await coach.groups.remove(id, addressOf(ben));
@@ -93,6 +94,21 @@ test('the offer of an admin ends with a removal, unless the user has followed it
   await until(() => !rowOf(coach, id)?.restart, 'the end of the offer');
   await until(() => chat.members.value.length === 2, 'the removal');
   assert.ok(rowOf(mia, id)!.restart);
+});
+
+test('a demoted admin does not revive his offer by leaving', async () => {
+  const { coach, mia, ben, id } = await team();
+  await coach.groups.setRole(id, addressOf(ben), 'admin');
+  await until(() => rowOf(ben, id)?.role === 'admin', 'the role');
+  await receivesOffer(mia, id, await ben.groups.recreate(id, []));
+  await coach.groups.setRole(id, addressOf(ben), 'member');
+  await until(() => rowOf(ben, id)?.role === 'member', 'the demotion');
+  const { members } = await openGroup(mia, id);
+
+  await ben.groups.leave(id);
+
+  await until(() => members.value.length === 2, 'his leave');
+  assert.equal(rowOf(mia, id)!.restart, undefined);
 });
 
 test('a lost admin is awaited, and can then be made an admin of the new group', async () => {

@@ -5,7 +5,6 @@ import type { Events, EventView } from 'engine/features/events/api';
 import {
   AUTHOR,
   type CalendarEvent,
-  type Choice,
   currentEventOf,
   editTypeOf,
   encodeChange,
@@ -27,16 +26,8 @@ export function sampleEvent(fields: NewEvent): Pick<Message, 'content' | 'respon
   const event: CalendarEvent = withText(fields, 'Soon');
   const first = { index: 0, start: event.start };
   const responses = [
-    ...[mara, ada, ken].map(by => ({
-      by,
-      answer: encodeRsvp(
-        event,
-        first,
-        new Map(
-          (by === mara ? WITH_CHILD : [AUTHOR]).map((name): [string, Choice] => [name, by === ken ? 'no' : 'yes']),
-        ),
-      ),
-    })),
+    ...WITH_CHILD.map(name => ({ by: mara, answer: encodeRsvp(event, first, 'yes', name) })),
+    ...[ada, ken].map(by => ({ by, answer: encodeRsvp(event, first, by === ken ? 'no' : 'yes') })),
     {
       by: ada,
       answer: encodeChange({ type: 'cancel', index: 1, andFollowing: false, isCancelled: true, reason: 'Storm' }),
@@ -64,6 +55,7 @@ const viewsIn = ({ conversation: chat, messages }: Scene): EventView[] =>
           hasUnsent: false,
           mayAnswer: true,
           party: WITH_CHILD,
+          isPartyChosen: true,
           isOrganizer: true,
         }
       : [];

@@ -237,6 +237,10 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       if (archived) pins.delete(id);
       change(id, { archived, pinned: pins.has(id) });
     },
+    follow: id => {
+      called('archive', id, true);
+      change(id, { archived: true });
+    },
     mute: (id, until) => {
       called('mute', id, until);
       const muted = until > Date.now();

@@ -65,7 +65,7 @@ export const COVERAGE = {
   } satisfies Decisions<Chat>,
   chats: {
     ...all(LOCAL, 'exportPage', 'exportJson'),
-    ...all(SAME_PATH, 'pin', 'archive', 'markUnread'),
+    ...all(SAME_PATH, 'pin', 'archive', 'follow', 'markUnread'),
     mute: 'mute',
     markRead: INDIRECT,
     delete: HIDES,
@@ -147,7 +147,8 @@ export const COVERAGE = {
       'attendance',
       'calendarFile',
     ),
-    ...all(SAME_PATH, 'answer', 'remind', 'copyAll'),
+    ...all(SAME_PATH, 'remind', 'copyAll'),
+    answer: 'event answer',
     setParty: 'event answer',
     edit: 'event title',
     change: 'cancellation',

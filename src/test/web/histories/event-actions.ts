@@ -1,6 +1,6 @@
 /** What people do with events. Each action returns false if the device does not offer it now. */
 import { DAY } from 'engine/base/time';
-import { eventFormat, withText } from 'engine/features/events/format';
+import { eventFormat, MAX_OTHERS, withText } from 'engine/features/events/format';
 import type { Device } from './device';
 import { enterInPage } from './page-actions';
 import type { Room, Text } from './record';
@@ -66,13 +66,13 @@ export async function editTitle(device: Device, text: Text): Promise<boolean> {
 /** Answers for a child, whose name no other answer has. */
 export async function answerEvent(device: Device, text: Text): Promise<boolean> {
   const opened = await openEvent(device, text);
-  if (!opened?.view.mayAnswer) return false;
+  if (!opened?.view.mayAnswer || text.answers.length === MAX_OTHERS) return false;
   const { chat, events, view, last } = opened;
   const value = `child ${text.answers.length + 1}`;
-  const answer = { ...actionIn(device, text.room, chat), value, replaces: [...last.ownChoices.keys()].join() };
+  const answer = { ...actionIn(device, text.room, chat), value, replaces: '' };
   text.answers.push(answer);
   await attempt(answer, `answers ${text.name} for ${value}`, { room: text.room, text }, () =>
-    events.setParty(view, last, [value], 'yes'),
+    events.setParty(view, [...last.ownChoices.keys(), value]).then(() => events.answer(view, last, 'yes', value)),
   );
   return true;
 }

@@ -12,10 +12,10 @@ function stateOf({ content, responses }: Shown) {
   return { words: event.text, ...occurrencesOf(event, responses).at(-1)! };
 }
 
-const answerIn = (message: Shown, person: Person): string =>
-  stateOf(message)
-    .answers.yes.flatMap(({ name, authors }) => (authors.some(author => isKeyOf(person, author)) ? name : []))
-    .join();
+const childrenIn = (message: Shown, person: Person): string[] =>
+  stateOf(message).answers.yes.flatMap(({ name, authors }) =>
+    authors.some(author => isKeyOf(person, author)) ? name : [],
+  );
 
 /** @param views those of the members' pages */
 export function checkEvent(
@@ -36,13 +36,14 @@ export function checkEvent(
     for (const person of people) {
       const isCounted = !person.isOut && (!text.room.admin || view.members.includes(person.address));
       const answers = text.answers.filter(({ device }) => isCounted && device.person === person);
-      const answer = answerIn(message, person);
-      if (!possibleValues('', answers, mustCount).includes(answer))
-        differs(view, `has the answer "${answer}" of ${person.name}`);
+      const children = childrenIn(message, person);
+      const isMissing = answers.some(one => mustCount(one) && !children.includes(one.value));
+      if (isMissing || !children.every(child => answers.some(({ value }) => value === child)))
+        differs(view, `has the answers "${children.join()}" of ${person.name}`);
     }
     // Of concurrent changes any may win, but the same one for all who have got them all.
     if (![...text.titles, ...text.cancellations, ...text.answers].every(mustCount)) continue;
-    const state = [words, isCancelled, ...people.map(person => answerIn(message, person))].join(', ');
+    const state = [words, isCancelled, ...people.map(person => childrenIn(message, person).join())].join(', ');
     model ??= { view, state };
     if (state !== model.state) differs(view, `is "${state}", but "${model.state}" for ${model.view.device.name}`);
   }

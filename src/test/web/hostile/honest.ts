@@ -1,6 +1,6 @@
 /** What the honest people do. Each action does nothing if the device does not offer it. */
 import { DAY } from 'engine/base/time';
-import { AUTHOR, type Choice, encodeRsvp, eventFormat, withText } from 'engine/features/events/format';
+import { encodeRsvp, eventFormat, withText } from 'engine/features/events/format';
 import { pollFormat, pollText, voteFor } from 'engine/features/polls/format';
 import type { Address, Answer, Content, Parley } from 'model';
 import { isSent, type OpenChat, type Shown } from '../histories/app';
@@ -113,11 +113,8 @@ async function answerEvent(visit: Visit): Promise<void> {
   const row = visit.row(({ content }) => eventFormat.decode(content));
   if (!row) return;
   const event = eventFormat.decode(row.content)!;
-  const choices = new Map<string, Choice>([
-    [AUTHOR, 'yes'],
-    [`child ${visit.ledger.responses.length}`, 'no'],
-  ]);
-  await visit.respond(row, encodeRsvp(event, { index: 0, start: event.start }, choices));
+  const child = `child ${visit.ledger.responses.length}`;
+  await visit.respond(row, encodeRsvp(event, { index: 0, start: event.start }, 'yes', child));
 }
 
 async function pin(visit: Visit): Promise<void> {

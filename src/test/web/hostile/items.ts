@@ -27,11 +27,15 @@ export interface Response {
 /** By kind. */
 export const RESPONSES: Readonly<Record<number, (draw: Draw) => Response>> = {
   0: draw => ({ payload: draw.uint(2, 5) }),
-  1: draw => ({
-    subKey: draw.uint(1, 2),
-    payload: concat(draw.uint(2, 13), start(draw), draw.isNoisy() ? draw.uint(1, 5) : NOTHING),
-    text: draw.words(),
-  }),
+  // An answer with or without a tag, or a party.
+  1: draw =>
+    draw.isNoisy()
+      ? { payload: draw.uint(2, 13), text: draw.words() }
+      : {
+          subKey: concat(draw.uint(1, 2), draw.isNoisy() ? draw.bytes(8) : NOTHING),
+          payload: concat(draw.uint(2, 13), start(draw)),
+          text: draw.words(),
+        },
   2: draw => ({ subKey: scope(draw), payload: period(draw) }),
   3: draw => ({ subKey: scope(draw), payload: draw.uint(1, 2), text: draw.words() }),
   4: draw => ({ subKey: scope(draw), payload: utf8(draw.words()) }),

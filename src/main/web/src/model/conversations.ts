@@ -96,6 +96,8 @@ export interface Chats {
   pin(chat: ChatId, pinned: boolean): void;
   /** Archiving also unpins. A new message takes a chat out of the archive, unless it is muted. */
   archive(chat: ChatId, archived: boolean): void;
+  /** Accepts the offer of a new group, and archives the old one. */
+  follow(chat: ChatId, to: ChatId): void;
   /** @param until 0 unmutes, `Infinity` is always */
   mute(chat: ChatId, until: Time): void;
   markRead(chat: ChatId): void;

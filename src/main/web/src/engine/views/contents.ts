@@ -75,12 +75,12 @@ export class Contents {
   }
 
   private pending(id: MessageId, unsent: readonly Outgoing[]): Posted[] {
-    return unsent.map((one, place) =>
+    return unsent.map(one =>
       postedToBe(
         mapReferences(one, () => id),
         this.session.self,
         this.session.env.now(),
-        place,
+        this.session.store.tables.outgoing.numberOf(one.id),
       ),
     );
   }

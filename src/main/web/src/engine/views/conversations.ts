@@ -248,8 +248,8 @@ export class Conversations {
     return group.get(id)?.ops;
   }
 
-  /** Returns the user's own offer of a new group, or else the earliest one that counts. */
-  private restartOf({ id, moves, archived }: Chat): Restart | undefined {
+  /** Returns the offer of a new group that the user has followed or made, or else the earliest one that counts. */
+  private restartOf({ id, moves, followed }: Chat): Restart | undefined {
     const ops = moves && this.loadOps(id);
     const state = ops && resolved(ops);
     if (!state) return undefined;
@@ -258,15 +258,19 @@ export class Conversations {
       const role = roleOf(state, author, BigInt(hlc));
       return hasAdmin ? role === 'admin' : role !== undefined;
     };
-    // Whoever has been removed or demoted could backdate an offer. One that the user has followed stays in force.
+    // Whoever has been removed or demoted could backdate an offer, and then leave.
     const isCurrent = ({ author, to }: Move): boolean => {
       const role = roleOf(state, author);
-      const isInOffice = role ? role === 'admin' || !hasAdmin : lastLeave(state, ops, author) !== undefined;
+      const isInOffice = role
+        ? role === 'admin' || !hasAdmin
+        : !hasAdmin && lastLeave(state, ops, author) !== undefined;
       return isInOffice && !this.people.at(author).value.outside && this.chats.get(to)?.addedBy === author;
     };
     const joined = moves.filter(({ to }) => to !== id && this.chats.get(to)?.role);
-    const counting = joined.filter(isAuthorized);
-    const move = joined.find(({ isOwn }) => isOwn) ?? counting.find(isCurrent) ?? (archived ? counting[0] : undefined);
+    const move =
+      joined.find(({ to }) => to === followed) ??
+      joined.find(({ author }) => author === this.session.self) ??
+      joined.find(one => isAuthorized(one) && isCurrent(one));
     return move && { by: this.people.at(move.author).value, to: move.to };
   }
 

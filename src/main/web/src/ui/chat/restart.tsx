@@ -51,7 +51,7 @@ function describeAwaited(chat: Chat): string {
 function Follow({ chat, restart, onClose }: { chat: Chat; restart: Restart; onClose: () => void }): JSX.Element {
   const { chats } = useParley();
   const follow = async (): Promise<void> => {
-    chats.archive(chat.id, true);
+    chats.follow(chat.id, restart.to);
     startOver({ at: 'chat', chat: restart.to });
   };
   const creator = restart.by.isMe ? '' : t('restart.follow.creator', { name: nameOf(restart.by) });

@@ -120,7 +120,7 @@ function Details({
       {!occurrence.isCancelled && (
         <>
           {CHOICES.map(choice => (
-            <People label={t(`event.people.${choice}`)} attendees={attendance[choice]} />
+            <People label={t(`event.people.${choice}`)} attendees={attendance[choice]} hasAnswered />
           ))}
           <People label={t('event.people.unanswered')} attendees={attendance.unanswered} />
           <People label={t('event.people.excluded')} attendees={attendance.excluded} />
@@ -153,15 +153,25 @@ function OrganizerActions({ remindable, ...selection }: Selection & { remindable
   );
 }
 
-function People({ label, attendees }: { label: string; attendees: readonly Attendee[] }): JSX.Element | null {
+interface PeopleProps {
+  label: string;
+  attendees: readonly Attendee[];
+  hasAnswered?: boolean;
+}
+
+function People({ label, attendees, hasAnswered }: PeopleProps): JSX.Element | null {
   const me = useParley().me.value?.address;
   const sortKey = ({ name, by }: Attendee): string => name || by[0]!.name;
   const [shown, end] = usePaging([...attendees].sort((a, b) => sortKey(a).localeCompare(sortKey(b))));
   if (attendees.length === 0) return null;
   const memberName = (person: Person) =>
     person.address === me ? <span class="name">{t('message.you')}</span> : <Name person={person} marks />;
+  const namesOf = (people: readonly Person[]): string =>
+    listOf(people.map(person => (person.address === me ? t('message.you') : nameOf(person))));
   const answerers = (by: readonly Person[]): string =>
-    listOf(by.map(person => (person.address === me ? t('message.you') : nameOf(person))));
+    hasAnswered && by.length > 1
+      ? t('event.party.latest', { name: namesOf(by.slice(-1)), names: namesOf(by.slice(0, -1)) })
+      : namesOf(by);
   return (
     <Card label={`${label} · ${attendees.length.toLocaleString(locale.value)}`}>
       {shown.map(({ name, by }) => (

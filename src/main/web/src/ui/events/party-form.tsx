@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { isSameName } from '../../engine/features/events/answers';
-import { AUTHOR, type Choice, MAX_LINE_BYTES, MAX_OTHERS, othersIn } from '../../engine/features/events/format';
+import { isInParty, isSameName } from '../../engine/features/events/answers';
+import { AUTHOR, MAX_LINE_BYTES, MAX_OTHERS, othersIn, type Party } from '../../engine/features/events/format';
 import { clean } from '../../engine/protocol/names';
 import { Field } from '../components/field';
 import { Form } from '../components/form';
@@ -16,30 +16,32 @@ import { useEvents } from './use-events';
 /** All names and their line breaks must fit into an answer's text, and a UTF-16 code unit takes at most three bytes. */
 const MAX_NAME_LENGTH = Math.floor((MAX_LINE_BYTES / MAX_OTHERS - 1) / 3);
 
-/** Asks whom the user answers for in a chat. With `choice`, it also gives that answer for them all. */
-export function PartyForm({
-  events,
-  view,
-  occurrence,
-  choice,
-  onClose,
-}: ChangeProps & { choice?: Choice }): JSX.Element {
+interface Props extends ChangeProps {
+  onSaved?: (party: Party) => Promise<void>;
+}
+
+/** Asks whom the user answers for in a chat. */
+export function PartyForm({ events, view, onSaved, onClose }: Props): JSX.Element {
   const me = useParley().me.value?.address;
   const { result: parties = new Map<never, never>() } = useEvents(all => all.parties(view.chat.id));
-  const [typed, setTyped] = useState(othersIn(view.party ?? []));
-  const [includesAuthor, setIncludesAuthor] = useState(typed.length > 0 && !!view.party?.includes(AUTHOR));
+  const [typed, setTyped] = useState(othersIn(view.party));
+  const [includesAuthor, setIncludesAuthor] = useState(typed.length > 0 && view.party.includes(AUTHOR));
   const fields = typed.at(-1) === '' || typed.length === MAX_OTHERS ? typed : [...typed, ''];
   const names = typed
     .map(clean)
     .filter((name, index, all) => name && all.findIndex(other => isSameName(name, other)) === index);
   const party = includesAuthor || names.length === 0 ? [AUTHOR, ...names] : names;
   const ofOthers = [...parties].flatMap(([author, theirs]) => (author === me ? [] : othersIn(theirs)));
-  const isShared = (name: string): boolean => ofOthers.some(other => isSameName(name, other));
   return (
     <Sheet title={t('event.party')} text={t('event.party.text')} onClose={onClose}>
       <Form
         action={t(names.length === 0 ? 'event.party.onlyMe' : 'save')}
-        onSubmit={() => events.setParty(view, occurrence, party, choice).then(onClose)}
+        onSubmit={() =>
+          events
+            .setParty(view, party)
+            .then(() => onSaved?.(party))
+            .then(onClose)
+        }
       >
         {fields.map((name, index) => (
           <div key={index} class="stack">
@@ -49,7 +51,7 @@ export function PartyForm({
               onInput={value => setTyped(fields.map((old, at) => (at === index ? value : old)))}
               maxLength={MAX_NAME_LENGTH}
             />
-            {isShared(name) && <small role="status">{t('event.party.shared', { name: clean(name) })}</small>}
+            {isInParty(ofOthers, name) && <small role="status">{t('event.party.shared', { name: clean(name) })}</small>}
           </div>
         ))}
         {names.length > 0 && (
@@ -57,7 +59,7 @@ export function PartyForm({
             <SwitchRow label={t('event.party.me')} checked={includesAuthor} onChange={setIncludesAuthor} />
           </Card>
         )}
-        {view.party?.some(name => !party.includes(name)) && (
+        {view.isPartyChosen && view.party.some(name => !isInParty(party, name)) && (
           <small class="centered">{t('event.party.withdraws')}</small>
         )}
       </Form>

@@ -1,8 +1,8 @@
 /** The buttons with which the user answers for each of her party. */
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { choicesFor } from '../../engine/features/events/answers';
-import { AUTHOR, type Choice, CHOICES, type Choices } from '../../engine/features/events/format';
+import { type Choices, choicesFor } from '../../engine/features/events/answers';
+import { AUTHOR, type Choice, CHOICES, type Party } from '../../engine/features/events/format';
 import { isOver, type Occurrence } from '../../engine/features/events/occurrences';
 import { clean } from '../../engine/protocol/names';
 import { present } from '../components/modal';
@@ -23,8 +23,13 @@ export function useChoices(occurrence: Occurrence, selection: Selection | undefi
   const [pending, setPending] = useState<readonly (readonly [string, Choice | undefined])[]>([]);
   const answer: Answerer = async (name, choice) => {
     const { events, view } = selection!;
-    if (!view.party) {
-      present(close => <PartyForm {...selection!} choice={choice} onClose={close} />);
+    if (!view.isPartyChosen) {
+      // A tap on one person's line is for that person, and any other for everybody.
+      const isForOne = view.party.length > 1;
+      const answerFor = async (party: Party): Promise<void> => {
+        for (const one of party) if (!isForOne || one === name) await events.answer(view, occurrence, choice, one);
+      };
+      present(close => <PartyForm {...selection!} onSaved={answerFor} onClose={close} />);
       return false;
     }
     const entry = [name, choice] as const;
@@ -39,7 +44,7 @@ export function useChoices(occurrence: Occurrence, selection: Selection | undefi
       setPending(all => all.filter(other => other !== entry));
     }
   };
-  return [new Map([...choicesFor(selection?.view.party, occurrence), ...pending]), answer];
+  return [new Map([...choicesFor(selection?.view.party ?? [AUTHOR], occurrence), ...pending]), answer];
 }
 
 export const isAuthorAlone = (choices: Choices): boolean => choices.size === 1 && choices.has(AUTHOR);

@@ -81,7 +81,9 @@ function preview(chat: Conversation, me: Address | undefined): JSX.Element {
   const replaced = newAccount?.now && peer?.replaced ? peer : undefined;
   const notice = replaced
     ? t('they.newAccount', { author: nameOf(replaced) })
-    : returning && t('list.returning', { name: nameOf(returning) });
+    : chat.restart && !chat.archived
+      ? t('restart.follow')
+      : returning && t('list.returning', { name: nameOf(returning) });
   if (notice) {
     return (
       <>

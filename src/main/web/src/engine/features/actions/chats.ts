@@ -37,6 +37,10 @@ export class ChatActions implements Model {
     this.change(id, old => (archived ? archiving(old) : { archived, archivedUpTo: undefined }));
   }
 
+  follow(id: ChatId, to: ChatId): void {
+    this.change(id, old => ({ ...archiving(old), followed: to }));
+  }
+
   mute(id: ChatId, until: Time): void {
     this.change(id, old => ({
       // JSON has no Infinity.

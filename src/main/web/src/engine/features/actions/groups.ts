@@ -222,7 +222,7 @@ export class GroupActions implements Model {
     };
     const next = await this.found(state.create.kind, state.title, members, terms, state.description);
     for (const copy of GROUP_COPIERS) await copy(this.present.features, chat, next);
-    await session.store.tables.chat.change(chat, old => old && { ...old, ...archiving(old) });
+    await session.store.tables.chat.change(chat, old => old && { ...old, ...archiving(old), followed: next });
     // Non-admins cannot post a notice in the old channel. Its members find the new one in their chat lists.
     if (state.create.kind === 'channel' && !state.admins.includes(session.self)) return next;
     const text = `This group goes on as ${next}`;

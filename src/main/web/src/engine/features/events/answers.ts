@@ -1,7 +1,19 @@
 /** Merges the members' answers for one date, in which several may name the same child. Everything here is pure. */
-import type { Address } from '../../../model';
-import { clean } from '../../protocol/names';
-import { AUTHOR, type Choice, CHOICES, type Choices, MAX_OTHERS, othersIn, type Party } from './format';
+import type { Address, Time } from '../../../model';
+import { AUTHOR, type Choice, CHOICES, MAX_OTHERS, normalizedName, type Party } from './format';
+
+/** The choice for each of a party, if one is made. */
+export type Choices = ReadonlyMap<string, Choice | undefined>;
+
+/** A member's choice for one person. */
+export interface Given {
+  readonly author: Address;
+  readonly own: boolean;
+  readonly name: string;
+  readonly choice: Choice | undefined;
+  /** The start that the member has seen. */
+  readonly start: Time;
+}
 
 /** One person in a tally: a member, or somebody whom members answer for. */
 export interface Counted {
@@ -11,21 +23,19 @@ export interface Counted {
   readonly authors: readonly Address[];
 }
 
-export type Tally = Readonly<Record<Choice, readonly Counted[]>>;
-
 export interface DateAnswers {
-  readonly answers: Tally;
-  /** The user's own answer; empty if there is none. */
-  readonly ownChoices: Choices;
+  readonly answers: Readonly<Record<Choice, readonly Counted[]>>;
+  /** The choices that the user has made, whether or not a later one of somebody else counts instead. */
+  readonly ownChoices: ReadonlyMap<string, Choice>;
 }
 
-const normalized = (name: string): string => clean(name).normalize('NFC').toLowerCase();
+export const isSameName = (a: string, b: string): boolean => normalizedName(a) === normalizedName(b);
 
-export const isSameName = (a: string, b: string): boolean => normalized(a) === normalized(b);
+export const isInParty = (party: Party, name: string): boolean => party.some(one => isSameName(one, name));
 
 /** Identifies a person in a tally. Equal names are one person, whoever answers for them. */
 export const identityOf = (name: string, author: Address): string =>
-  name === AUTHOR ? author : `name ${normalized(name)}`;
+  name === AUTHOR ? author : `name ${normalizedName(name)}`;
 
 /** Merges the entries that are about one person. Each keeps the other fields of its last entry. */
 export function mergeByIdentity<T extends { name: string; author: Address }>(entries: readonly T[]): (T & Counted)[] {
@@ -38,34 +48,39 @@ export function mergeByIdentity<T extends { name: string; author: Address }>(ent
   return [...merged.values()];
 }
 
-/** @param answers each member's answer, oldest first */
-export function tallyOf(answers: readonly { author: Address; choices: Choices }[]): Tally {
-  const given = answers.flatMap(({ author, choices }) =>
-    [...choices].flatMap(([name, choice]) => (choice ? { name, author, choice } : [])),
-  );
-  const tally: Record<Choice, Counted[]> = { yes: [], maybe: [], no: [] };
-  for (const { name, authors, choice } of mergeByIdentity(given)) tally[choice].push({ name, authors });
-  return tally;
+/** Keeps each member's latest choice for each person, if it is current, and for no more people than a party has. */
+function standing(all: readonly Given[], isCurrent: (one: Given) => boolean): (Given & { choice: Choice })[] {
+  const seen = new Set<string>();
+  const othersBy = new Map<Address, number>();
+  const newestFirst = [...all].reverse().flatMap(one => {
+    const { author, name, choice } = one;
+    const key = `${author} ${normalizedName(name)}`;
+    const isLatest = !seen.has(key);
+    seen.add(key);
+    if (!isLatest || !choice || !isCurrent(one)) return [];
+    const others = (othersBy.get(author) ?? 0) + Number(name !== AUTHOR);
+    othersBy.set(author, others);
+    return name === AUTHOR || others <= MAX_OTHERS ? { ...one, choice } : [];
+  });
+  return newestFirst.reverse();
 }
 
-/** The choices that count for the user's party, and for anybody else whom the user's answer for this date names. */
-export function choicesFor(party: Party | undefined, { answers, ownChoices }: DateAnswers): Choices {
-  const answered = [...ownChoices].flatMap(([name, choice]) => (choice ? name : []));
-  const all = new Set([...(party ?? [AUTHOR]), ...answered]);
+/** @param all oldest first */
+export function answersOf(all: readonly Given[], isCurrent: (one: Given) => boolean): DateAnswers {
+  const given = standing(all, isCurrent);
+  const answers: Record<Choice, Counted[]> = { yes: [], maybe: [], no: [] };
+  for (const { name, authors, choice } of mergeByIdentity(given)) answers[choice].push({ name, authors });
+  return { answers, ownChoices: new Map(given.filter(({ own }) => own).map(({ name, choice }) => [name, choice])) };
+}
+
+/** The choices that count for the user's party, and for anybody else whom the user has answered for on this date. */
+export function choicesFor(party: Party, { answers, ownChoices }: DateAnswers): Choices {
   const countedFor = (name: string): Choice | undefined =>
-    CHOICES.find(choice => answers[choice].some(one => one.name !== AUTHOR && isSameName(one.name, name)));
-  const choices = new Map(all.has(AUTHOR) ? [[AUTHOR, ownChoices.get(AUTHOR)]] : []);
-  for (const name of othersIn(all).slice(0, MAX_OTHERS)) choices.set(name, countedFor(name));
-  return choices;
-}
-
-/**
- * The answer for a party that changes nothing. It repeats the choices that count, since it will be the latest for each
- * name, and leaves open what only others have answered.
- */
-export function unchangedAnswer(party: Party, date: DateAnswers): Map<string, Choice | undefined> {
-  const counted = choicesFor(party, date);
-  return new Map(party.map(name => [name, date.ownChoices.get(name) && counted.get(name)]));
+    name === AUTHOR
+      ? ownChoices.get(AUTHOR)
+      : CHOICES.find(choice => answers[choice].some(one => isSameName(one.name, name)));
+  const extra = [...ownChoices.keys()].filter(name => !isInParty(party, name));
+  return new Map([...party, ...extra].map(name => [name, countedFor(name)]));
 }
 
 export const isComplete = (choices: Choices): boolean => [...choices.values()].every(Boolean);

@@ -28,8 +28,10 @@ export interface EventView {
   /** Whether the event, or a response of the user to it, waits in the outbox. */
   readonly hasUnsent: boolean;
   readonly mayAnswer: boolean;
-  /** Whom the user answers for in this chat; undefined until the user's first answer in a group. */
-  readonly party: Party | undefined;
+  /** Whom the user answers for in this chat. */
+  readonly party: Party;
+  /** False in a group until the user has said so there. `party` is then a guess. */
+  readonly isPartyChosen: boolean;
   /** Whether the user may move and cancel the event, and remind people of it. */
   readonly isOrganizer: boolean;
 }
@@ -71,7 +73,7 @@ export interface Events {
   find(chat: ChatId, id: MessageId): Promise<ReadonlySignal<EventView | undefined>>;
   /** Like `find`, and fetches the members' profiles for `attendance`. */
   watch(chat: ChatId, id: MessageId): Promise<ReadonlySignal<EventView | undefined>>;
-  /** Whom each member answers for in a chat: the party of her latest answer to any of its events. */
+  /** Whom each member answers for in a chat: what she has last said in any of its events. */
   parties(chat: ChatId): Promise<ReadonlySignal<ReadonlyMap<Address, Party>>>;
   /** Reactive. */
   attendance(view: EventView, occurrence: Occurrence): Attendance;
@@ -80,11 +82,8 @@ export interface Events {
    * @param choice undefined withdraws the answer
    */
   answer(view: EventView, occurrence: Occurrence, choice: Choice | undefined, name?: string): Promise<void>;
-  /**
-   * Says whom the user answers for in the event's chat, and withdraws the answers for anybody else from its open dates.
-   * @param choice the answer of the whole party for this occurrence, if the user gives one
-   */
-  setParty(view: EventView, occurrence: Occurrence, party: Party, choice?: Choice): Promise<void>;
+  /** Says whom the user answers for in the event's chat, and withdraws the answers for anybody else from its open dates. */
+  setParty(view: EventView, party: Party): Promise<void>;
   /** Changes the title or the description, and notifies nobody. */
   edit(view: EventView, edits: readonly EventEdit[]): Promise<void>;
   /** Moves or cancels occurrences, and tells the chat with `notice`, which passes every mute. */

@@ -4,6 +4,7 @@ import { base64, concat, fromUtf8, hex, Malformed, Reader, uint, unbase64, unhex
 import { DAY, HOUR, MINUTE } from '../../base/time';
 import type { ExtendedText, TextFormat } from '../../protocol/format';
 import { encodeItem, findItem, findItems, NOTHING } from '../../protocol/items';
+import { clean } from '../../protocol/names';
 import { hash, LATEST } from '../../protocol/records';
 
 declare module '../../../model/features' {
@@ -49,15 +50,22 @@ export const AUTHOR = '';
 /** The people whom a member answers for: `AUTHOR`, and the names of those who need no account, such as her children. */
 export type Party = readonly string[];
 
-/** The choice for each of a party, if she has made one. */
-export type Choices = ReadonlyMap<string, Choice | undefined>;
-
+/** One choice for one date. */
 export interface Rsvp {
   readonly type: 'rsvp';
   readonly index: number;
   /** The start that the user has seen when answering. */
   readonly start: Time;
-  readonly choices: Choices;
+  /** Undefined withdraws the answer. */
+  readonly choice: Choice | undefined;
+  /** The people whom the choice is for. */
+  readonly names: Party;
+}
+
+/** Says whom its author answers for. */
+export interface PartyStatement {
+  readonly type: 'party';
+  readonly names: Party;
 }
 
 /** The occurrences that a change applies to. */
@@ -80,7 +88,7 @@ export interface EventEdit {
   readonly text: string;
 }
 
-export type EventResponse = Rsvp | EventChange | EventEdit;
+export type EventResponse = Rsvp | PartyStatement | EventChange | EventEdit;
 
 /** The occurrence that a notice or a reminder is about. */
 export interface EventLink {
@@ -111,6 +119,7 @@ export const MAX_DESCRIPTION_BYTES = 3_000;
 export const MAX_OTHERS = 8;
 /** The bit in an answer's mask that leaves its author out. */
 const WITHOUT_AUTHOR = 8;
+const TAG_BYTES = 8;
 const LINK_BYTES = 65;
 /** How long an occurrence without an end stays among the upcoming ones. */
 const OPEN_END_MS = 3 * HOUR;
@@ -193,42 +202,46 @@ export const hashOfEvent = (event: CalendarEvent): string =>
 /** One bit for each choice, as in a vote. */
 const maskOf = (choice: Choice | undefined): number => (choice ? 1 << CHOICES.indexOf(choice) : 0);
 
-function choiceIn(mask: number): Choice | undefined {
-  const choice = CHOICES.find(one => mask === maskOf(one));
-  if (mask !== maskOf(choice)) throw new Malformed('not a choice');
-  return choice;
-}
-
-/** @param rest a mask for each name; if it is empty, `mask` applies to them too */
-function readChoices(mask: number, text: string, rest: Reader): Choices {
-  const names = text.split('\n').filter(Boolean);
-  const common = choiceIn(mask & ~WITHOUT_AUTHOR);
-  const isUniform = rest.left === 0;
-  const choices = new Map(mask & WITHOUT_AUTHOR ? [] : [[AUTHOR, common]]);
-  for (const name of names) choices.set(name, isUniform ? common : choiceIn(rest.uint(1)));
-  if (names.length > MAX_OTHERS || choices.size === 0) throw new Malformed('not a party');
-  return choices;
+function readAnswer(reader: Reader, text: string): Pick<Rsvp, 'choice' | 'names'> {
+  const mask = reader.uint(2);
+  const others = text.split('\n').filter(clean);
+  const names = mask & WITHOUT_AUTHOR ? others : [AUTHOR, ...others];
+  const choice = CHOICES.find(one => mask & maskOf(one));
+  if ((mask & ~WITHOUT_AUTHOR) !== maskOf(choice)) throw new Malformed('not a choice');
+  if (others.length > MAX_OTHERS || names.length === 0) throw new Malformed('not a party');
+  return { choice, names };
 }
 
 export const othersIn = (party: Iterable<string>): string[] => [...party].filter(name => name !== AUTHOR);
 
+/** Names that are equal in this form are one person. */
+export const normalizedName = (name: string): string => clean(name).normalize('NFC').toLowerCase();
+
+function encodeAnswer(choice: Choice | undefined, names: Party, subKey: Uint8Array, rest: Uint8Array): Answer {
+  const mask = uint(maskOf(choice) | (names.includes(AUTHOR) ? 0 : WITHOUT_AUTHOR), 2);
+  const text = othersIn(names).join('\n');
+  return { kind: Kind.rsvp, subKey: hex(subKey), payload: hex(concat(mask, rest)), ...(text && { text }) };
+}
+
+/** @param name one of a party that has others in it; undefined if the user answers only for herself */
 export function encodeRsvp(
   event: CalendarEvent,
   { index, start }: Pick<Rsvp, 'index' | 'start'>,
-  choices: Choices,
+  choice: Choice | undefined,
+  name?: string,
 ): Answer {
-  const names = othersIn(choices.keys());
-  const isUniform = new Set(choices.values()).size === 1;
-  const [choice] = isUniform ? choices.values() : [choices.get(AUTHOR)];
-  const [mask, text] = [uint(maskOf(choice) | (choices.has(AUTHOR) ? 0 : WITHOUT_AUTHOR), 2), names.join('\n')];
   // The author of a dated poll may count only votes.
-  if (event.isPoll && start === event.start && !text) return { kind: Kind.vote, subKey: '', payload: hex(mask) };
-  const masks = isUniform ? NOTHING : Uint8Array.from(names, name => maskOf(choices.get(name)));
-  const payload = hex(concat(mask, uint(start, 8), masks));
-  return { kind: Kind.rsvp, subKey: hex(uint(index, 1)), payload, ...(text && { text }) };
+  if (event.isPoll && start === event.start && name === undefined)
+    return { kind: Kind.vote, subKey: '', payload: hex(uint(maskOf(choice), 2)) };
+  const tag = name === undefined ? NOTHING : hash('parley/name/1', utf8(normalizedName(name))).slice(0, TAG_BYTES);
+  return encodeAnswer(choice, [name ?? AUTHOR], concat(uint(index, 1), tag), uint(start, 8));
 }
 
-export const isRsvp = ({ kind }: Answer): boolean => kind === Kind.rsvp || kind === Kind.vote;
+export const encodeParty = (party: Party): Answer => encodeAnswer(undefined, party, NOTHING, NOTHING);
+
+/** Whether a response that an event accepts names its author's whole party: a statement, or an answer without a tag. */
+export const namesParty = ({ kind, subKey }: Answer): boolean =>
+  kind === Kind.vote || (kind === Kind.rsvp && unhex(subKey).length <= 1);
 
 function payloadOf(change: EventChange): Uint8Array {
   switch (change.type) {
@@ -273,12 +286,14 @@ export function decodeResponse(
   const read = (key: Reader, value: Reader): EventResponse | undefined => {
     switch (kind) {
       case Kind.vote:
-        return (
-          event.isPoll && { type: 'rsvp', index: 0, start: event.start, choices: readChoices(value.uint(2), '', value) }
-        );
+        return event.isPoll && { type: 'rsvp', index: 0, ...readAnswer(value, text), start: event.start };
       case Kind.rsvp: {
-        const [mask, start] = [value.uint(2), readTime(value)];
-        return { type: 'rsvp', index: readIndex(key), start, choices: readChoices(mask, text, value) };
+        const answer = readAnswer(value, text);
+        if (key.left === 0) return answer.choice ? undefined : { type: 'party', names: answer.names };
+        const index = readIndex(key);
+        // The tag only keeps the author's answers for different people from replacing each other.
+        if (key.left > 0) key.take(TAG_BYTES);
+        return { type: 'rsvp', index, ...answer, start: readTime(value) };
       }
       case Kind.move:
         return { type: 'move', ...readScope(key), ...readPeriod(value) };

@@ -3,11 +3,11 @@
  * series neither revives a cancelled date nor resets its place. Everything here is pure.
  */
 import * as ZonedDateTime from 'temporal-polyfill/fns/ZonedDateTime';
-import type { Address, CountedResponse, Time } from '../../../model';
+import type { CountedResponse, Time } from '../../../model';
 import { required } from '../../base/errors';
 import { DAY, HOUR } from '../../base/time';
-import { type DateAnswers, tallyOf } from './answers';
-import { type CalendarEvent, decodeResponse, endOf, type EventChange, type Rsvp, type Schedule } from './format';
+import { answersOf, type DateAnswers, type Given } from './answers';
+import { type CalendarEvent, decodeResponse, endOf, type EventChange, type Schedule } from './format';
 
 /** An answer no longer counts if its occurrence is moved this far. */
 export const ANSWER_TOLERANCE_MS = 12 * HOUR;
@@ -42,18 +42,17 @@ type WithResponse<T> = T & { readonly response: CountedResponse };
 interface Registers {
   readonly latest: { [Change in EventChange as Change['type']]?: WithResponse<Change> };
   /** Oldest first. */
-  readonly rsvps: Map<Address, WithResponse<Rsvp>>;
+  readonly given: Given[];
 }
 
 /** @param responses the responses that count, oldest first */
 export function occurrencesOf(event: CalendarEvent, responses: readonly CountedResponse[] = []): Occurrence[] {
-  const all = Array.from({ length: event.count }, (): Registers => ({ latest: {}, rsvps: new Map() }));
+  const all = Array.from({ length: event.count }, (): Registers => ({ latest: {}, given: [] }));
   for (const response of responses) {
     const value = required(decodeResponse(event, response), 'response');
     if (value.type === 'rsvp') {
-      const { rsvps } = required(all[value.index], 'occurrence');
-      rsvps.delete(response.author);
-      rsvps.set(response.author, { ...value, response });
+      const [{ author, own }, { index, names, choice, start }] = [response, value];
+      required(all[index], 'occurrence').given.push(...names.map(name => ({ author, own, name, choice, start })));
     } else if ('andFollowing' in value) {
       for (const { latest } of all.slice(value.index, value.andFollowing ? undefined : value.index + 1))
         Object.assign(latest, { [value.type]: { ...value, response } });
@@ -62,10 +61,9 @@ export function occurrencesOf(event: CalendarEvent, responses: readonly CountedR
   return all.map((registers, index) => occurrenceOf(event, index, registers));
 }
 
-function occurrenceOf(event: CalendarEvent, index: number, { latest, rsvps }: Registers): Occurrence {
+function occurrenceOf(event: CalendarEvent, index: number, { latest, given }: Registers): Occurrence {
   const { move, cancel, relocate, remind } = latest;
   const start = addWeeks((move ?? event).start, index - (move?.index ?? 0), event.zone);
-  const current = [...rsvps.values()].filter(one => Math.abs(one.start - start) < ANSWER_TOLERANCE_MS);
   return {
     index,
     start,
@@ -76,8 +74,7 @@ function occurrenceOf(event: CalendarEvent, index: number, { latest, rsvps }: Re
     isMoved: move?.index === index || relocate?.index === index,
     changes: [move, cancel, relocate].flatMap(one => one?.response ?? []).sort((a, b) => a.time - b.time),
     remindedAt: remind && remind.response.time > (move?.response.time ?? 0) ? remind.response.time : undefined,
-    answers: tallyOf(current.map(({ choices, response }) => ({ author: response.author, choices }))),
-    ownChoices: current.find(({ response }) => response.own)?.choices ?? new Map(),
+    ...answersOf(given, one => Math.abs(one.start - start) < ANSWER_TOLERANCE_MS),
   };
 }
 

@@ -4,14 +4,13 @@ import {
   type Answer,
   type ChatId,
   type Conversation,
-  type CountedResponse,
   type MessageId,
   type Person,
   Refusal,
+  type Time,
 } from '../../../model';
 import { required } from '../../base/errors';
 import { deriveIsolated } from '../../base/isolation';
-import { Queue } from '../../base/queue';
 import { computedFor } from '../../base/signals';
 import { DAY, HOUR } from '../../base/time';
 import { contentIn, RESPONSE, TEXT } from '../../protocol/content';
@@ -25,27 +24,27 @@ import type { Message, Outgoing } from '../../store/documents';
 import { newOutgoing } from '../../store/messages/outgoing';
 import { acceptDialog } from '../actions/accept';
 import type { UserContext } from '../feature';
-import { choicesFor, type Counted, identityOf, isComplete, mergeByIdentity, unchangedAnswer } from './answers';
+import { choicesFor, type Counted, identityOf, isComplete, isInParty, mergeByIdentity } from './answers';
 import type { Attendance, Attendee, EventDate, Events, EventView } from './api';
 import { calendarOf } from './calendar';
 import {
   AUTHOR,
-  type CalendarEvent,
   type Choice,
-  type Choices,
   currentEventOf,
   decodeResponse,
   editTypeOf,
   encodeChange,
   encodeEdit,
   encodeLink,
+  encodeParty,
   encodeRsvp,
   endBoundOf,
   type EventChange,
   type EventEdit,
   eventFormat,
-  isRsvp,
   latestEdits,
+  namesParty,
+  othersIn,
   type Party,
 } from './format';
 import { copyOf } from './forward';
@@ -57,25 +56,26 @@ const REMINDER_INTERVAL_MS = HOUR;
 const MAX_OCCURRENCES_PER_AUTHOR = 5_000;
 const WEEK = 7 * DAY;
 
-/** Whether the user is in a group, and has not followed to one that was started in its place. */
-const isInUse = ({ role, restart, archived }: Conversation): boolean => !!role && !(restart && archived);
-
-/** An answer, with the event that it must be decoded for. */
-interface AnswerTo {
-  readonly event: CalendarEvent;
-  readonly response: CountedResponse;
+/** Whom a member answers for, as she has said at a time. */
+interface Stated {
+  readonly author: Address;
+  readonly time: Time;
+  readonly party: Party;
+  /** False for the names in an answer of 1.0.0-rc.3, which were typed for one event and never compared with others. */
+  readonly isChosen: boolean;
 }
 
-/** Returns each member's latest answer to a text; none if that is no event. */
-function latestAnswersTo({ content, responses = [] }: Partial<MessageView> = {}): AnswerTo[] {
+/** Returns what each member has last said in her responses to a text; nothing if that is no event. */
+function statedIn({ content, responses = [] }: Partial<MessageView> = {}): Stated[] {
   const event = content?.type === TEXT && eventFormat.decode(content);
-  const latest = new Map(responses.filter(isRsvp).map(response => [response.author, response]));
-  return event ? [...latest.values()].map(response => ({ event, response })) : [];
-}
-
-function partyOf({ event, response }: AnswerTo): Party {
-  const rsvp = decodeResponse(event, response);
-  return rsvp?.type === 'rsvp' ? [...rsvp.choices.keys()] : [];
+  if (!event) return [];
+  const latest = new Map(responses.filter(namesParty).map(response => [response.author, response]));
+  return [...latest.values()].flatMap(response => {
+    const value = decodeResponse(event, response);
+    if (!value || !('names' in value)) return [];
+    const isChosen = value.type === 'party' || othersIn(value.names).length === 0;
+    return { author: response.author, time: response.time, party: value.names, isChosen };
+  });
 }
 
 /** The events in a user's chats. Every action goes through the outbox, so it works offline. */
@@ -96,26 +96,30 @@ export class UserEvents implements Events {
     const event = content?.type === TEXT && eventFormat.decode(content);
     return event ? { count: event.count, endBound: endBoundOf(event, responses) } : undefined;
   });
-  private readonly latestAnswers = computedFor(id => {
+  private readonly statedInEvent = computedFor(id => {
     const row = this.rowOf(id).value;
-    return latestAnswersTo(row && this.context.contents.view(row.chat, row.message));
+    return statedIn(row && this.context.contents.view(row.chat, row.message));
   });
-  private readonly partiesIn = computedFor((chat): ReadonlyMap<Address, Party> => {
+  private readonly statedInChat = computedFor((chat): ReadonlyMap<Address, Stated> => {
     const unsent = this.tables.outgoing.all().filter(one => one.chat === chat && one.content.type === TEXT);
-    const answers = [
-      ...this.stored.inChat(chat).flatMap(({ id }) => this.latestAnswers(id).value),
-      ...unsent.flatMap(one => latestAnswersTo(this.context.contents.viewOfOutgoing(one))),
-    ].sort((a, b) => a.response.time - b.response.time);
-    const latest = new Map(answers.map(one => [one.response.author, one]));
-    return new Map([...latest].map(([author, answer]) => [author, partyOf(answer)]));
+    const all = [
+      ...this.stored.inChat(chat).flatMap(({ id }) => this.statedInEvent(id).value),
+      ...unsent.flatMap(one => statedIn(this.context.contents.viewOfOutgoing(one))),
+    ];
+    return new Map(all.sort((a, b) => a.time - b.time).map(one => [one.author, one]));
   });
   /** Keeps its object identity while it is unchanged, so that the answers of others recompute only their own event. */
-  private readonly ownPartyIn = computedFor<Party | undefined>((chat, old) => {
-    const party = this.partiesIn(chat).value.get(this.context.session.self);
-    return JSON.stringify(party) === JSON.stringify(old) ? old : party;
+  private readonly ownPartyIn = computedFor<Pick<EventView, 'party' | 'isPartyChosen'>>((id, old) => {
+    const { session, conversationOf } = this.context;
+    const ownIn = (chat: ChatId): Stated | undefined => this.statedInChat(chat).value.get(session.self);
+    const here = ownIn(id);
+    const before = here
+      ? undefined
+      : this.tables.chat.all().find(one => one.moves && conversationOf(one.id).restart?.to === id);
+    const { party = [AUTHOR] } = here ?? (before && ownIn(before.id)) ?? {};
+    const own = { party, isPartyChosen: here?.isChosen ?? conversationOf(id).peer !== undefined };
+    return old && JSON.stringify(own) === JSON.stringify(old) ? old : own;
   });
-  /** An answer repeats the user's other choices for its date, so it must be made after the one before is stored. */
-  private readonly answering = new Queue();
   private readonly unfinished = computed(() => {
     const { isAccepted } = this.context;
     const stored = [...this.stored.byId.value.values()].map(({ message }) => message);
@@ -123,7 +127,7 @@ export class UserEvents implements Events {
     const unsent = this.tables.outgoing.ids.value.map(id => this.unsentView(id));
     return [...sent, ...unsent]
       .flatMap(view => view ?? [])
-      .filter(({ chat }) => isAccepted(chat.id) && (chat.peer ? !chat.peer.blocked : isInUse(chat)));
+      .filter(({ chat }) => isAccepted(chat.id) && (chat.peer ? !chat.peer.blocked : this.isInUse(chat)));
   });
 
   constructor(private readonly context: UserContext) {
@@ -132,6 +136,11 @@ export class UserEvents implements Events {
 
   private get tables() {
     return this.context.session.store.tables;
+  }
+
+  /** Whether the user is in a group, and not also in one that was started in its place and has its events. */
+  private isInUse({ role, restart }: Conversation): boolean {
+    return !!role && !(restart && this.context.isAccepted(restart.to));
   }
 
   /** Returns the events that may not be over, oldest first. Of an author who exceeds the limit, the newest remain. */
@@ -231,7 +240,7 @@ export class UserEvents implements Events {
 
   async parties(chat: ChatId): Promise<ReadonlySignal<ReadonlyMap<Address, Party>>> {
     await this.loadChat(chat);
-    return this.partiesIn(chat);
+    return computed(() => new Map([...this.statedInChat(chat).value].map(([author, { party }]) => [author, party])));
   }
 
   private async loadChat(chat: ChatId): Promise<void> {
@@ -258,7 +267,7 @@ export class UserEvents implements Events {
     const event = content?.type === TEXT && currentEventOf(content, responses);
     if (!event) return undefined;
     const chat = conversationOf(chatId);
-    const isActive = isAccepted(chatId) && (chat.peer ? !chat.peer.blocked && !chat.peer.outside : isInUse(chat));
+    const isActive = isAccepted(chatId) && (chat.peer ? !chat.peer.blocked && !chat.peer.outside : this.isInUse(chat));
     return {
       chat,
       id: message.id,
@@ -269,7 +278,7 @@ export class UserEvents implements Events {
       isSent,
       hasUnsent: !isSent || this.hasUnsentResponse(message.id).value,
       mayAnswer: isActive && mayRespond(facts, facts.self, NOW),
-      party: this.ownPartyIn(chatId).value ?? (chat.peer && [AUTHOR]),
+      ...this.ownPartyIn(chatId).value,
       isOrganizer: isActive && (!isSent || mayAmend(facts, { author: facts.self, hlc: NOW }, message)),
     };
   }
@@ -312,10 +321,10 @@ export class UserEvents implements Events {
     const invitees = this.inviteesOf(view);
     const silent = invitees.filter(({ address }) => !counted.some(({ authors }) => authors.includes(address)));
     const excluded = this.excludedAmong(silent, view);
-    const parties = this.partiesIn(view.chat.id).value;
+    const stated = this.statedInChat(view.chat.id).value;
     const missing = invitees
       .filter(person => !excluded.includes(person))
-      .flatMap(({ address: author }) => (parties.get(author) ?? [AUTHOR]).map(name => ({ name, author })))
+      .flatMap(({ address: author }) => (stated.get(author)?.party ?? [AUTHOR]).map(name => ({ name, author })))
       .filter(({ name, author }) => !answered.has(identityOf(name, author)));
     const mayRemind = session.env.now() - remindedAt >= REMINDER_INTERVAL_MS;
     const owing = new Set(missing.map(({ author }) => author));
@@ -330,47 +339,35 @@ export class UserEvents implements Events {
     };
   }
 
-  answer(view: EventView, occurrence: Occurrence, choice: Choice | undefined, name = AUTHOR): Promise<void> {
-    return this.whenAnswering(view, occurrence, (current, date) => {
-      const party = current.party ? [...choicesFor(current.party, date).keys()] : [];
-      return [this.rsvpTo(current, occurrence, unchangedAnswer(party, date).set(name, choice))];
-    });
+  async answer(given: EventView, occurrence: Occurrence, choice: Choice | undefined, name = AUTHOR): Promise<void> {
+    const view = this.answerable(given);
+    const people = [...choicesFor(view.party, view.occurrences[occurrence.index] ?? occurrence).keys(), name];
+    const isAlone = othersIn(people).length === 0;
+    // Each event gets the party, so that it outlasts the one in which the user has stated it.
+    const stated = this.statedInEvent(view.id).value.find(({ author }) => author === this.context.session.self);
+    const restates = !isAlone && view.isSent && view.isPartyChosen && !stated;
+    const rsvp = encodeRsvp(view.event, occurrence, choice, isAlone ? undefined : name);
+    await this.enqueue([...(restates ? [encodeParty(view.party)] : []), rsvp].map(one => this.responseTo(view, one)));
   }
 
-  setParty(view: EventView, occurrence: Occurrence, party: Party, choice?: Choice): Promise<void> {
-    return this.whenAnswering(view, occurrence, (current, date) => {
-      const now = this.context.session.env.now();
-      const namesOthers = ({ ownChoices }: Occurrence): boolean =>
-        [...ownChoices].some(([name, given]) => given && !party.includes(name));
-      const withdrawals = this.unfinished.value
-        .filter(({ chat }) => chat.id === view.chat.id)
-        .flatMap(other =>
-          other.occurrences
-            .filter(
-              one => !(other.id === current.id && one.index === date.index) && !isOver(one, now) && namesOthers(one),
-            )
-            .map(one => this.rsvpTo(other, one, unchangedAnswer(party, one))),
-        );
-      const choices = choice ? new Map(party.map(name => [name, choice])) : unchangedAnswer(party, date);
-      return [...withdrawals, this.rsvpTo(current, occurrence, choices)];
-    });
+  async setParty(given: EventView, party: Party): Promise<void> {
+    const view = this.answerable(given);
+    const now = this.context.session.env.now();
+    const withdrawalsFrom = (other: EventView, date: Occurrence): Outgoing[] =>
+      [...date.ownChoices.keys()]
+        .filter(name => !isOver(date, now) && !isInParty(party, name))
+        .map(name => this.responseTo(other, encodeRsvp(other.event, date, undefined, name)));
+    const withdrawals = this.unfinished.value
+      .filter(({ chat }) => chat.id === view.chat.id)
+      .flatMap(other => other.occurrences.flatMap(date => withdrawalsFrom(other, date)));
+    await this.enqueue([this.responseTo(view, encodeParty(party)), ...withdrawals]);
   }
 
-  /** Enqueues the answers that `make` derives from the current state of the event and the occurrence. */
-  private whenAnswering(
-    view: EventView,
-    occurrence: Occurrence,
-    make: (current: EventView, date: Occurrence) => Outgoing[],
-  ): Promise<void> {
-    return this.answering.run(async () => {
-      const current = this.currentView(view.chat.id, view.id) ?? view;
-      if (!current.mayAnswer) throw new Refusal({ code: 'not_member' });
-      await this.enqueue(make(current, current.occurrences[occurrence.index] ?? occurrence));
-    });
-  }
-
-  private rsvpTo(view: EventView, occurrence: Occurrence, choices: Choices): Outgoing {
-    return this.responseTo(view, encodeRsvp(view.event, occurrence, choices));
+  /** Returns the current state of an event that the user may answer. */
+  private answerable(given: EventView): EventView {
+    const view = this.currentView(given.chat.id, given.id) ?? given;
+    if (!view.mayAnswer) throw new Refusal({ code: 'not_member' });
+    return view;
   }
 
   async edit(view: EventView, edits: readonly EventEdit[]): Promise<void> {

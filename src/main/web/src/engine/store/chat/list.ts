@@ -1,4 +1,4 @@
-import type { Time } from '../../../model';
+import type { ChatId, Time } from '../../../model';
 
 /** How the user has organized a chat in the list. */
 export interface ListFields {
@@ -12,4 +12,6 @@ export interface ListFields {
    * it.
    */
   readonly archivedUpTo?: string | undefined;
+  /** The new group to which the user has moved on this device. Its offer then stays in force. */
+  readonly followed?: ChatId | undefined;
 }
