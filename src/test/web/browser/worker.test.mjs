@@ -150,7 +150,8 @@ test('attack: a share reaches one page once and no cache, and a form of a foreig
   const cached = () =>
     first.evaluate(async () => {
       const all = await Promise.all((await caches.keys()).map(async name => (await caches.open(name)).keys()));
-      return all.flat().map(({ url }) => url);
+      // The page stores its language there at some time after the start.
+      return all.flat().flatMap(({ url }) => (url.endsWith('/language') ? [] : url));
     });
   const before = await cached();
 

@@ -81,7 +81,7 @@ export function LinkCard({ link: { chat, event, index }, isTabbable }: LinkProps
   return (
     <div class="event-card">
       {view && occurrence && (
-        <div class="event-state" role="group" aria-label={t('event.state')}>
+        <div class="event-answers" role="group" aria-label={t('event.state')}>
           <small>
             <Icon name="calendar" inline /> <bdi>{clean(view.event.title)}</bdi>
           </small>

@@ -34,11 +34,7 @@ function Question({ events, view, occurrence }: Selection): JSX.Element {
       });
   };
   return (
-    <div
-      class={`event-question${isAuthorAlone(choices) ? '' : ' several'}`}
-      role="group"
-      aria-label={t('event.reminder', { title })}
-    >
+    <div class="event-question" role="group" aria-label={t('event.reminder', { title })}>
       <button type="button" aria-haspopup="dialog" onClick={() => showDetails(view.chat.id, view.id, occurrence.index)}>
         <b class="truncated">
           <bdi>{title}</bdi>
@@ -48,7 +44,7 @@ function Question({ events, view, occurrence }: Selection): JSX.Element {
           <bdi>{titleOf(view.chat)}</bdi>
         </small>
       </button>
-      <div class="event-question-answers">
+      <div class={isAuthorAlone(choices) ? 'centered' : 'event-answers'}>
         {isAuthorAlone(choices) && <small>{t('event.question')}</small>}
         <ChoiceLines choices={choices} offered={['yes', 'no']} disabled={!isClickable} onAnswer={onAnswer} />
       </div>

@@ -67,7 +67,11 @@ export function ChoiceLines({ choices, offered, disabled, tabIndex, countOf, onA
         const label = isAuthorAlone(choices) ? undefined : name === AUTHOR ? t('message.you') : clean(name);
         return (
           <div key={name} class="event-rsvp" role={label ? 'group' : undefined} aria-label={label}>
-            {label && <bdi class="truncated">{label}</bdi>}
+            {label && (
+              <b class="truncated">
+                <bdi>{label}</bdi>
+              </b>
+            )}
             {offered.map(choice => (
               <button
                 type="button"
