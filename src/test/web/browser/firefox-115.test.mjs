@@ -90,7 +90,8 @@ for (const [look, colorScheme] of Object.entries({ day: 1, night: 0 }))
 
     await announce(`Training by ${look}`);
     await browser.find('.message', `Training by ${look}`);
-    await browser.click('.message button', 'Yes');
+    await browser.click('.message button:enabled', 'Yes');
+    await browser.click('dialog button', 'Only myself');
     await ada
       .locator('.message', { hasText: `Training by ${look}` })
       .getByRole('button', { name: 'Yes 1' })
