@@ -35,11 +35,15 @@ function countUntil([selector, text]) {
   };
   count(IDBDatabase.prototype, 'transaction', 'transactions');
   count(window, 'fetch', 'requests');
+  // After a timeout the page renders what it has, which would make the counts depend on the machine's speed.
+  const { setTimeout } = window;
+  window.setTimeout = (work, ms) => setTimeout(work, ms >= 1_000 ? 30 * ms : ms);
   window.counted = new Promise(resolve => {
     const observer = new MutationObserver(changes => {
       if (changes.some(({ target }) => target.closest?.('#parley'))) counts.renders++;
       if (![...document.querySelectorAll(selector)].some(one => one.textContent.includes(text))) return;
       observer.disconnect();
+      window.setTimeout = setTimeout;
       const scripts = performance.getEntriesByType('resource').filter(({ name }) => name.endsWith('.js'));
       const sum = size => scripts.reduce((bytes, script) => bytes + script[size], 0);
       const hasList = document.querySelector('.chat-row') !== null;
