@@ -85,6 +85,10 @@ test('a tap on a notification shows its text in the first render, without a netw
   const subscribed = ada.waitForResponse(one => one.request().method() === 'POST' && one.url().endsWith('/push'));
   await press(ada, 'Turn on notifications');
   await subscribed;
+  // A text in the outbox is shown before the stored ones are read, and must not pass for them.
+  await ada
+    .context()
+    .route('**/dialogs/*/messages*', route => (route.request().method() === 'POST' ? route.abort() : route.continue()));
   await write(ada, 'Until noon.');
   const chat = await ada.evaluate(() => history.state.route.chat);
   const closed = await ada.context().newPage();

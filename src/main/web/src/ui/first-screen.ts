@@ -5,7 +5,7 @@
 import { effect } from '@preact/signals';
 import { within } from '../engine/base/environment';
 import { nextTask } from '../engine/base/pace';
-import type { ChatId, Parley } from '../model';
+import type { ChatId, Message, Parley } from '../model';
 import { listenForTaps, tapped } from './notifications/tapped';
 import { pageEnvironment } from './shared/environment';
 import { reportUnexpected } from './shared/errors';
@@ -41,11 +41,15 @@ function followTap({ conversations, archived }: Parley): void {
   go({ at: 'chat', chat });
 }
 
+/** The texts in the outbox are shown before the stored ones are read. */
+const isStoredText = ({ content, delivery }: Message): boolean =>
+  content.type === 'text' && !(delivery && ['waiting', 'sending', 'failed'].includes(delivery.state));
+
 /** Resolves as soon as the chat has its stored texts, although opening it may also wait for the node. */
 function loadMessages(parley: Parley, chat: ChatId): Promise<void> {
   return new Promise(resolve => {
     const stop = effect(() => {
-      if (parley.opened.value?.messages.value.some(({ content }) => content.type === 'text')) resolve();
+      if (parley.opened.value?.messages.value.some(isStoredText)) resolve();
     });
     void openChat(parley, chat).catch(reportUnexpected).finally(stop).then(resolve);
   });
