@@ -51,8 +51,10 @@ export function occurrencesOf(event: CalendarEvent, responses: readonly CountedR
   for (const response of responses) {
     const value = required(decodeResponse(event, response), 'response');
     if (value.type === 'rsvp') {
-      const [{ author, own }, { index, names, choice, start }] = [response, value];
-      required(all[index], 'occurrence').given.push(...names.map(name => ({ author, own, name, choice, start })));
+      const { author, own } = response;
+      const { index, names, choice, start, isUntagged } = value;
+      const { given } = required(all[index], 'occurrence');
+      given.push(...names.map(name => ({ author, own, name, choice, start, isUntagged })));
     } else if ('andFollowing' in value) {
       for (const { latest } of all.slice(value.index, value.andFollowing ? undefined : value.index + 1))
         Object.assign(latest, { [value.type]: { ...value, response } });
