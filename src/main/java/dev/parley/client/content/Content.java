@@ -167,7 +167,9 @@ public sealed interface Content {
     private final Duration timer;
     private final @Nullable Previous previous;
     private final @Nullable Poll poll;
-    private final FormatItems formatItems;
+
+    /** The item that makes the text an event or a call; see {@link TextFormat}. */
+    private final @Nullable Item card;
 
     private Text(
         String text,
@@ -178,7 +180,7 @@ public sealed interface Content {
         Duration timer,
         @Nullable Previous previous,
         @Nullable Poll poll,
-        FormatItems formatItems) {
+        @Nullable Item card) {
       Timer.check(timer);
       if (files.size() > Attachment.MAX_FILES) {
         throw new MalformedException(
@@ -196,25 +198,16 @@ public sealed interface Content {
       this.timer = timer;
       this.previous = previous;
       this.poll = poll;
-      this.formatItems = formatItems;
+      this.card = card;
     }
 
     public static Text of(String text) {
-      return new Text(
-          text, null, List.of(), Markup.NONE, false, Duration.ZERO, null, null, FormatItems.NONE);
+      return new Text(text, null, List.of(), Markup.NONE, false, Duration.ZERO, null, null, null);
     }
 
     public static Text of(Poll poll) {
       return new Text(
-          poll.text(),
-          null,
-          List.of(),
-          Markup.NONE,
-          false,
-          Duration.ZERO,
-          null,
-          poll,
-          FormatItems.NONE);
+          poll.text(), null, List.of(), Markup.NONE, false, Duration.ZERO, null, poll, null);
     }
 
     /**
@@ -253,7 +246,7 @@ public sealed interface Content {
               items.timer().orElse(Duration.ZERO),
               items.previous().orElse(null),
               poll,
-              new FormatItems(card, items.eventLink().orElse(null))));
+              card));
     }
 
     @Override
@@ -276,7 +269,9 @@ public sealed interface Content {
       if (poll != null) {
         items.addPoll(poll);
       }
-      formatItems.addTo(items);
+      if (card != null) {
+        items.add(card);
+      }
       return draft(this, items.encode());
     }
 
@@ -285,46 +280,31 @@ public sealed interface Content {
      * have encoded.
      */
     public Text withText(String newText) {
-      return new Text(
-          newText,
-          replyTo,
-          files,
-          markup,
-          forwarded,
-          timer,
-          previous,
-          null,
-          formatItems.withoutCard());
+      return new Text(newText, replyTo, files, markup, forwarded, timer, previous, null, null);
     }
 
     public Text withReplyTo(@Nullable Hash newReplyTo) {
-      return new Text(
-          text, newReplyTo, files, markup, forwarded, timer, previous, poll, formatItems);
+      return new Text(text, newReplyTo, files, markup, forwarded, timer, previous, poll, card);
     }
 
     public Text withFiles(List<Attachment> newFiles) {
-      return new Text(
-          text, replyTo, newFiles, markup, forwarded, timer, previous, poll, formatItems);
+      return new Text(text, replyTo, newFiles, markup, forwarded, timer, previous, poll, card);
     }
 
     public Text withMarkup(Markup newMarkup) {
-      return new Text(
-          text, replyTo, files, newMarkup, forwarded, timer, previous, poll, formatItems);
+      return new Text(text, replyTo, files, newMarkup, forwarded, timer, previous, poll, card);
     }
 
     public Text withForwarded(boolean newForwarded) {
-      return new Text(
-          text, replyTo, files, markup, newForwarded, timer, previous, poll, formatItems);
+      return new Text(text, replyTo, files, markup, newForwarded, timer, previous, poll, card);
     }
 
     public Text withTimer(Duration newTimer) {
-      return new Text(
-          text, replyTo, files, markup, forwarded, newTimer, previous, poll, formatItems);
+      return new Text(text, replyTo, files, markup, forwarded, newTimer, previous, poll, card);
     }
 
     public Text withPrevious(@Nullable Previous newPrevious) {
-      return new Text(
-          text, replyTo, files, markup, forwarded, timer, newPrevious, poll, formatItems);
+      return new Text(text, replyTo, files, markup, forwarded, timer, newPrevious, poll, card);
     }
 
     @Override
@@ -392,8 +372,8 @@ public sealed interface Content {
       return poll;
     }
 
-    FormatItems formatItems() {
-      return formatItems;
+    @Nullable Item card() {
+      return card;
     }
 
     @Override
@@ -407,20 +387,18 @@ public sealed interface Content {
           && timer.equals(that.timer)
           && Objects.equals(previous, that.previous)
           && Objects.equals(poll, that.poll)
-          && formatItems.equals(that.formatItems);
+          && Objects.equals(card, that.card);
     }
 
     @Override
     public int hashCode() {
-      return Objects.hash(
-          text, replyTo, files, markup, forwarded, timer, previous, poll, formatItems);
+      return Objects.hash(text, replyTo, files, markup, forwarded, timer, previous, poll, card);
     }
 
     @Override
     public String toString() {
       return "Text"
-          + Arrays.asList(
-              text, replyTo, files, markup, forwarded, timer, previous, poll, formatItems);
+          + Arrays.asList(text, replyTo, files, markup, forwarded, timer, previous, poll, card);
     }
   }
 

@@ -36,7 +36,6 @@ final class ContentItems {
   private static final int MENTION_BYTES = 2 * Short.BYTES + Address.LENGTH;
   private static final int PREVIOUS_BYTES = Hash.LENGTH + Long.BYTES;
   private static final int EVENT_BYTES = Long.BYTES + Integer.BYTES;
-  private static final int LINK_BYTES = 2 * Hash.LENGTH + 1;
   private static final int VOTE_BYTES = Short.BYTES + Hash.LENGTH;
 
   private final List<Item> items;
@@ -91,10 +90,6 @@ final class ContentItems {
   Optional<Item> callItem(String text) {
     return first(TextFormat.CALL_ITEM)
         .filter(item -> !isForwarded() && TextFormat.isCall(text, item));
-  }
-
-  Optional<Item> eventLink() {
-    return first(TextFormat.LINK_ITEM).filter(item -> item.value().length() == LINK_BYTES);
   }
 
   private Optional<Poll.Event> event() {

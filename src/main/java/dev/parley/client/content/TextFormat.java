@@ -20,7 +20,6 @@ public enum TextFormat {
   CALL;
 
   static final int EVENT_ITEM = 15;
-  static final int LINK_ITEM = 16;
   static final int CALL_ITEM = 17;
 
   /** The groups are the title, the time in words, the place and the description. */
@@ -46,7 +45,7 @@ public enum TextFormat {
     if (poll != null) {
       return poll.event() == null ? POLL : EVENT;
     }
-    Item item = text.formatItems().card();
+    Item item = text.card();
     if (item == null) {
       return PLAIN;
     }
