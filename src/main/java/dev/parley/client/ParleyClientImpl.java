@@ -168,7 +168,8 @@ public final class ParleyClientImpl implements ParleyClient {
       long replacedTs,
       SendConditions conditions,
       Consumer<Message> onSigned) {
-    return send(to, draft, concern, () -> requests.tsAfter(replacedTs), conditions, onSigned);
+    return send(
+        to, draft, concern, () -> requests.messageTsAfter(replacedTs), conditions, onSigned);
   }
 
   /** Retries a message whose response was lost, with the same id but new preconditions. */

@@ -282,10 +282,11 @@ public final class ChatMessage implements Comparable<ChatMessage> {
     return vote;
   }
 
-  /** Returns the signed time of the user's latest change of this message; 0 if there is none. */
-  long lastOwnChange() {
+  /** Returns the signed time of the user's latest change of a type; 0 if there is none. */
+  long lastOwnChange(Content.Type type) {
     return changes.stream()
         .filter(change -> change.author().equals(facts.self()))
+        .filter(change -> change.content().type() == type)
         .mapToLong(Posted::ts)
         .max()
         .orElse(0);

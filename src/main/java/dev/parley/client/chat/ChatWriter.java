@@ -337,7 +337,8 @@ final class ChatWriter {
         Drafts.withDirective(
             change.toDraft(),
             Directive.until(Math.min(target.view().disappearsAt(), Directive.MAX_UNTIL)));
-    return post(chat, draft, target.lastOwnChange(), target.posted().isShared(), check);
+    return post(
+        chat, draft, target.lastOwnChange(change.type()), target.posted().isShared(), check);
   }
 
   Content.Vote voteOn(Recipient chat, Hash id, List<Integer> options) {

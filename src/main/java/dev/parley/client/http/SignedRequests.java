@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
+import dev.parley.client.RefusedException;
 import dev.parley.client.UntrustedResponseException;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
@@ -56,6 +57,11 @@ public final class SignedRequests {
 
   /** The largest skew at which nodes accept the device's own time, with a margin for transit. */
   private static final Duration MAX_AGREEING_SKEW = Duration.ofSeconds(20);
+
+  /**
+   * How far a message is postdated to supersede another. Nodes reject a time much further ahead.
+   */
+  private static final long MAX_POSTDATING_MS = 25_000;
 
   private record Outgoing(Signed signed, byte @Nullable [] body) {}
 
@@ -544,10 +550,28 @@ public final class SignedRequests {
    * Returns a signed time later than that of a replaced record, even one from a clock that was
    * ahead. A time further ahead than nodes accept is ignored, since any record supersedes it.
    */
-  public long tsAfter(long replacedTs) {
+  private long tsAfter(long replacedTs) {
     long ts = nextTs();
     boolean isFromWrongClock = replacedTs > ts + Limits.MAX_HLC_DISTANCE_MS + Limits.MAX_DRIFT_MS;
     return isFromWrongClock ? ts : Math.max(ts, replacedTs + 1);
+  }
+
+  /**
+   * Like {@link #tsAfter}, for a message. Readers keep the one with the later time, however far
+   * that is ahead.
+   *
+   * @throws RefusedException if a node would reject a later time
+   */
+  public long messageTsAfter(long replacedTs) {
+    long aheadMs = replacedTs - nowMs();
+    if (aheadMs > MAX_POSTDATING_MS) {
+      throw new RefusedException(
+          RefusedException.Reason.CONFLICT,
+          "this would replace a change that is dated "
+              + aheadMs / 1_000
+              + " seconds ahead of the node's clock; try again then");
+    }
+    return tsAfter(replacedTs);
   }
 
   /**

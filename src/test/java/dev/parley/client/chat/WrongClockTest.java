@@ -9,6 +9,7 @@ import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Recipient;
 import dev.parley.client.RefusedException;
 import dev.parley.client.chat.ChatUsers.User;
+import dev.parley.client.content.Markup;
 import dev.parley.client.events.LiveEventRecords.GroupChangeImpl;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A change of members hides nothing, although the node's clock was ahead and is put back. */
+/** Nothing is hidden or lost, although the node's clock was ahead and is put back. */
 @Tag("slow")
 class WrongClockTest {
 
@@ -73,6 +74,23 @@ class WrongClockTest {
     chatters.clock.advance(Duration.ofMinutes(5));
     await(ada.chat.groups().remove(chat, ben.address));
     assertThat(ada.reads(group)).map(ChatMessage::text).containsExactly("last words");
+  }
+
+  @Test
+  void an_edit_that_would_lose_against_one_from_the_wrong_clock_is_refused() {
+    Hash id = await(ben.chat.send(group, Outgoing.of("at ten"))).receipt().key();
+    chatters.clock.advance(Duration.ofHours(1));
+    await(ben.chat.edit(group, id, "at eleven", Markup.NONE));
+    chatters.clock.advance(Duration.ofHours(-1));
+
+    assertThat(failure(ben.chat.edit(group, id, "at noon", Markup.NONE)))
+        .isInstanceOf(RefusedException.class)
+        .hasMessageContaining("clock");
+    await(ben.chat.react(group, id, "👍"));
+
+    chatters.clock.advance(Duration.ofHours(1));
+    await(ben.chat.edit(group, id, "at noon", Markup.NONE));
+    assertThat(ada.reads(group)).map(ChatMessage::text).containsExactly("at noon");
   }
 
   @Test
