@@ -74,7 +74,7 @@ test('an admin’s device does not re-upload a replaced key’s delete that a me
   await passDays(80);
   await (await admin.admin()).replace(thief.address);
 
-  // The node refuses the postdated delete for now, which would make the device offer the backdated one again.
+  // The node refuses the postdated delete until its time, which would make the device offer the backdated one again.
   for (const ts of [env.now() - DAY, env.now() + 300 * DAY]) {
     const erasure = { msg_type: NOT_FOR_READING, text: '', control: new Uint8Array(), erases: [target] };
     const text = JSON.stringify(await signedMessage(thief.api, group, erasure, ts));

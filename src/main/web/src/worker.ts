@@ -1,6 +1,6 @@
 /**
- * The service worker: it caches the web client for offline use, shows pushes and stores their messages, sends the outbox, and forwards media
- * requests and other apps' shares to a tab. It never intercepts or caches API requests.
+ * The service worker: it caches the web client for offline use, shows pushes and stores their messages, sends the
+ * outbox, and forwards media requests and other apps' shares to a tab. It never intercepts or caches API requests.
  */
 import { filesCache } from './base-url';
 import { within } from './engine/base/environment';

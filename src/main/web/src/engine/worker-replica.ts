@@ -44,8 +44,7 @@ const chatsOf = (entries: readonly Outgoing[]): ChatId[] => [...new Set(entries.
 /** A chat for which a notification is shown. */
 export type Notified = Pick<WireNotification, 'chat_id' | 'peer'>;
 
-/** Where the worker runs. */
-export interface Place {
+export interface WorkerContext {
   readonly env: Environment;
   /** The name of the database. */
   readonly name: string;
@@ -54,17 +53,17 @@ export interface Place {
 }
 
 /** Resolves when the outbox is sent, or on `deadline`. While a tab leads it waits, since that may close at any time. */
-export async function sendInBackground(place: Place, deadline: AbortSignal): Promise<Outcome> {
-  return (await withLeader(place, deadline, (leader, db) => new Sender(place.env, leader, db).run())) ?? NOTHING;
+export async function sendInBackground(context: WorkerContext, deadline: AbortSignal): Promise<Outcome> {
+  return (await withLeader(context, deadline, (leader, db) => new Sender(context.env, leader, db).run())) ?? NOTHING;
 }
 
 /** Stores the missed events, so that the notified chats can be read without a network. A running tab does that itself. */
 export async function receiveInBackground(
-  place: Place,
+  context: WorkerContext,
   deadline: AbortSignal,
   chats: readonly Notified[],
 ): Promise<void> {
-  await withLeader(place, deadline, leader => leader.leadUnlessAnswered(replica => replica.receive(chats)));
+  await withLeader(context, deadline, leader => leader.leadUnlessAnswered(replica => replica.receive(chats)));
 }
 
 /**
@@ -72,16 +71,16 @@ export async function receiveInBackground(
  * deletes or upgrades it meanwhile.
  */
 async function withLeader<T>(
-  place: Place,
+  context: WorkerContext,
   deadline: AbortSignal,
   work: (leader: Leader, db: Database) => Promise<T>,
 ): Promise<T | undefined> {
   const end = childController(deadline);
-  const db = await Database.openExisting(place.env, place.name, () => end.abort());
+  const db = await Database.openExisting(context.env, context.name, () => end.abort());
   if (!db) return undefined;
-  const tabs = new Tabs<WriteNotice>(place.name);
+  const tabs = new Tabs<WriteNotice>(context.name);
   try {
-    return (await db.lock()) ? undefined : await work(new Leader(place, tabs, end), db);
+    return (await db.lock()) ? undefined : await work(new Leader(context, tabs, end), db);
   } finally {
     end.abort();
     db.close();
@@ -96,7 +95,7 @@ class Leader {
   private term: AbortController | undefined;
 
   constructor(
-    private readonly place: Place,
+    private readonly context: WorkerContext,
     private readonly tabs: Tabs<WriteNotice>,
     private readonly end: AbortController,
   ) {
@@ -123,7 +122,7 @@ class Leader {
     const pong = new Promise<true>(resolve => this.tabs.subscribe(notice => notice.pong && resolve(true)));
     // The tab's stream may have died without an error.
     this.tabs.broadcast({ ping: true, resumed: { wasInterrupted: true } });
-    if ((await within(this.place.env, PING_TIMEOUT_MS, pong)) || this.ended.aborted) return;
+    if ((await within(this.context.env, PING_TIMEOUT_MS, pong)) || this.ended.aborted) return;
     const lock = new AbortController();
     lock.signal.addEventListener('abort', () => this.term?.abort());
     await this.tabs.lead(lock, true);
@@ -132,7 +131,7 @@ class Leader {
 
   /** Leads with a database connection of its own. Closing that keeps unfinished work from writing without the lock. */
   private async lead(job: Job): Promise<void> {
-    const { env, name } = this.place;
+    const { env, name } = this.context;
     const term = (this.term = childController(this.end.signal));
     const db = await Database.openExisting(env, name, () => this.end.abort());
     if (!db) return;
@@ -150,7 +149,7 @@ class Leader {
   }
 
   private async run(job: Job, store: Store, end: AbortSignal): Promise<void> {
-    const { env, base } = this.place;
+    const { env, base } = this.context;
     const { account, node, nodes } = store.tables;
     const me = account.get('me');
     // After a lock-out, a tab must first move the chats and the outbox to the new key.

@@ -31,8 +31,10 @@ export interface Conversation {
   readonly continuedIn?: ChatId;
   /** In a group, a member whose new account waits for the user to add it. Set for 30 days after the change. */
   readonly returning?: Person;
-  /** Somebody has started this group again, with the user. While this chat is archived, it is read-only. */
+  /** Somebody has started this group again, with the user. */
   readonly restart?: Restart;
+  /** The group has a `restart` and is archived, which makes it read-only. */
+  readonly superseded?: true;
   readonly last?: Line;
   /** In a dialog: only the user has written, so the peer may still have it as a message request. */
   readonly awaitsReply?: true;

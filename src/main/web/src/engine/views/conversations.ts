@@ -181,7 +181,8 @@ export class Conversations {
     const newAccount = peer && this.newAccountOf(peer);
     const continuedIn = this.successors.continuedIn(id).value;
     const restart = role && this.restartOf(chat);
-    const returning = role === 'admin' && !chat.listed && !(restart && chat.archived) && this.returningTo(id).value;
+    const superseded = restart && chat.archived;
+    const returning = role === 'admin' && !chat.listed && !superseded && this.returningTo(id).value;
     const muted = this.clock.isBefore(mutedUntil(chat));
     const typing = this.typing.in(id).value;
     const unread = [chat, ...earlier].reduce((sum, one) => sum + unreadOf(one) + (one.late?.length ?? 0), 0);
@@ -201,6 +202,7 @@ export class Conversations {
       ...(continuedIn && { continuedIn }),
       ...(returning && { returning: this.people.at(returning).value }),
       ...(restart && { restart }),
+      ...(superseded && { superseded }),
       ...(line && { last: line }),
       ...(chat.peer && line?.own && !chat.answered && { awaitsReply: true }),
       time: joined ? Math.max(line?.time ?? 0, timeOf(joined)) : (line?.time ?? chat.time),

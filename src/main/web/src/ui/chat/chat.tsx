@@ -74,8 +74,8 @@ export function ChatPane({ chat }: { chat: Chat }): JSX.Element {
  */
 function Prompts({ chat }: { chat: Chat }): JSX.Element | null {
   const parley = useParley();
-  const { newAccount, role, listed, restart, archived } = chat.conversation.value;
-  if (restart && archived) return null;
+  const { newAccount, role, listed, superseded } = chat.conversation.value;
+  if (superseded) return null;
   const returned = chat.members.value.flatMap(({ person, hasReturned, can }) =>
     hasReturned && can.remove ? person : [],
   );

@@ -11,12 +11,11 @@ export function whyReadOnly({
   role,
   awaitsAdmin,
   peer,
-  restart,
-  archived,
+  superseded,
 }: Conversation): 'blocked' | 'peerOutside' | 'left' | 'awaitsAdmin' | 'restarted' | 'adminsOnly' | undefined {
   if (kind === 'dialog') return peer?.blocked ? 'blocked' : peer?.outside && 'peerOutside';
   if (!role) return awaitsAdmin ? 'awaitsAdmin' : 'left';
-  if (restart && archived) return 'restarted';
+  if (superseded) return 'restarted';
   return kind === 'channel' && role !== 'admin' ? 'adminsOnly' : undefined;
 }
 

@@ -22,8 +22,8 @@ const DECISIONS = ['admin', 'member', 'none'] as const;
 
 /** The banner in a group that has been started again, or has no admin left. */
 export function RestartStrip({ chat }: { chat: Chat }): JSX.Element | null {
-  const { restart, archived } = chat.conversation.value;
-  if (restart && archived) return null;
+  const { restart, superseded } = chat.conversation.value;
+  if (superseded) return null;
   const ask = (): void =>
     present(close =>
       restart ? <Follow chat={chat} restart={restart} onClose={close} /> : <RestartSheet chat={chat} onClose={close} />,

@@ -81,7 +81,7 @@ function preview(chat: Conversation, me: Address | undefined): JSX.Element {
   const replaced = newAccount?.now && peer?.replaced ? peer : undefined;
   const notice = replaced
     ? t('they.newAccount', { author: nameOf(replaced) })
-    : chat.restart && !chat.archived
+    : chat.restart && !chat.superseded
       ? t('restart.follow')
       : returning && t('list.returning', { name: nameOf(returning) });
   if (notice) {

@@ -78,9 +78,9 @@ export class PushHandler {
   }
 
   private receive(chats: readonly Notified[]): Promise<void> {
-    const place = { env: this.env, name: this.database, base: this.base };
+    const context = { env: this.env, name: this.database, base: this.base };
     const deadline = timeoutSignal(this.env, RECEIVE_TIMEOUT_MS);
-    return this.receiving.run(() => receiveInBackground(place, deadline, chats));
+    return this.receiving.run(() => receiveInBackground(context, deadline, chats));
   }
 
   /** Subscribes again after the browser has ended its subscription. With a passphrase, only a tab can do that. */

@@ -63,9 +63,9 @@ export class StoredCalls {
     for (const chat of store.tables.chat.ids.peek()) background(this.load(chat, PRESENCE_MS));
   }
 
-  mayCall({ id, kind, peer, role, purged, newAccount, encryption, restart, archived }: Conversation): boolean {
+  mayCall({ id, kind, peer, role, purged, newAccount, encryption, superseded }: Conversation): boolean {
     if (!this.context.isAccepted(id) || this.context.isOutside.value) return false;
-    if (!peer) return kind === 'group' && role !== undefined && !purged && !(restart && archived);
+    if (!peer) return kind === 'group' && role !== undefined && !purged && !superseded;
     return (
       !peer.isMe && !peer.bot && !newAccount && encryption.state !== 'no_key' && this.mayTakePart(id, peer.address)
     );

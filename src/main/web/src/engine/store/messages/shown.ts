@@ -1,6 +1,6 @@
 /** The only way to read a stored message for display, so that no caller assembles its own conditions. */
-import type { Time } from '../../../model';
-import { unbase64 } from '../../base/bytes';
+import type { ChatId, Time } from '../../../model';
+import { hex, unbase64 } from '../../base/bytes';
 import { MOVED, TEXT } from '../../protocol/content';
 import { type ChatFacts, isForOthers, mayWrite } from '../../protocol/conversation/chat-facts';
 import type { MessageView } from '../../protocol/conversation/message-view';
@@ -10,10 +10,15 @@ import { isCleared, isOfShownType } from '../chat-state';
 import type { Chat, Message } from '../documents';
 import { viewOf } from './stored';
 
-export const CHAT_ID_BYTES = 32;
+const CHAT_ID_BYTES = 32;
 
-const isMalformedMove = ({ type, closed, control }: Message): boolean =>
-  type === MOVED && !closed && unbase64(control).length !== CHAT_ID_BYTES;
+/** Returns the group that a message offers; undefined if it is no well-formed offer. */
+export function offeredBy({ type, closed, control }: Message): ChatId | undefined {
+  const id = type === MOVED && !closed ? unbase64(control) : undefined;
+  return id?.length === CHAT_ID_BYTES ? hex(id) : undefined;
+}
+
+const isMalformedMove = (message: Message): boolean => message.type === MOVED && !message.closed && !offeredBy(message);
 
 /**
  * Whether a stored message has a row in its chat until it disappears. It is decided anew each time, since a later op or

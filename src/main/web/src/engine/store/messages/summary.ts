@@ -3,9 +3,8 @@
  * timers and moves. It adds what is new, and reads the stored messages again when that cannot tell the result.
  */
 import type { MessageId, Time } from '../../../model';
-import { hex, unbase64 } from '../../base/bytes';
 import { required } from '../../base/errors';
-import { contentIn, MOVED, TEXT, TIMER } from '../../protocol/content';
+import { contentIn, TEXT, TIMER } from '../../protocol/content';
 import type { ChatFacts } from '../../protocol/conversation/chat-facts';
 import { latestTimer } from '../../protocol/conversation/chat-timer';
 import { isDeletedOrPurged } from '../../protocol/conversation/deletes';
@@ -17,7 +16,7 @@ import { compareHlc, timeOf } from '../../protocol/records';
 import { accepts, backInList, isBeforeJoining, isOfShownType, isUnread, unreadAfter } from '../chat-state';
 import type { Chat, Message } from '../documents';
 import type { Rows } from '../rows';
-import { CHAT_ID_BYTES, hasRow, shownOf } from './shown';
+import { hasRow, offeredBy, shownOf } from './shown';
 import { addressesUser, previewOf, viewOf } from './stored';
 
 /** The cap on the unread count. */
@@ -198,11 +197,12 @@ export class Summary {
     this.change({ replyKeyboards: newestOf([...replyKeyboards.filter(one => one !== known), ...own]) });
   }
 
-  private noteMove({ type, closed, author, hlc, control }: Message): void {
-    if (type !== MOVED || closed || this.chat.peer || unbase64(control).length !== CHAT_ID_BYTES) return;
+  private noteMove(message: Message): void {
+    const { author, hlc } = message;
+    const to = offeredBy(message);
+    if (!to || this.chat.peer) return;
     const { moves = [] } = this.chat;
     const known = moves.find(one => one.author === author);
-    const to = hex(unbase64(control));
     if (known && (known.to === to ? known.hlc === hlc : compareHlc(known.hlc, hlc) > 0)) return;
     const move = { author, hlc, to, isOwn: this.facts.isMine(author) };
     this.change({ moves: [...moves.filter(one => one !== known), move].sort((a, b) => compareHlc(a.hlc, b.hlc)) });
