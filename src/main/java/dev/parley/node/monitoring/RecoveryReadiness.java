@@ -48,7 +48,6 @@ public final class RecoveryReadiness {
   private final NodeDescription node;
   private final RecoveryState.Saved saved;
   private final RecoveryState.@Nullable Roster roster;
-  private final NetworkState network;
   private final long nowMs;
   private final List<Replica> replicas;
 
@@ -57,7 +56,6 @@ public final class RecoveryReadiness {
     this.node = node;
     this.saved = state.saved();
     this.roster = state.roster();
-    this.network = network;
     this.nowMs = nowMs;
     this.replicas = roster == null ? List.of() : replicas(network);
   }
