@@ -147,7 +147,7 @@ async function build(directory) {
   });
   const { metafile: converter } = await bundle({
     ...options,
-    entryPoints: ['src/ui/media/convert.ts'],
+    entryPoints: ['src/ui/widgets/files/media/convert.ts'],
     entryNames: '[name]-[hash]',
     outdir: directory,
   });
@@ -174,7 +174,7 @@ async function build(directory) {
     jsx: 'automatic',
     jsxImportSource: 'preact',
     plugins: [
-      bundleLazyModules(join(home, 'src'), { 'ui/media/convert': converterName }),
+      bundleLazyModules(join(home, 'src'), { 'ui/widgets/files/media/convert': converterName }),
       emojiList,
       languageFiles,
       lowerCss,

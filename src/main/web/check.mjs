@@ -15,7 +15,7 @@ const CHECKS = {
   'types of the page': [tsc, '-p', PAGE],
   'types of the tests': [tsc, '-p', TESTS],
   lint: [oxlint, '--type-aware', '--deny-warnings', '--report-unused-disable-directives', PAGE, TESTS],
-  'layers of the engine': [pathOf('layers.mjs')],
+  layers: [pathOf('layers.mjs')],
   format: [pathOf('format.mjs'), '--check'],
 };
 

@@ -1,7 +1,7 @@
 /**
  * A plugin for esbuild that makes the emoji picker's lists from the package emojibase-data, one for each language that
  * it knows. Each list becomes a file of its own, and the module `emoji-list` exports their URLs.
- * `ui/emoji/emoji-list.ts` reads the format.
+ * `ui/widgets/emoji/emoji-list.ts` reads the format.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';

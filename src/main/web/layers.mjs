@@ -1,5 +1,6 @@
 // Checks the imports of the web client: node layers.mjs. Imports of types and `import()` count too.
 // - The engine imports only from the same or a lower layer, never from the UI, and without cycles.
+// - A folder of the UI imports only from those before it in `UI_FOLDERS`.
 // - Only the registry imports from the folders of a feature.
 // - Only the rules and the store decide whether a record counts.
 import { readdirSync, readFileSync } from 'node:fs';
@@ -7,6 +8,29 @@ import { posix } from 'node:path';
 
 /** The folders of the engine, from the bottom up. The files beside them are the top layer, which wires the others up. */
 const LAYERS = ['base', 'browser', 'protocol', 'store', 'sync', 'features', 'views'];
+/** The folders of the UI, from the bottom up. The files beside them are the top layer, which wires the others up. */
+const UI_FOLDERS = [
+  // These two know no feature and no screen.
+  ['shared', 'components'],
+  // What several screens and features show.
+  ['widgets/people'],
+  ['widgets/text'],
+  ['widgets/emoji'],
+  ['widgets/files'],
+  ['widgets/profile-photo'],
+  ['widgets/messages'],
+  ['widgets/search'],
+  ['widgets/notifications'],
+  ['widgets/invitations'],
+  ['widgets/club'],
+  ['features', 'registry'],
+  ['screens/admin'],
+  ['screens/welcome'],
+  ['screens/settings'],
+  ['screens/new-chat'],
+  ['screens/chat'],
+  ['screens/list'],
+];
 const IMPORT = /\b(?:from|import)[\s(]+'(\.[^']*)'/g;
 const SUFFIXES = ['', '.ts', '.tsx', '/index.ts', '/index.tsx'];
 
@@ -31,7 +55,7 @@ const importsOf = file =>
 const isRegistry = file => file.startsWith('registry/');
 const isUi = file => file.startsWith('ui/') || ['registry/ui.ts', 'registry/notifications.ts'].includes(file);
 const isEngine = file => file.startsWith('engine/') || (isRegistry(file) && file.endsWith('.ts') && !isUi(file));
-const folderOf = file => file.match(/^(?:engine\/features|ui)\/([^/]+)\//)?.[1];
+const folderOf = file => file.match(/^(?:engine|ui)\/features\/([^/]+)\//)?.[1];
 
 /** A feature is a folder from which the registry imports more than the interfaces in a `feature.ts`. */
 const registered = files.filter(isRegistry).flatMap(importsOf);
@@ -43,6 +67,14 @@ function layerOf(file) {
   if (isRegistry(file)) return LAYERS.indexOf('features');
   const [, folder, rest] = file.split('/');
   return rest ? LAYERS.indexOf(folder) : LAYERS.length;
+}
+
+/** Returns the index in `UI_FOLDERS`. A feature's `notification.ts` is lower, since the service worker uses it too. */
+function uiLayerOf(file) {
+  const isNotification = file === 'registry/notifications.ts' || /^ui\/features\/[^/]+\/notification\.ts$/.test(file);
+  const path = isNotification ? 'widgets/notifications/' : file.replace(/^ui\//, '');
+  if (!path.includes('/')) return UI_FOLDERS.length;
+  return UI_FOLDERS.findIndex(folders => folders.some(folder => path.startsWith(`${folder}/`)));
 }
 
 const problems = [];
@@ -62,6 +94,12 @@ function checkLayers(file, path) {
   }
 }
 
+function checkUiLayers(file) {
+  if (uiLayerOf(file) < 0) problems.push(`${file} is in no layer`);
+  for (const target of importsOf(file).filter(isUi))
+    if (uiLayerOf(target) > uiLayerOf(file)) problems.push(`${file} imports ${target} from a higher layer`);
+}
+
 function checkFeatures(file) {
   for (const target of importsOf(file))
     if (features.has(folderOf(target)) && folderOf(target) !== folderOf(file))
@@ -77,6 +115,7 @@ function checkNames(file) {
 for (const file of files) {
   checkNames(file);
   if (isEngine(file)) checkLayers(file, []);
+  if (isUi(file)) checkUiLayers(file);
   if (!isRegistry(file)) checkFeatures(file);
 }
 for (const problem of problems) console.error(problem);

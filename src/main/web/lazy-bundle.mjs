@@ -18,9 +18,9 @@ const BUNDLES = [
     'chats',
     /^ui\/main-layout|^engine\/(user|sync\/e2ee|features\/(actions\/(messages|look-up)|files|keys\/new-account|push\/subscription))/,
   ],
-  ['screens', /^(?!.*(operator|\/calls\/))/],
+  ['screens', /^(?!.*(operator|screens\/admin$|\/calls\/))/],
   ['calls', /\/calls\/(?!operator)/],
-  ['operator', /operator/],
+  ['operator', /operator|screens\/admin$/],
 ];
 
 const DYNAMIC = /\bimport\(\s*'(\.[^']+)',?\s*\)/g;

@@ -12,7 +12,7 @@ import { pathOf } from 'engine/protocol/records';
 import type { WireMessage } from 'engine/protocol/wire';
 import { VERSION } from 'engine/store/schema';
 import type { Chat, Draft } from 'model';
-import { SyncHandler } from '../../main/web/src/ui/notifications/sync-handler';
+import { SyncHandler } from '../../main/web/src/ui/widgets/notifications/sync-handler';
 import { TestEnvironment } from './environment';
 import { fileProxy, fileWith, loaded, messageWith, newFile, pattern, refuse, reloaded, SLICE, talk } from './files';
 import {

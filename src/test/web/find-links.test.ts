@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { findLinks } from '../../main/web/src/ui/text/find-links';
+import { findLinks } from '../../main/web/src/ui/widgets/text/find-links';
 
 /** What each link shows, and where it leads. */
 const linksIn = (text: string): string[][] =>

@@ -10,8 +10,8 @@ import { keySigner } from 'engine/protocol/signing';
 import type { Account } from 'engine/store/documents';
 import type { WireMessage } from 'engine/protocol/wire';
 import type { Address, Chat, MessageId } from 'model';
-import { PushHandler } from '../../main/web/src/ui/notifications/push-handler';
-import { expectTestPush } from '../../main/web/src/ui/notifications/test-push';
+import { PushHandler } from '../../main/web/src/ui/widgets/notifications/push-handler';
+import { expectTestPush } from '../../main/web/src/ui/widgets/notifications/test-push';
 import { env } from './environment';
 import {
   addressOf,

@@ -90,7 +90,7 @@ const FEATURE_MODEL = /features.\w+.(format|api)\.ts$/;
 
 test('the sources use every text', () => {
   const code = readdirSync(SOURCES, { recursive: true, encoding: 'utf8' })
-    .filter(path => /\.tsx?$/.test(path) && (!/^engine|operator/.test(path) || FEATURE_MODEL.test(path)))
+    .filter(path => /\.tsx?$/.test(path) && (!/^engine|operator|admin.server/.test(path) || FEATURE_MODEL.test(path)))
     .map(read)
     .join('\n');
   const literals = new Set(code.match(/(?<=['"])[\w.]+(?=['"])/g));

@@ -9,8 +9,8 @@ import { base64 } from './engine/base/bytes';
 import { isStorageFull, tolerate } from './engine/base/errors';
 import { answerRange, isMediaUrl } from './media-range';
 import { isShare, ShareInbox } from './share-target';
-import { PushHandler } from './ui/notifications/push-handler';
-import { SyncHandler, UNSENT_TAG } from './ui/notifications/sync-handler';
+import { PushHandler } from './ui/widgets/notifications/push-handler';
+import { SyncHandler, UNSENT_TAG } from './ui/widgets/notifications/sync-handler';
 import { languages, preferred } from './ui/shared/texts';
 import { errorSender } from './worker-errors';
 

@@ -1,7 +1,7 @@
 import { show } from 'ui/app';
 import { openMenu } from 'ui/components/menu';
 import { showToast } from 'ui/components/toast';
-import { incoming } from 'ui/incoming/incoming';
+import { incoming } from 'ui/screens/chat/composer/shared-content';
 import { go } from 'ui/shared/route';
 import * as nodes from './node-state';
 import * as people from './people';

@@ -46,7 +46,7 @@ async function createBuilds(sources) {
     scripts: new Map([
       ['/worker.js', await script('worker.ts', { format: 'iife', footer: { js: 'skipWaiting();' } })],
       ['/client/box-worker.js', await script('box-worker.ts', { format: 'iife' })],
-      ['/client/convert.js', await script('ui/media/convert.ts')],
+      ['/client/convert.js', await script('ui/widgets/files/media/convert.ts')],
     ]),
   };
 }

@@ -1,4 +1,5 @@
 /** Registers the features' engine components, which are loaded once there is an account. */
+import { lazyBotControls } from '../engine/features/bot-controls';
 import { UserCalls } from '../engine/features/calls/user-calls';
 import { copyEvents, forwardEvent, hasEvents, lazyEvents } from '../engine/features/events';
 import type { BackgroundJob, ChatContext, Forwarder, GroupCopier, UserContext } from '../engine/features/feature';
@@ -6,7 +7,6 @@ import { chatPins } from '../engine/features/pins/chat-pins';
 import { watchPins } from '../engine/features/pins/watcher';
 import { chatPolls } from '../engine/features/polls/chat-polls';
 import type { ChatFeatures, UserFeatures } from '../model';
-import { lazyBotControls } from '../engine/features/bot-controls';
 
 export const chatFeatures = (context: ChatContext): ChatFeatures => ({
   pins: chatPins(context),

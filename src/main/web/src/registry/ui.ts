@@ -1,9 +1,9 @@
 /** The features' parts of the UI, in the order of their formats, menu entries and bars. */
-import { calls } from '../ui/calls';
-import type { UiFeature } from '../ui/chat/feature';
-import { events } from '../ui/events';
-import { pins } from '../ui/pins';
-import { polls } from '../ui/polls';
-import { botControls } from '../ui/bot-controls';
+import { botControls } from '../ui/features/bot-controls';
+import { calls } from '../ui/features/calls';
+import { events } from '../ui/features/events';
+import type { UiFeature } from '../ui/features/feature';
+import { pins } from '../ui/features/pins';
+import { polls } from '../ui/features/polls';
 
 export const UI_FEATURES: readonly UiFeature[] = [calls, pins, events, polls, botControls];

@@ -6,12 +6,13 @@ import { effect } from '@preact/signals';
 import { within } from '../engine/base/environment';
 import { nextTask } from '../engine/base/pace';
 import type { ChatId, Message, Parley } from '../model';
-import { listenForTaps, tapped } from './notifications/tapped';
+import { wantsPreload } from './screens/welcome/newcomer';
 import { pageEnvironment } from './shared/environment';
 import { reportUnexpected } from './shared/errors';
 import { lazy } from './shared/lazy';
 import { openChat } from './shared/open-chat';
 import { go, route } from './shared/route';
+import { listenForTaps, tapped } from './widgets/notifications/tapped';
 
 /** The limit for each thing that may need the network or the service worker. The screen is rendered without it then. */
 const TIMEOUT_MS = 1_000;
@@ -22,6 +23,7 @@ export const MainLayout = lazy(async () => (await import('./main-layout')).MainL
 export function prepareFirstScreen(): Promise<void> {
   // A returning user's script is in the service worker's cache. A failure recurs when the layout is rendered.
   if (navigator.serviceWorker?.controller) MainLayout.preload().catch(() => undefined);
+  wantsPreload.subscribe(isWanted => void (isWanted && MainLayout.preload().catch(reportUnexpected)));
   return listenForTaps();
 }
 

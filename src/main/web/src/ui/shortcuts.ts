@@ -1,6 +1,6 @@
 import type { ChatId, Parley } from '../model';
 import { undoToast } from './components/toast';
-import { closeView, endSearch, view } from './list/view';
+import { closeView, endSearch, view } from './screens/list/view';
 import { focusSearch } from './shared/focus';
 import { back, go, startOver, route } from './shared/route';
 

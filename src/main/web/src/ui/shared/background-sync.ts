@@ -3,8 +3,8 @@
  * screen on during an upload.
  */
 import { computed, effect, signal } from '@preact/signals';
-import type { Parley } from '../../model';
 import { pageBase } from '../../base-url';
+import type { Parley } from '../../model';
 import { keepScreenOn } from './wake-lock';
 
 type Registration = ServiceWorkerRegistration & { readonly sync?: { register(tag: string): Promise<void> } };

@@ -1,9 +1,9 @@
 import { formatLabel, formatPreview } from '../../engine/protocol/extensions';
 import type { Address, Content, Delivery, Person, Problem } from '../../model';
-import { describeFiles } from '../files/describe-files';
-import { plainText } from '../text/plain-text';
+import { describeFiles } from './describe-files';
 import { currentTime } from './environment';
 import { nameOf } from './person';
+import { plainText } from './plain-text';
 import { language, t } from './texts';
 import { date } from './time';
 import { bytes, duration, exactDuration } from './units';

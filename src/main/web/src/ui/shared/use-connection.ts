@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
-import { isNodeRemoved, isOutside } from '../network/membership';
 import { useParley } from './context';
+import { isNodeRemoved, isOutside } from './membership';
 
 /** Connection losses shorter than this are not shown. */
 const GRACE_MS = 3_000;

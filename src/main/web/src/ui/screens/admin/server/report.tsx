@@ -1,0 +1,35 @@
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { Button } from '../../../components/button';
+import { Sheet } from '../../../components/sheet';
+import { ErrorMessage, useAction } from '../../../shared/action';
+import { copyText } from '../../../shared/clipboard';
+import { download } from '../../../shared/download';
+import { t } from '../../../shared/operator-texts';
+import type { NodeSheetProps } from './board';
+import { describeRefusal } from './refusal';
+
+const FILE_NAME = 'parley-report.txt';
+
+export function Report({ controls, onClose }: NodeSheetProps): JSX.Element {
+  const [text, setText] = useState('');
+  const { problem, run } = useAction();
+  const save = async (): Promise<void> => {
+    const report = await controls.report();
+    setText(report);
+    void download(new Blob([report], { type: 'text/plain' }), FILE_NAME);
+  };
+  return (
+    <Sheet title={t('report.title')} text={t('report.text')} onClose={onClose}>
+      <ErrorMessage of={problem} describe={describeRefusal} />
+      <Button look="main" icon="download" onClick={() => void run(save)}>
+        {t('report.save')}
+      </Button>
+      {text && (
+        <Button icon="copy" onClick={() => void copyText(text)}>
+          {t('copy')}
+        </Button>
+      )}
+    </Sheet>
+  );
+}

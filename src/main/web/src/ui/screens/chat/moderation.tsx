@@ -1,0 +1,33 @@
+/** The menu items for moderation in a private network. */
+import type { Chat, Conversation, Message, Parley, Person } from '../../../model';
+import type { MenuItem } from '../../components/menu';
+import { present } from '../../components/modal';
+import { lazy } from '../../shared/lazy';
+import { t } from '../../shared/texts';
+
+const ReportMessage = lazy(async () => (await import('../../widgets/club/moderation-sheets')).ReportMessage);
+const PurgeChat = lazy(async () => (await import('../../widgets/club/moderation-sheets')).PurgeChat);
+const RemovePerson = lazy(async () => (await import('../admin/remove')).RemovePerson);
+
+export function moderateMessage(parley: Parley, chat: Chat, message: Message): MenuItem[] {
+  if (!parley.network.peek() || message.own) return [];
+  const report: MenuItem = {
+    icon: 'alert',
+    label: t('report.open'),
+    select: () => present(close => <ReportMessage chat={chat} message={message} onClose={close} />),
+  };
+  return [...(message.content.type === 'text' ? [report] : []), ...moderatePerson(parley, message.author)];
+}
+
+function moderatePerson({ network }: Parley, person: Person): MenuItem[] {
+  if (network.value?.role !== 'admin' || person.isMe || (person.outside && !person.replaced)) return [];
+  const select = (): void => present(close => <RemovePerson person={person} onClose={close} />);
+  return [{ icon: 'leave', label: t('remove.fromClub'), danger: true, select }];
+}
+
+export function moderateChat(parley: Parley, chat: Conversation): MenuItem[] {
+  if (chat.peer) return moderatePerson(parley, chat.peer);
+  if (parley.network.value?.role !== 'admin' || chat.purged) return [];
+  const select = (): void => present(close => <PurgeChat chat={chat} onClose={close} />);
+  return [{ icon: 'trash', label: t('purge.open'), danger: true, select }];
+}

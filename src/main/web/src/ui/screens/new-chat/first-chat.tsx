@@ -1,0 +1,112 @@
+import type { ComponentChildren, JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import type { Address } from '../../../model';
+import type { Network } from '../../../network';
+import { Button } from '../../components/button';
+import { Card, Row } from '../../components/row';
+import { ErrorMessage } from '../../shared/action';
+import { useParley } from '../../shared/context';
+import { isOutside } from '../../shared/membership';
+import { go } from '../../shared/route';
+import { t } from '../../shared/texts';
+import { GroupCard } from '../../widgets/club/group-card';
+import { useListedGroups } from '../../widgets/club/listed-groups';
+import { PasteField } from '../../widgets/invitations/paste-field';
+import { copyLink, opensElsewhere, shareLink } from '../../widgets/invitations/share-link';
+import { showInviteSheet } from '../../widgets/invitations/show-sheets';
+import { PasteLink } from '../../widgets/people/start-chat';
+
+/** For a user without chats: the ways to get one. */
+export function FirstChat(): JSX.Element {
+  const parley = useParley();
+  const network = parley.network.value;
+  if (!isOutside(parley)) return network ? <InNetwork network={network} /> : <OwnLink />;
+  return (
+    <Frame title={t('private.title')} text={t('private.text')}>
+      <PasteField />
+    </Frame>
+  );
+}
+
+function Frame({ title, text, children }: { title: string; text?: string; children: ComponentChildren }): JSX.Element {
+  return (
+    <div class="first-chat stack">
+      <div class="first-chat-head stack centered">
+        <h2>{title}</h2>
+        <p class="quiet">{text}</p>
+      </div>
+      {children}
+    </div>
+  );
+}
+
+function InNetwork({ network }: { network: Network }): JSX.Element {
+  const isAdmin = network.role === 'admin';
+  const { value: groups, problem } = useListedGroups();
+  const hasNone = groups?.length === 0;
+  const text = groups && t(!hasNone ? 'listed.pick' : isAdmin ? 'listed.createFirst' : 'network.find');
+  return (
+    <Frame title={t('network.welcome')} text={text}>
+      <ErrorMessage of={problem} />
+      {groups && !hasNone && <GroupCard groups={groups} />}
+      {hasNone && isAdmin && (
+        <Button look="main" icon="group" onClick={() => go({ at: 'create' })}>
+          {t('create.group')}
+        </Button>
+      )}
+      {hasNone && !isAdmin && (
+        <Button look="main" icon="edit" onClick={() => go({ at: 'begin' })}>
+          {t('network.start')}
+        </Button>
+      )}
+      <Button look="soft" icon="addPerson" onClick={showInviteSheet}>
+        {t('network.invite')}
+      </Button>
+      {isAdmin && <Button onClick={() => go({ at: 'operator' })}>{t('network.manage')}</Button>}
+    </Frame>
+  );
+}
+
+function OwnLink(): JSX.Element {
+  const parley = useParley();
+  const text = parley.me.value?.invitation ?? '';
+  const [pasted, setPasted] = useState<Address>();
+  return (
+    <Frame title={t('invite.title')} text={t('invite.text')}>
+      <Button look={pasted ? 'soft' : 'main'} icon="link" onClick={() => copyLink(text)}>
+        {t('invite.copy')}
+      </Button>
+      {opensElsewhere(text) ? (
+        <div class="button-pair">
+          {shareLink && (
+            <Button look="soft" icon="share" onClick={() => shareLink?.(text)}>
+              {t('invite.share')}
+            </Button>
+          )}
+          <Button look="soft" icon="qr" onClick={showInviteSheet}>
+            {t('invite.showQr')}
+          </Button>
+        </div>
+      ) : (
+        <small class="centered">{t('invite.local')}</small>
+      )}
+      <p class="first-chat-or">{t('paste.or')}</p>
+      <PasteLink address={pasted} onChange={setPasted} />
+      {parley.access.value === 'local' && <FoundClub />}
+    </Frame>
+  );
+}
+
+function FoundClub(): JSX.Element {
+  return (
+    <Card>
+      <Row
+        icon="group"
+        label={t('invite.found')}
+        detail={t('invite.found.text')}
+        href="docs/start/two-minutes#found-a-club"
+        arrow
+      />
+    </Card>
+  );
+}

@@ -1,0 +1,89 @@
+import type { JSX } from 'preact';
+import { useMemo, useState } from 'preact/hooks';
+import type { Address, Person } from '../../../model';
+import { SearchField } from '../../components/field';
+import { NoteFlag, PersonFlag } from '../../components/flag';
+import { Page } from '../../components/page';
+import { Card, Row } from '../../components/row';
+import { ErrorMessage } from '../../shared/action';
+import { useParley } from '../../shared/context';
+import { isHomeScreenApp } from '../../shared/install';
+import { findsNotes } from '../../shared/note-to-self';
+import { Name } from '../../shared/person';
+import { go } from '../../shared/route';
+import { t } from '../../shared/texts';
+import { usePaging } from '../../shared/use-paging';
+import { showInviteSheet, showPasteSheet } from '../../widgets/invitations/show-sheets';
+import { filterPeople } from '../../widgets/people/filter-people';
+import { PasteLink, useStartChat } from '../../widgets/people/start-chat';
+import { useColleagues } from '../../widgets/people/use-colleagues';
+
+/** The page for starting a chat: with a contact or a colleague, by an invite link, or in a group. */
+export function NewChat(): JSX.Element {
+  const parley = useParley();
+  const contacts = parley.contacts.value;
+  const network = parley.network.value;
+  const [text, setText] = useState('');
+  const [pasted, setPasted] = useState<Address>();
+  const [shown, end] = usePaging(useMemo(() => filterPeople(contacts, text), [contacts, text]));
+  const colleagues = useColleagues(text);
+  const all = end ? shown : [...shown, ...colleagues.people];
+  const me = parley.me.value!;
+  const showsNotes = findsNotes(text, me);
+  const { problem, start } = useStartChat();
+  const press = (event: KeyboardEvent): void => {
+    if (event.key === 'Enter' && !event.isComposing && text && !colleagues.searching && all.length === 1)
+      start(all[0]!.address);
+  };
+  const row = (person: Person): JSX.Element => (
+    <Row
+      key={person.address}
+      picture={<PersonFlag person={person} size={36} />}
+      label={<Name person={person} marks />}
+      onClick={() => start(person.address)}
+    />
+  );
+  return (
+    <Page title={t('newChat')}>
+      {(network || contacts.length > 0) && (
+        <SearchField label={t('network.search')} value={text} onInput={setText} onKeyDown={press} />
+      )}
+      {!text && (
+        <>
+          <Card>
+            {network && <Row icon="group" label={t('listed.browse')} arrow onClick={() => go({ at: 'groups' })} />}
+            <Row
+              icon={network ? 'add' : 'group'}
+              label={t('create.group')}
+              arrow
+              onClick={() => go({ at: 'create' })}
+            />
+            <Row icon="link" label={t(network ? 'network.invite' : 'invite')} arrow onClick={showInviteSheet} />
+            {/* On an iPhone, a link never opens the installed app. */}
+            {network && isHomeScreenApp() && <Row icon="copy" label={t('paste')} arrow onClick={showPasteSheet} />}
+          </Card>
+          {!network && <PasteLink address={pasted} onChange={setPasted} />}
+        </>
+      )}
+      <ErrorMessage of={problem} />
+      {showsNotes && (
+        <Card>
+          <Row
+            picture={<NoteFlag size={36} />}
+            label={<span class="name">{t('self')}</span>}
+            onClick={() => start(me.address)}
+          />
+        </Card>
+      )}
+      {(all.length > 0 || colleagues.end) && (
+        <Card label={t('search.people')}>
+          {all.map(row)}
+          {end ?? colleagues.end}
+        </Card>
+      )}
+      <p class="no-match quiet centered" role="status">
+        {text && all.length === 0 && !showsNotes && !colleagues.searching && t('search.nothing', { text })}
+      </p>
+    </Page>
+  );
+}

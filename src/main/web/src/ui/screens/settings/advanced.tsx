@@ -1,0 +1,95 @@
+import type { JSX } from 'preact';
+import type { Me } from '../../../model';
+import { UI_FEATURES } from '../../../registry/ui';
+import { Confirm } from '../../components/confirm';
+import { Icon } from '../../components/icon';
+import { present } from '../../components/modal';
+import { Page } from '../../components/page';
+import { Card, Row } from '../../components/row';
+import { Strip } from '../../components/strip';
+import { copyText } from '../../shared/clipboard';
+import { useParley } from '../../shared/context';
+import { copyDiagnostics } from '../../shared/errors';
+import { isReplaced } from '../../shared/membership';
+import { go } from '../../shared/route';
+import { t } from '../../shared/texts';
+import { LockRows } from './account/lock';
+import { PasskeyRow } from './account/passkey';
+import { BackupRow, WordsRow } from './page-rows';
+
+/** The advanced settings: the only member-facing page that mentions keys, or shows an address. */
+export function Advanced({ me }: { me: Me }): JSX.Element {
+  const parley = useParley();
+  return (
+    <Page title={t('advanced')}>
+      {parley.connection.value.origin === 'exposed' && <Strip>{t('welcome.exposed')}</Strip>}
+      <Server />
+      {UI_FEATURES.map(({ SettingsCard }) => SettingsCard && <SettingsCard />)}
+      <Card label={t('devices.this')} hint={t(me.locked ? 'advanced.locked' : 'advanced.unlocked')}>
+        <LockRows locked={me.locked} />
+      </Card>
+      <Card label={t('advanced.developers')}>
+        <Row
+          label={t('advanced.address')}
+          detail={<code dir="ltr">{me.address.replace(/(?!^)(?=(.{4}){1,9}$)/g, ' ')}</code>}
+          onClick={() => void copyText(me.address)}
+        >
+          <Icon name="copy" label={t('words.copy')} />
+        </Row>
+        <Row label={t('diagnostics')} detail={t('advanced.diagnostics')} onClick={() => copyDiagnostics(parley)}>
+          <Icon name="copy" />
+        </Row>
+      </Card>
+      <Card>
+        <Row
+          icon="leave"
+          label={t('logOut')}
+          danger
+          onClick={() => present(close => <LogOut me={me} onClose={close} />)}
+        />
+      </Card>
+    </Page>
+  );
+}
+
+function Server(): JSX.Element {
+  const { state, catchingUp, nodes } = useParley().connection.value;
+  const isLive = state === 'live';
+  const shown = isLive && catchingUp ? 'catchingUp' : state;
+  return (
+    <Card label={t('advanced.server')}>
+      <Row
+        icon="disk"
+        label={<bdi>{location.host}</bdi>}
+        detail={<b class={shown === 'live' ? 'calm' : 'warn'}>{t(`advanced.${shown}`)}</b>}
+      />
+      {isLive && (
+        <Row icon="globe" label={t('advanced.nodes')}>
+          {nodes}
+        </Row>
+      )}
+      <Row icon="info" label={t('advanced.status')} arrow onClick={() => go({ at: 'operator', page: 'server' })} />
+    </Card>
+  );
+}
+
+/** Deletes everything of Parley in this browser, after the offer to save the account. */
+function LogOut({ me, onClose }: { me: Me; onClose: () => void }): JSX.Element {
+  const parley = useParley();
+  return (
+    <Confirm
+      title={t('logOut.title')}
+      text={t(isReplaced(parley) ? 'logOut.replaced' : 'logOut.text')}
+      action={t('logOut.go')}
+      danger
+      onConfirm={() => parley.account.remove()}
+      onClose={onClose}
+    >
+      <Card label={t('logOut.save')}>
+        {!isReplaced(parley) && <PasskeyRow me={me} />}
+        <WordsRow me={me} />
+        <BackupRow />
+      </Card>
+    </Confirm>
+  );
+}

@@ -1,0 +1,20 @@
+import type { ComponentChildren, JSX } from 'preact';
+import type { Me } from '../../../model';
+import { Badge } from '../../components/badge';
+import { Row, type RowText } from '../../components/row';
+import { go, type SettingsPage } from '../../shared/route';
+import { t } from '../../shared/texts';
+
+export function PageRow({ page, ...row }: RowText & { page: SettingsPage; children?: ComponentChildren }): JSX.Element {
+  return <Row {...row} arrow onClick={() => go({ at: 'settings', page })} />;
+}
+
+export function WordsRow({ me }: { me: Me }): JSX.Element {
+  return (
+    <PageRow page="words" icon="buoy" label={t('words')}>
+      {!me.saved && <Badge>{t('words.notSaved')}</Badge>}
+    </PageRow>
+  );
+}
+
+export const BackupRow = (): JSX.Element => <PageRow page="backup" icon="file" label={t('backup')} />;

@@ -1,0 +1,108 @@
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { kindOf } from '../../../file-format';
+import type { Address, Attachment, Chat, Conversation, Message, Person } from '../../../model';
+import type { Purge } from '../../../network';
+import { Confirm } from '../../components/confirm';
+import { PersonFlag } from '../../components/flag';
+import { Card } from '../../components/row';
+import type { SheetProps } from '../../components/sheet';
+import { CheckRow } from '../../components/switch';
+import { showToast } from '../../components/toast';
+import { useParley } from '../../shared/context';
+import { describeFiles } from '../../shared/describe-files';
+import { Name, nameOf, titleOf } from '../../shared/person';
+import { startOver } from '../../shared/route';
+import { splitAtValues, t } from '../../shared/texts';
+import { Preview } from '../messages/quote';
+
+interface Props {
+  onClose: () => void;
+}
+
+function reportedKind([first, second]: readonly Attachment[]) {
+  if (!first) return 'text';
+  const kind = second ? 'several' : kindOf(first);
+  return kind === 'sound' ? 'document' : kind;
+}
+
+/** The group's admins who can get a report. The network's admins get it anyway. */
+function groupAdminsOf(chat: Chat, author: Person): Person[] {
+  return chat.members.value
+    .flatMap(({ person, role }) => (role === 'admin' ? person : []))
+    .filter(one => !one.isMe && !one.admin && !one.bot && !one.outside && !one.replaced && !one.blocked)
+    .filter(one => (one.current ?? one.address) !== (author.current ?? author.address));
+}
+
+export function ReportMessage({ chat, message, onClose }: Props & { chat: Chat; message: Message }): JSX.Element {
+  const { people } = useParley();
+  const [includesFiles, setIncludesFiles] = useState(false);
+  const [blocks, setBlocks] = useState(false);
+  const [omitted, setOmitted] = useState<readonly Address[]>([]);
+  const { author, content } = message;
+  const offered = groupAdminsOf(chat, author);
+  const attachments = (content.type === 'text' && content.files) || [];
+  const kind = reportedKind(attachments);
+  const files = describeFiles(attachments);
+  const heading = (name: string): string =>
+    splitAtValues(t(`report.heading.${kind}`, { name: name || t('person.unknown'), files })).join('');
+  const report = async (): Promise<void> => {
+    const groupAdmins = offered.map(({ address }) => address).filter(one => !omitted.includes(one));
+    await chat.report(message.id, { heading, includesFiles, groupAdmins });
+    if (blocks) {
+      await people.block(author.address);
+      if (chat.conversation.peek().peer) startOver({ at: 'list' });
+    }
+    showToast(t('report.done'));
+  };
+  return (
+    <Confirm
+      title={t('report.title')}
+      text={t('report.text')}
+      action={t('report.open')}
+      onConfirm={report}
+      onClose={onClose}
+    >
+      <Preview chat={chat} message={message} />
+      {offered.length > 0 && (
+        <Card label={t('report.groupAdmins')}>
+          {offered.map(person => (
+            <CheckRow
+              key={person.address}
+              picture={<PersonFlag person={person} size={36} />}
+              label={<Name person={person} marks />}
+              checked={!omitted.includes(person.address)}
+              onChange={isOn =>
+                setOmitted(isOn ? omitted.filter(one => one !== person.address) : [...omitted, person.address])
+              }
+            />
+          ))}
+        </Card>
+      )}
+      <Card>
+        {kind !== 'text' && (
+          <CheckRow
+            label={t(`report.include.${kind}`, { files })}
+            checked={includesFiles}
+            onChange={setIncludesFiles}
+          />
+        )}
+        <CheckRow label={t('report.block', { name: nameOf(author) })} checked={blocks} onChange={setBlocks} />
+      </Card>
+    </Confirm>
+  );
+}
+
+export function ConfirmPurge({ what, ...sheet }: SheetProps & { what: Purge }): JSX.Element {
+  const parley = useParley();
+  const purge = async (): Promise<void> => {
+    await (await parley.admin()).purge(what);
+    showToast(t('purge.done'));
+  };
+  return <Confirm {...sheet} action={t('delete')} danger onConfirm={purge} />;
+}
+
+export function PurgeChat({ chat, onClose }: Props & { chat: Conversation }): JSX.Element {
+  const title = t('purge.chat', { title: titleOf(chat) });
+  return <ConfirmPurge what={{ chats: [chat.id] }} title={title} text={t('purge.chat.text')} onClose={onClose} />;
+}

@@ -1,0 +1,56 @@
+import type { JSX } from 'preact';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type { NewFile } from '../../../../model';
+import { IconButton } from '../../../components/button';
+import { focusComposer } from '../../../shared/focus';
+import { lazy } from '../../../shared/lazy';
+import { t } from '../../../shared/texts';
+import { hasMouse } from '../../../shared/viewport';
+import type { RecordFailure } from './recorder';
+
+const RecordBar = lazy(async () => (await import('./record-bar')).RecordBar);
+
+/** The parts of the composer for voice messages. `bar` hides the row that follows it. */
+export function useRecording(
+  isOffered: boolean,
+  send: (file: NewFile) => void,
+): Record<'button' | 'bar' | 'failure', JSX.Element | null> {
+  const [state, setState] = useState<'recording' | 'closed' | RecordFailure>();
+  const wasRecording = useRef(false);
+  useLayoutEffect(() => {
+    // Focus the composer only with a mouse, since on a phone that would open the keyboard.
+    if (wasRecording.current && hasMouse) focusComposer();
+    else if (wasRecording.current) document.getElementById('record')?.focus();
+    wasRecording.current = state === 'recording';
+  }, [state]);
+  const hasFailed = state !== undefined && state !== 'recording' && state !== 'closed';
+  if (hasFailed && !isOffered) setState(undefined);
+  return {
+    button: isOffered ? (
+      <IconButton
+        key="record"
+        id="record"
+        icon="microphone"
+        look="soft"
+        label={t('record')}
+        // Ignore the second click of a double click on Send, which was at this position.
+        onClick={event => event.detail > 1 || setState('recording')}
+      />
+    ) : null,
+    bar:
+      state === 'recording' ? (
+        <RecordBar
+          onSend={file => {
+            setState('closed');
+            send(file);
+          }}
+          onClose={failure => setState(failure ?? 'closed')}
+        />
+      ) : null,
+    failure: hasFailed ? (
+      <p class="error-message alarm" role="alert">
+        {t(`record.${state}`)}
+      </p>
+    ) : null,
+  };
+}

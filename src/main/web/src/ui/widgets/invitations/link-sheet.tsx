@@ -1,0 +1,94 @@
+import type { ComponentChildren, JSX } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import type { Link } from '../../../network';
+import { Button } from '../../components/button';
+import { present } from '../../components/modal';
+import { QrCode } from '../../components/qr-code';
+import { Card, Row } from '../../components/row';
+import { Sheet } from '../../components/sheet';
+import { ErrorMessage } from '../../shared/action';
+import { t } from '../../shared/texts';
+import { describeMaker, describeUse } from './describe';
+import { opensElsewhere, ShareButtons } from './share-link';
+import { TurnOff } from './turn-off';
+import type { SharedLink } from './use-link';
+
+interface Props {
+  title: string;
+  text: string | undefined;
+  state: SharedLink;
+  /** The URL to share; undefined while it is not known. */
+  url: string | undefined;
+  /** Replaces the usual confirmation of a copy. */
+  copied?: string | undefined;
+  /** The rows that configure the link. */
+  settings: ComponentChildren;
+  /** The content below the link. */
+  children?: ComponentChildren;
+  onClose: () => void;
+}
+
+/** One of the user's invite links to share, and below it the other links of its kind. */
+export function LinkSheet({ title, text, state, url, copied, settings, children, onClose }: Props): JSX.Element {
+  const { link, others, busy, problem, create, markShared, drop } = state;
+  const status = useRef<HTMLElement>(null);
+  // Restores the focus if the focused button was removed with the link.
+  useLayoutEffect(() => {
+    if (document.activeElement === document.body) status.current!.closest('dialog')!.focus();
+  }, [link?.id, busy]);
+  const turnOff = (chosen: Link): void =>
+    present(close => (
+      <TurnOff link={chosen} onDone={() => (chosen === link ? onClose() : drop(chosen))} onClose={close} />
+    ));
+  return (
+    <Sheet title={title} text={text} onClose={onClose}>
+      {(link || busy) && <LinkCode url={url} />}
+      <small ref={status} class="centered link-summary" role="status">
+        {link && describeUse(link)}
+      </small>
+      {link && <ShareButtons text={url ?? ''} copied={copied} disabled={busy || !url} onShared={markShared} />}
+      <ErrorMessage of={problem} />
+      {!link && !busy && (
+        <Button look="main" icon="link" onClick={create}>
+          {t('link.create')}
+        </Button>
+      )}
+      {link && <Card hint={others.length > 0 && t('link.hint')}>{settings}</Card>}
+      {children}
+      {link && (
+        <Button look="destructive" onClick={() => turnOff(link)}>
+          {t('link.off')}
+        </Button>
+      )}
+      {others.length > 0 && (
+        <Card label={t('link.others')}>
+          {others.map(other => (
+            <OtherLink key={other.id} link={other} onTurnOff={() => turnOff(other)} />
+          ))}
+        </Card>
+      )}
+    </Sheet>
+  );
+}
+
+/** The QR code of a link, or a placeholder while the link is loading. */
+export function LinkCode({ url }: { url: string | undefined }): JSX.Element {
+  if (!url) return <div class="qr qr-placeholder" role="img" aria-label={t('link.loading')} />;
+  return opensElsewhere(url) ? (
+    <QrCode text={url} label={t('invite.qr')} />
+  ) : (
+    <small class="centered">{t('invite.local')}</small>
+  );
+}
+
+function OtherLink({ link, onTurnOff }: { link: Link; onTurnOff: () => void }): JSX.Element {
+  return (
+    <Row
+      label={link.leadsTo === 'poster' ? t('link.withApproval') : describeMaker(link)}
+      detail={describeUse(link)}
+      onClick={onTurnOff}
+    >
+      <b class="alarm">{t('link.off.go')}</b>
+    </Row>
+  );
+}

@@ -1,0 +1,75 @@
+import type { ComponentChildren, JSX } from 'preact';
+import { type Reported, reportedIn, reportFragment } from '../../../report-link';
+import { useParley } from '../../shared/context';
+import type { Span } from '../../shared/find-words';
+import { openLinkIn } from '../../shared/opened-link';
+import { go } from '../../shared/route';
+import { t } from '../../shared/texts';
+import { findLinks } from './find-links';
+import { withMarks } from './marked';
+
+/** The bidi embeddings, overrides and isolates, which could reorder a link's label. */
+const REORDERING = /[\u202a-\u202e\u2066-\u2069]/g;
+/** A link that ends this close to a truncation may be incomplete, as "ada@example.co." is without "uk". */
+const NEAR_CUT = 3;
+
+/** Renders an invite link so that it opens in this client, which has the user's account. */
+function InviteLink({ href, children }: { href: string; children: ComponentChildren }): JSX.Element {
+  const parley = useParley();
+  const open = (event: MouseEvent): void => {
+    if (!event.ctrlKey && !event.metaKey && openLinkIn(parley, href)) event.preventDefault();
+  };
+  return (
+    <a href={href} dir="ltr" target="_blank" rel="noopener noreferrer" onClick={open}>
+      {children}
+    </a>
+  );
+}
+
+/** Renders the link of a report so that it opens in this client, whichever server the reporter uses. */
+function ReportLink({ reported }: { reported: Reported }): JSX.Element {
+  const open = (event: MouseEvent): void => {
+    event.preventDefault();
+    go({ at: 'operator', purge: reported });
+  };
+  return (
+    <a href={reportFragment(reported)} onClick={open}>
+      {t('report.link')}
+    </a>
+  );
+}
+
+interface Props {
+  text: string;
+  /** Whether the text is truncated, so that a link at its end may be incomplete. */
+  isCut?: boolean;
+  marked: readonly Span[];
+}
+
+/** Renders a message as plain text; only web addresses, mail addresses and phone numbers become links. */
+export function LinkifiedText({ text, isCut, marked }: Props): JSX.Element {
+  const slice = (from: number, to: number): string => text.slice(from, to).replace(REORDERING, '');
+  const piece = (from: number, to: number): ComponentChildren => withMarks(slice, [from, to], marked);
+  const parts: ComponentChildren[] = [];
+  let shown = 0;
+  for (const { start, end, href, label } of findLinks(text)) {
+    if (isCut && end + NEAR_CUT >= text.length) continue;
+    const inner = label ?? piece(start, end);
+    const reported = reportedIn(href);
+    parts.push(
+      piece(shown, start),
+      reported ? (
+        <ReportLink reported={reported} />
+      ) : href.includes('#join=') ? (
+        <InviteLink href={href}>{inner}</InviteLink>
+      ) : (
+        <a href={href} dir="ltr" target={href.startsWith('http') ? '_blank' : undefined} rel="noopener noreferrer">
+          {inner}
+        </a>
+      ),
+    );
+    shown = end;
+  }
+  parts.push(piece(shown, text.length));
+  return <>{parts}</>;
+}
