@@ -5,6 +5,7 @@ import type { Op } from 'engine/protocol/group';
 import { encodePins } from 'engine/protocol/group-info';
 import { resolve } from 'engine/protocol/rules/resolve';
 import { writeTerms } from 'engine/protocol/terms';
+import { Window } from 'engine/views/window';
 import type { Chat } from 'model';
 import { addressOf, arrivalsAt, closeAll, openGroup, person, previewIn, rowOf, say, texts } from './people';
 import { eventually, until } from './wait.mjs';
@@ -73,6 +74,24 @@ test('a newcomer gets the description, and of the pins those that she may read',
   );
   await hasPins(atCem, 'door code');
   assert.ok(!atCem.messages.value.some(({ content }) => content.type === 'pins' || content.type === 'description'));
+});
+
+test('a pin is shown if the sync stores its message just after the first lookup', async t => {
+  const { ben, id, atAda, atBen } = await club(false);
+  await say(atAda, 'door code', ...Array.from({ length: 120 }, (_, i) => `chatter ${i}`));
+  await until(() => texts(atBen).includes('chatter 119'), 'the texts');
+  await atAda.features.pins.set(idOf(atAda, 'door code'), true);
+  atBen.markRead(idOf(atBen, 'chatter 119'));
+  await until(() => rowOf(ben, id)!.unread === 0, 'that all is read');
+  atBen.close();
+  const reopened = await openGroup(ben, id);
+  await hasPins(reopened, 'door code');
+  const show = (message: string) => reopened.showQuoted(message, new AbortController().signal, () => undefined);
+  // This completes the history.
+  assert.equal(await show('ab'.repeat(32)), 'gone');
+  t.mock.method(Window.prototype, 'find', async () => undefined, { times: 1 });
+
+  assert.equal(await show(reopened.features.pins.all.value[0]!.id), 'shown');
 });
 
 test('the node of a listed group can neither describe it nor pin in it', () => {

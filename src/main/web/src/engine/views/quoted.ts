@@ -23,12 +23,15 @@ export async function fetchQuoted(
 ): Promise<Message | 'gone' | 'further_back'> {
   const { env, db, tables } = session.store;
   const stored = () => tables.chat.peekRequired(chat);
-  for (let pages = 0; pages < MAX_PAGES && !signal.aborted && !isComplete(session, stored()); pages++) {
+  for (let pages = 0; ; pages++) {
+    // Before the lookup, since the background sync may store the message and complete the chat at any time.
+    const hasAll = isComplete(session, stored());
+    const found = await db.message(tables.chat.requiredNumber(chat), id);
+    if (found) return found;
+    if (hasAll) return 'gone';
+    if (pages === MAX_PAGES || signal.aborted) return 'further_back';
     const reached = pages > 0 && syncedFrom(session, stored());
     progress(reached ? timeOf(hlcOf(reached)) : undefined);
     await history.fetchEarlier(chat, PAGE).catch(e => Promise.reject(new Refusal(problemOf(env, e))));
-    const found = await db.message(tables.chat.requiredNumber(chat), id);
-    if (found) return found;
   }
-  return isComplete(session, stored()) ? 'gone' : 'further_back';
 }
