@@ -10,6 +10,7 @@ import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.content.Draft;
 import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -307,6 +308,17 @@ class ParleyClientTest {
     ParleyClientImpl other = clientAhead(skew);
     Receipt receipt = await(other.send(to(bob), Draft.text("hi"), WriteConcern.ACCEPTED));
     assertThat(Math.abs(receipt.ts() - Hlc.physicalMs(receipt.hlc()))).isLessThan(30_000);
+  }
+
+  @Test
+  void a_node_cannot_date_a_demotion() {
+    ParleyClientImpl ahead = clientAhead(Duration.ofHours(1));
+    Address admin = SigningKey.random().address();
+    Hash chat = await(ahead.groups().create(ChatKind.GROUP, "Tea")).chat();
+    await(ahead.groups().add(chat, admin, Role.ADMIN));
+
+    assertThat(failure(ahead.groups().add(chat, admin, Role.MEMBER)))
+        .hasMessageContaining("ahead of the node's");
   }
 
   @Test

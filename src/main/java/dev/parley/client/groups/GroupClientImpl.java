@@ -234,7 +234,9 @@ public final class GroupClientImpl implements GroupClient {
                         role == Role.MEMBER && state.membership(target).isAdmin()
                             ? sender.awaitTextsOf(chat, target).map(Change.demote(target))
                             : Future.succeededFuture(Change.add(target, role)))
-            : Future.succeededFuture(Change.add(target, role));
+            // Without the ops, whoever gets the member role may have been an admin.
+            : Future.succeededFuture(
+                role == Role.MEMBER ? Change.demote(target) : Change.add(target, role));
     return checked
         .compose(change -> sender.send(chat, change))
         .compose(receipt -> added(chat, target).map(receipt));
