@@ -100,7 +100,11 @@ export function frozen(now: number): NodeState {
 export function unprepared(now: number): NodeState {
   const state = well(now);
   const step = 'Run `parley save-keys`, and print the text.';
-  const unsaved = { ...fine('root_key', 'The root key was never saved.'), risk: 'warning', step } as const;
+  const unsaved = {
+    ...fine('root_key', 'The root key, which controls this network, has no safe copy.'),
+    risk: 'warning',
+    step,
+  } as const;
   const survival = state.survival.map(fact => (fact.code === 'root_key' ? unsaved : fact));
   return { ...state, state: 'attention', survival };
 }

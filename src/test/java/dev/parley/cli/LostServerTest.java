@@ -74,7 +74,8 @@ class LostServerTest {
     Result looked = new InProcessCli().typing().input("no\n").run("save-keys", "--data", server);
     assertThat(looked.out()).contains("Root key:");
     assertThat(backUp().resolve("root.key")).exists();
-    awaitDoctor("first", fact("warning", "The root key was never saved."));
+    awaitDoctor(
+        "first", fact("warning", "The root key, which controls this network, has no safe copy."));
 
     saveKeys();
     Path second = backUp();
@@ -127,7 +128,8 @@ class LostServerTest {
     saveKeys();
     assertThat(new InProcessCli().run("restore", "--keys", keys, "--data", data("home")).err())
         .contains("another node");
-    awaitDoctor("home", fact("warning", "The root key was never saved."));
+    awaitDoctor(
+        "home", fact("warning", "The root key, which controls this network, has no safe copy."));
   }
 
   @Test

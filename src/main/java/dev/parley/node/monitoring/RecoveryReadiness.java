@@ -258,7 +258,7 @@ public final class RecoveryReadiness {
     return new RecoveryCheck(
         Topic.ROOT_KEY,
         Risk.WARNING,
-        "The root key was never saved. It is only on this machine and, in the clear, in its backups: whoever reads one can take over the network for good.",
+        "The root key, which controls this network, has no safe copy. It is only on this machine and, in the clear, in its backups: whoever reads one can take over the network for good.",
         "Run `parley save-keys`, and print the text.",
         0);
   }
