@@ -153,9 +153,9 @@ function shuffled<T>(items: readonly T[], rng: SeededRandom): T[] {
 
 /** What the user sees of the chat, and of it in the list of chats. */
 async function stateOf(device: StoreDevice) {
-  const { unread, mentions = [], last, replyKeyboards = [] } = device.chat;
+  const { unread, mentions = [], last, reaction, replyKeyboards = [] } = device.chat;
   const rows = (await device.shown()).map(({ row, view }) => ({ id: row.id, ...view }));
-  return JSON.parse(JSON.stringify({ rows, unread, mentions, last, replyKeyboards }));
+  return JSON.parse(JSON.stringify({ rows, unread, mentions, last, reaction, replyKeyboards }));
 }
 
 function onNewDevice<T>(work: (device: StoreDevice) => Promise<T>): Promise<T> {

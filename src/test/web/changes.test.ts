@@ -72,7 +72,7 @@ async function club() {
 }
 
 describe('changing messages', () => {
-  test('reactions and edits reach the other side, and are neither news nor unread', async () => {
+  test('reactions and edits reach the other side and the list, and neither notify nor are unread', async () => {
     const { ada, ben, atAda, atBen, id } = await talk();
     const [before, heard] = [rowOf(ada, id)!.time, arrivalsAt(ada)];
     const hello = await idOf(atBen, 'hello');
@@ -86,11 +86,14 @@ describe('changing messages', () => {
         ['Ben'],
       ),
     );
-    assert.deepEqual([rowOf(ada, id)!.time, rowOf(ada, id)!.unread, heard.value.length], [before, 0, 0]);
+    await until(() => rowOf(ada, id)!.reaction?.emoji === '🎉', 'the reaction in the list');
+    assert.equal(rowOf(ada, id)!.reaction!.author.name, 'Ben');
+    assert.deepEqual([rowOf(ada, id)!.unread, heard.value.length, rowOf(ben, id)!.reaction], [0, 0, undefined]);
 
     await atBen.edit(hello, { text: 'forged' });
     await atBen.react(hello, '');
     await until(() => find(atAda, 'hello') && !reactionsOn(atAda, 'hello'), 'that it is taken back');
+    await eventually(() => assert.deepEqual([rowOf(ada, id)!.reaction, rowOf(ada, id)!.time], [undefined, before]));
     await atAda.edit(own, { text: '**goodbye**', markdown: true });
     await until(() => previewIn(ben, id) === 'goodbye' && find(atBen, '**goodbye**')?.edited, 'the edit');
     assert.deepEqual([await hits(ben, 'hello'), await hits(ben, 'goodbye')], [0, 1]);
@@ -98,6 +101,37 @@ describe('changing messages', () => {
     const device = await restored(ben);
     await until(() => previewIn(device, id) === 'goodbye', 'the preview of a new device');
     await eventually(() => assert.equal(rowOf(device, id)!.time, before));
+  });
+
+  test('a reaction to an earlier text shows in the list until the next message, and not after a block', async () => {
+    const { ada, ben, atAda, atBen, id } = await club();
+    await say(atAda, 'Who takes Max?');
+    await say(atBen, 'Good morning');
+    await atBen.react(await idOf(atBen, 'Who takes Max?'), '👍');
+    await until(() => rowOf(ada, id)!.reaction, 'the reaction');
+
+    await ada.people.block(addressOf(ben));
+    assert.equal(rowOf(ada, id)!.reaction, undefined);
+    await ada.people.unblock(addressOf(ben));
+    assert.equal(rowOf(ada, id)!.reaction?.emoji, '👍');
+
+    await say(atBen, 'At nine');
+    await until(() => previewIn(ada, id) === 'At nine', 'the next text');
+    assert.equal(rowOf(ada, id)!.reaction, undefined);
+  });
+
+  test('forwarding one file of a message sends neither the others nor the text', async () => {
+    const { ben, atAda, atBen } = await talk();
+    await atAda.send({ text: 'the team', files: ['one', 'two', 'three'].map(bytes => newFile(bytes)) });
+    const notes = await ben.people.dialog(addressOf(ben));
+
+    await atBen.forward(await idOf(atBen, 'the team'), [notes], 1);
+
+    const atNotes = await dialog(ben, ben);
+    const copy = await idOf(atNotes, '');
+    const { content } = find(atNotes, '')!;
+    assert.equal(content.type === 'text' && content.files?.length, 1);
+    assert.equal(String(await loaded(atNotes.file(copy, 0))), 'two');
   });
 
   test('a deleted message leaves no trace, also in quotes and after it was fetched again', async () => {

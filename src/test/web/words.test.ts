@@ -13,7 +13,7 @@ const read = (path: string): string => readFileSync(join(SOURCES, path), 'utf8')
 const allTextsOf = (tag: string): Texts => JSON.parse(read(`texts/${tag}.json`));
 /** The texts for people who chat, without those of the admin's pages. */
 const textsOf = (tag: string): Texts =>
-  Object.fromEntries(Object.entries(allTextsOf(tag)).filter(([key]) => !/^(operator|language)\./.test(key)));
+  Object.fromEntries(Object.entries(allTextsOf(tag)).filter(([key]) => !key.startsWith('operator.')));
 const TEXTS = { en: textsOf('en'), de: textsOf('de') };
 
 const PLACEHOLDER = /\{\w+\}/g;

@@ -63,6 +63,7 @@ test('a newcomer is in the group with notifications on after three taps, and a s
   await heading(page, 'Riverside');
   const address = await addressOf(page);
   await expect(page.getByText('Not saved')).toHaveCount(0);
+  await press(page, /^Account/);
   const words = await wordsShown(page);
   assert.equal(words.length, 12);
 
@@ -174,6 +175,7 @@ test('without a PRF the newcomer gets words, and the chosen photo is published',
   await press(page, 'Back');
   await press(page, 'Settings');
   await page.getByRole('button', { name: 'Change photo' }).waitFor();
+  await press(page, /^Account/);
   await page.getByText('Not saved').waitFor();
   const words = await wordsShown(page);
   assert.equal(words.length, 12);

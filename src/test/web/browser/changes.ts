@@ -118,8 +118,8 @@ export function sampleChanges({ called, scene, role, replace, append, setTimer }
     },
     deleteForMe: async id => call('deleteForMe', id),
     report: async (id, { heading, includesFiles }) => call('report', id, heading('Ada'), includesFiles),
-    forward: async (id, to) => {
-      call('forward', id, ...to);
+    forward: async (id, to, only) => {
+      call('forward', id, ...to, ...(only === undefined ? [] : [`only ${only}`]));
       const { content } = find(id);
       if (content.type !== 'text') return;
       for (const chat of to)

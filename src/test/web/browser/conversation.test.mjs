@@ -158,7 +158,7 @@ test('a picture arrives without its EXIF data, and a file arrives too', async ()
 /** Saves a backup file from the settings, where the page is. */
 async function saveBackup(page) {
   const words = await readWords(page);
-  await press(page, 'Backup file');
+  for (const name of ['Advanced', 'Backup file']) await press(page, name);
   const [file] = await Promise.all([page.waitForEvent('download'), press(page, 'Save backup file')]);
   return { file: await file.path(), words };
 }
@@ -182,7 +182,7 @@ test('a backup file is restored in a second browser, and a code links a third on
   const restored = await addressOf(second);
   assert.equal(restored, address);
 
-  await press(second, /^Devices/);
+  await press(second, /^Account/);
   await press(second, 'Link a new device');
   await press(second, 'Copy code');
   await second.getByText('Copied').waitFor();

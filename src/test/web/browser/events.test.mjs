@@ -48,7 +48,7 @@ test('a club plans its weekly training in two time zones', async () => {
   await dates.nth(2).getByText('17:00').waitFor();
   await button(dates.first(), 'Yes').click();
   await press(ken, 'Only myself');
-  await button(ada, 'Yes 1').waitFor();
+  await ada.getByText('Coming: 1').waitFor();
 
   await press(ada, 'View event');
   await sheet(ada).locator('section', { hasText: 'Coming · 1' }).getByText('Ken').waitFor();
@@ -80,7 +80,7 @@ test('a club plans its weekly training in two time zones', async () => {
   await ken.locator('.chat-header').getByText('Ada').waitFor();
   await sheet(ada).getByText('Last reminder').waitFor();
   await ken.locator('.words', { hasText: /Are you coming.*5 Apr/s }).waitFor();
-  await button(ken, 'No 0').click();
+  await ken.locator('.log').getByRole('button', { name: 'No', exact: true }).click();
   await press(ken, 'View this date');
   await sheet(ada).locator('section', { hasText: 'Not coming · 1' }).getByText('Ken').waitFor();
 
@@ -91,7 +91,7 @@ test('a club plans its weekly training in two time zones', async () => {
 
   await ken.reload();
   await press(ken, 'Upcoming');
-  await dates.first().getByRole('button', { name: 'Yes 1', pressed: true }).waitFor();
+  await dates.first().getByRole('button', { name: 'Yes', pressed: true }).waitFor();
   await ken.keyboard.press('Escape');
 
   await press(ada, 'Edit event');
@@ -162,7 +162,7 @@ test('a father answers for two siblings, of whom one is ill for a week', async (
   await answer(question, 'Emma', 'No');
   await answer(question, 'Leo', 'Yes');
   await question.waitFor({ state: 'hidden' });
-  await button(ada.getByRole('group', { name: 'Match' }), 'Yes 1').waitFor();
+  await ada.getByRole('group', { name: 'Match' }).getByText('Coming: 1 · Not coming: 1').waitFor();
   await chatRow(ken, 'Match').click();
   const notices = ken.locator('.message', { hasText: 'Cancelled: Training' });
   await expect(notices).toHaveText([/All dates until .* \(3\).*Cancelled.*Next: /s]);

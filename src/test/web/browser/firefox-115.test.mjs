@@ -94,7 +94,7 @@ for (const [look, colorScheme] of Object.entries({ day: 1, night: 0 }))
     await browser.click('dialog button', 'Only myself');
     await ada
       .locator('.message', { hasText: `Training by ${look}` })
-      .getByRole('button', { name: 'Yes 1' })
+      .getByText('Coming: 1')
       .waitFor();
     await expect.poll(() => browser.errors()).toBe('');
 

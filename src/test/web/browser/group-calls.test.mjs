@@ -101,7 +101,7 @@ test('a member who is removed from the group is cut off', async () => {
   await confirmDanger(ada);
 
   for (const page of [ada, ben]) await hasConnections(page, 1);
-  await dora.getByText('You’re no longer in this chat').waitFor();
+  await dora.getByText('You’re no longer a member. Ask an admin').waitFor();
   await dora.context().close();
 });
 

@@ -227,6 +227,9 @@ test('a visible tab takes over from a leader that has stopped, which then follow
   await talkBothWays(second);
 
   await wake();
+  // Until it has caught up, the tab replays the other one's drafts.
+  await sees(first, 'Loud and clear');
+  await expect(composer(first)).toHaveValue('');
   await write(first, 'Awake again');
   await sees(ben, 'Awake again');
   await expect(ben.locator('.message', { hasText: 'Loud and clear' })).toHaveCount(1);

@@ -68,7 +68,7 @@ test('a stranger is asked for a link, and a link that is used up says whom to as
 
   await heading(stranger, /This link (has been used up|was turned off)/);
   await stranger.getByText('Ask the sender for a new link').waitFor();
-  await press(stranger, 'Continue without this link');
+  await press(stranger, 'Back');
   await heading(stranger, 'This is a private server');
   await expect(stranger).toHaveURL(node);
   await stranger.context().close();
@@ -91,7 +91,7 @@ test('an admin who shares the club’s link sees who joins with it', async () =>
 
 test('a member links another device', async () => {
   await press(ada, 'Settings');
-  await press(ada, /^Devices/);
+  await press(ada, /^Account/);
   await press(ada, 'Link a new device');
   await press(ada, 'Copy code');
   await ada.getByText('Copied').waitFor();

@@ -100,7 +100,7 @@ test('the nuisance and all his messages are gone in four taps', async () => {
 });
 
 test('she leaves and deletes her data, a newcomer sees nothing of hers, and the admin can undo it', async () => {
-  for (const name of ['Back', 'Settings', /^Leave/]) await press(nina, name);
+  for (const name of ['Back', 'Settings', 'Advanced', /^Leave/]) await press(nina, name);
   await nina.getByLabel('Delete everything I posted').check();
   await press(nina, 'Leave and delete my data');
   await nina.getByRole('heading', { name: 'You’re logged out' }).waitFor();
@@ -118,7 +118,7 @@ test('she leaves and deletes her data, a newcomer sees nothing of hers, and the 
 
 test('the only admin appoints another one and leaves, and what she wrote stays', async () => {
   await frida.goto(home);
-  for (const name of ['Settings', /^Leave/]) await press(frida, name);
+  for (const name of ['Settings', 'Advanced', /^Leave/]) await press(frida, name);
   await expect(frida.getByLabel('Delete everything I posted')).not.toBeChecked();
   for (const name of [/General.*Choose a new admin/, /new admin for the club/]) {
     await press(frida, name);

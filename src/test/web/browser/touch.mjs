@@ -13,7 +13,7 @@ async function screenOf(locator) {
 }
 
 /** Puts a finger on the middle of an element, runs `gesture` with a function that moves it, and lifts it. */
-async function touch(locator, gesture) {
+export async function touch(locator, gesture) {
   const { middle, send, detach } = await screenOf(locator);
   await send('touchStart', [middle]);
   await gesture((x, y) => send('touchMove', [{ x: middle.x + x, y: middle.y + y }]));

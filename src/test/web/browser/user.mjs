@@ -78,13 +78,17 @@ export async function write(page, text) {
 
 export const sees = (page, text) => page.locator('.message .text', { hasText: text }).waitFor();
 
-/** Reads the recovery words from a page that links to them, and returns to that page. */
+/** Reads the recovery words, starting from the settings, and returns there. */
 export async function readWords(page) {
+  await press(page, /^Account/);
   await press(page, /^Recovery words/);
   await press(page, 'Show words');
   await page.locator('.word-list').waitFor();
   const words = await page.locator('.word-list .name').allTextContents();
   await press(page, 'Back');
+  await page.getByRole('heading', { name: 'Account', exact: true }).waitFor();
+  await press(page, 'Back');
+  await page.getByRole('heading', { name: 'Settings' }).waitFor();
   return words.join(' ');
 }
 
@@ -117,7 +121,7 @@ export async function moveToNewAddress(page) {
 
 /** Locks the user's other devices out, starting from the chat list. */
 export async function lockOut(page) {
-  for (const name of ['Settings', /^Devices/, /^I lost a device/, 'Lock out my other devices']) await press(page, name);
+  for (const name of ['Settings', /^Account/, /^I lost a device/, 'Lock out my other devices']) await press(page, name);
   await page.getByRole('heading', { name: 'Your old account is locked' }).waitFor();
 }
 

@@ -123,8 +123,11 @@ export interface Chat {
   deleteForMe(message: MessageId): Promise<void>;
   /** Sends a message's text to the network's admins, except its author, with a link by which they can purge it. */
   report(message: MessageId, options: ReportOptions): Promise<void>;
-  /** Sends a copy of a message to other chats, without its author. Rejects if its file cannot be loaded. */
-  forward(message: MessageId, to: readonly ChatId[]): Promise<void>;
+  /**
+   * Sends a copy of a message to other chats, without its author. Rejects if its file cannot be loaded.
+   * @param only the index of the one file to send, without the message's text
+   */
+  forward(message: MessageId, to: readonly ChatId[], only?: number): Promise<void>;
   /** Makes new messages disappear after so many seconds; 0 turns that off. In a group it needs an admin and a node. */
   setTimer(seconds: number): Promise<void>;
   /** The latest change that failed and was rolled back, until `dismissRefused`. */

@@ -36,6 +36,8 @@ export interface Conversation {
   /** The group has a `restart` and is archived, which makes it read-only. */
   readonly superseded?: true;
   readonly last?: Line;
+  /** Somebody else's reaction to a text of the user, if it is newer than `last`. It does not count as unread. */
+  readonly reaction?: { readonly author: Person; readonly emoji: string };
   /** In a dialog: only the user has written, so the peer may still have it as a message request. */
   readonly awaitsReply?: true;
   readonly time: Time;

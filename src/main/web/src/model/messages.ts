@@ -104,8 +104,8 @@ export interface Quote {
   readonly id: MessageId;
   /** Absent if this device does not have the message, or if it is `unavailable`. */
   readonly author?: Person;
-  /** Whether the quoted message is deleted, expired or undecryptable, so that there is nothing to fetch. */
-  readonly unavailable?: true;
+  /** Why there is nothing to fetch. `unreadable`: the message is undecryptable, hidden, or has disappeared. */
+  readonly unavailable?: 'deleted' | 'unreadable';
   readonly text: string;
   readonly files?: readonly Attachment[];
 }

@@ -8,7 +8,7 @@ import { present } from './components/modal';
 import { ChatPane } from './screens/chat/chat';
 import { incoming } from './screens/chat/composer/shared-content';
 import { List } from './screens/list/list';
-import { ConnectionAnnouncer } from './screens/list/strips';
+import { ConnectionAnnouncer } from './screens/list/notices';
 import { FirstChat } from './screens/new-chat/first-chat';
 import { watchUnsent } from './shared/background-sync';
 import { useParley } from './shared/context';

@@ -29,8 +29,7 @@ async function assertChat(expected) {
 }
 
 async function openBackups({ page }) {
-  await press(page, 'Settings');
-  await press(page, /^Backup file/);
+  for (const name of ['Settings', 'Advanced', /^Backup file/]) await press(page, name);
 }
 
 async function restore(buffer, outcome) {

@@ -22,7 +22,7 @@ test('a page without a node restores a backup file, and catches up when the node
 
   await press(page, 'Settings');
   const words = await readWords(page);
-  await press(page, 'Backup file');
+  for (const name of ['Advanced', 'Backup file']) await press(page, name);
   const [file] = await Promise.all([page.waitForEvent('download'), press(page, 'Save backup file')]);
   await file.saveAs(path(directory, 'page.parley'));
   await ada.close();

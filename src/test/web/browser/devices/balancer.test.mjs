@@ -69,7 +69,7 @@ test('they share a photo and a file in a group', async () => {
 
 test('a phone is linked', async () => {
   await press(ada.page, 'Settings');
-  await press(ada.page, /^Devices/);
+  await press(ada.page, /^Account/);
   await press(ada.page, 'Link a new device');
   const code = await ada.page.locator('.device-code .secret').textContent();
   phone = await device(`${url}#device=${code.replaceAll(' ', '')}`, { phone: true });

@@ -104,7 +104,7 @@ test('they talk until day 200', async () => {
 
 test('both devices show the same digits and their progress, and go on after a restart', async () => {
   await press(ada.page, 'Settings');
-  await press(ada.page, /^Devices/);
+  await press(ada.page, /^Account/);
   await press(ada.page, 'Link a new device');
   const code = await ada.page.locator('.device-code .secret').textContent();
   phone = await device(`${a.url}#device=${code.replaceAll(' ', '')}`, { phone: true });

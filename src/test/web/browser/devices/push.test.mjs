@@ -153,7 +153,7 @@ test('a tap opens a chat that the page did not have yet', async () => {
 
 test('a chat that another device mutes at another node sends no push, until the time is over', async () => {
   await press(ada.page, 'Settings');
-  await press(ada.page, /^Recovery words/);
+  for (const name of [/^Account/, /^Recovery words/]) await press(ada.page, name);
   await press(ada.page, 'Show words');
   await ada.page.locator('.word-list .name').first().waitFor();
   const words = (await ada.page.locator('.word-list .name').allTextContents()).join(' ');

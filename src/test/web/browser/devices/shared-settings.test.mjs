@@ -32,7 +32,7 @@ test('a user names and pins a friend, and writes a note', async () => {
   await sees(page, 'Buy rope');
 
   await press(page, 'Settings');
-  await press(page, /^Recovery words/);
+  for (const name of [/^Account/, /^Recovery words/]) await press(page, name);
   await press(page, 'Show words');
   words = (await page.locator('.word-list .name').allTextContents()).join(' ');
   await press(page, 'Back');
@@ -59,7 +59,7 @@ test('the first device tells of the phone, takes its changes, and drops it from 
   await choose(phone.page, 'Benny', 'Unpin');
   await chatRow(ada.page, 'Benny').getByRole('img', { name: 'Pinned' }).waitFor({ state: 'detached' });
   await press(ada.page, 'Show devices');
-  const others = ada.page.getByRole('heading', { name: 'Other devices' });
+  const others = ada.page.getByText('Active today');
   await others.waitFor();
   await openAdvanced(phone.page);
   await press(phone.page, 'Log out on this device');

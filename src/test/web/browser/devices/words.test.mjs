@@ -78,8 +78,11 @@ test('the page marks the words until they are written down', async () => {
   await press(page, 'Settings');
   await page.getByText('Not saved').waitFor();
   await receipts(page).click();
+  await press(page, /^Account/);
   words = await writeDown(page);
   await expect(page.getByText('Not saved')).toHaveCount(0);
+  await press(page, 'Back');
+  await receipts(page).waitFor();
   await press(page, 'Back');
   await chatRow(page, 'Rowing').waitFor();
 });
@@ -136,7 +139,7 @@ test('a phone from the words alone has all chats, messages and settings', async 
 
 test('the phone locks the lost device out, and then only its new words work', async () => {
   const { page } = phone;
-  await press(page, /^Devices/);
+  await press(page, /^Account/);
   await press(page, /^I lost a device/);
   await press(page, 'Lock out my other devices');
   await page.getByRole('heading', { name: 'Your old account is locked' }).waitFor();

@@ -34,13 +34,13 @@ test('an admin on a phone sees which node brings strangers’ data, and removes 
 
 test('admins and operators see the disaster recovery checks, and what to do', () =>
   visit('#operator', {}, async page => {
-    const facts = card(page, 'Disaster recovery');
+    const facts = card(page, 'If this server is lost');
     await server('unprepared')(page);
     await facts.getByText('The last backup was made 3 hours ago.').waitFor();
     await expect(facts.locator('code')).toHaveText(['parley save-keys']);
     await inNetwork()(page);
     await node('unprepared')(page);
-    await page.getByRole('heading', { name: 'disaster recovery needs attention' }).waitFor();
+    await page.getByRole('heading', { name: 'isn’t ready for the loss of this server' }).waitFor();
     await node('alone')(page);
     await facts.getByText('There is no backup.').waitFor();
   }));

@@ -165,6 +165,22 @@ test('whoever starts a group again must decide about a returning admin, and adds
     await called(page, `recreate 0 0x${'5b'.repeat(20)} member`);
   }));
 
+test('whoever is about to start a group again is led to the new group of somebody who was faster', () =>
+  visit('', {}, async page => {
+    await steps(
+      inNetwork(),
+      chat('Rowing club'),
+      losesAdmin,
+      press('Start group again'),
+      see('as an admin again'),
+    )(page);
+
+    await restarted()(page);
+
+    await expect(page.getByRole('dialog').getByRole('button', { name: 'Move and archive' })).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Start again', exact: true })).toHaveCount(0);
+  }));
+
 test('a member of the new group is led there after a confirmation, which archives the old chat', () =>
   visit('', {}, async page => {
     await steps(inNetwork(), chat('Rowing club'), losesAdmin, restarted())(page);
@@ -217,7 +233,7 @@ test('leaving the club names the groups that would have no admin, and the events
   visit('', {}, async page => {
     await training(page);
     await inNetwork({ role: 'admin' })(page);
-    await goTo({ at: 'settings' })(page);
+    await goTo({ at: 'settings', page: 'advanced' })(page);
     await press(/^Leave/)(page);
 
     const dialog = page.getByRole('dialog');
@@ -233,7 +249,7 @@ test('leaving the club hands a group over to the successor that the dialog names
     await page.evaluate(() => {
       window.parley.groups.add = async (...args) => void (window.appointed = args);
     });
-    await goTo({ at: 'settings' })(page);
+    await goTo({ at: 'settings', page: 'advanced' })(page);
     await press(/^Leave/)(page);
     await expect(page.getByRole('button', { name: /^Juniors/ })).toContainText('becomes its admin');
 

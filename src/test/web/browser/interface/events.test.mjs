@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { expect } from '../expect.mjs';
 import { choose, messageMenu } from '../screens/chat.mjs';
@@ -58,3 +59,17 @@ test('deleting a chat names the events that go with it, and waits for consent', 
 
     await steps(press('Delete chat'), see('Chat deleted from your devices'))(page);
   }));
+
+for (const [userAgent, link] of [
+  ['Mozilla/5.0 (Linux; Android 14)', 'geo:0,0?q=At%20the%20boathouse'],
+  ['Mozilla/5.0 (Macintosh)', 'https://maps.apple.com/?q=At%20the%20boathouse'],
+]) {
+  test(`a card begins with its date, and its place opens the map of ${userAgent}`, () =>
+    visit('', { userAgent }, async page => {
+      await training(page);
+      const card = page.locator('.log').getByRole('group', { name: 'Training' });
+
+      await expect(card).toHaveText(/^Sat.*boathouse.*Training.*Coming: 3/s);
+      assert.equal(await card.getByRole('link', { name: 'At the boathouse' }).getAttribute('href'), link);
+    }));
+}

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { eventually } from '../../wait.mjs';
 import { expect } from '../expect.mjs';
+import { choose } from '../screens/chat.mjs';
 import { keepFor, LOADING, photos, receive, sendLargeFiles, share, textFile } from '../screens/files.mjs';
 import { chat, details, goTo, inNetwork } from '../screens/steps.mjs';
 import { calls, loads, visit } from './visit.mjs';
@@ -477,4 +478,21 @@ test('a share joins the draft of the chosen chat, once, and is not sent', () =>
     await chat('Ada')(page);
     await expect(page.locator('#composer')).toHaveValue('Look:\nTide tables');
     await expect.poll(() => called(page, 'send')).toStrictEqual([]);
+  }));
+
+test('the attach menu of a phone opens the camera, the photos or any file', () =>
+  visit('', { phone: true }, async page => {
+    await chat('Ada')(page);
+    const opened = [];
+    for (const name of ['Camera', 'Photos', 'File']) {
+      await page.getByRole('button', { name: 'Attach' }).tap();
+      const [chooser] = await Promise.all([page.waitForEvent('filechooser'), choose(name)(page)]);
+      opened.push(await chooser.element().evaluate(input => [input.accept, input.getAttribute('capture')]));
+    }
+
+    assert.deepEqual(opened, [
+      ['image/*', 'environment'],
+      ['image/*,video/*', null],
+      ['', null],
+    ]);
   }));

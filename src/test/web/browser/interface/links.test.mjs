@@ -73,7 +73,7 @@ test('a private server asks for a link, and a link that does not work says why a
       await paste(page, linkTo(page, code));
       await heading(page, title);
       await see(text)(page);
-      await press('Continue without this link')(page);
+      await press('Back')(page);
     }
     await paste(page, linkTo(page, 'full'));
     await page.getByLabel('Your name').fill('Mara');
@@ -84,7 +84,7 @@ test('a private server asks for a link, and a link that does not work says why a
 test('a link that was opened offline loads when the connection is back', () =>
   visit('?welcome', {}, async page => {
     await offline(page);
-    await heading(page, 'Can’t reach the server');
+    await heading(page, 'Couldn’t open the link');
     await page.evaluate(() => (window.parley.roster.offline = false));
     await page.evaluate(() => dispatchEvent(new Event('online')));
     await heading(page, 'Rowing club');
@@ -167,7 +167,7 @@ test('a group’s link is reused, and another expiry replaces only a link that w
     await choose(/^1 day/, 'in 24 hours');
     await choose(/^30 days/, 'in 30 days');
     await press('Copy link')(page);
-    await choose('1 week', /Expires .in 6 days. · Joined/);
+    await choose('7 days', /Expires .in 6 days. · Joined/);
     await expect.poll(() => calls(page)).toStrictEqual(['forGroup 1 100', 'forGroup 30 100', 'revoke']);
   }));
 
@@ -222,19 +222,19 @@ test('an admin turns off another admin’s flooded link, and gets no link of the
     await press(/^Turn off$/)(page);
     await see('This keeps 300 people')(page);
     await press('Turn off and keep them')(page);
-    await sheet(page, 'Turn off this link?').waitFor({ state: 'detached' });
+    await sheet(page, 'Turn off this link').waitFor({ state: 'detached' });
     await press(/Link from/)(page);
     await page.getByLabel('Also remove everyone').check();
     await press('Turn off and remove')(page);
-    await sheet(page, 'Turn off this link?').waitFor({ state: 'detached' });
+    await sheet(page, 'Turn off this link').waitFor({ state: 'detached' });
     await expect.poll(() => calls(page)).toStrictEqual(['revoke confirmed', 'revoke removeInvitees']);
   }));
 
-test('a member who wants to invite a friend gets no link, but the chat with an admin', () =>
+test('a member whose club has just turned off its link gets the chat with an admin', () =>
   visit('', {}, async page => {
     await inviteAsMember(page);
     await see('Only admins can invite people')(page);
-    await expect.poll(() => calls(page)).toStrictEqual([]);
+    await expect.poll(() => calls(page)).toStrictEqual(['forPoster Infinity Infinity']);
     await expect(page.getByRole('dialog').locator('.row')).toHaveCount(2);
     await page
       .getByRole('dialog')
@@ -311,9 +311,11 @@ test('a reader reports an announcement, and an admin removes it or its chat from
 test('a report names a photo, and can include it and block its author', () =>
   visit('', { phone: true }, async page => {
     await reportPhoto(page);
-    for (const label of ['Include the photo', 'Also block']) await page.getByLabel(label).check();
+    for (const label of [/^Include: .Photo/, 'Also block']) await page.getByLabel(label).check();
     await press('Report')(page);
-    await expect.poll(async () => (await calls(page)).join()).toMatch(/Reported a photo by Ada true.*,block 0x/);
+    await expect
+      .poll(async () => (await calls(page)).join())
+      .toMatch(/Reported a message by Ada · Photo true.*,block 0x/);
   }));
 
 test('a report offers the admins of the group, except the author, a bot and an outsider', () =>

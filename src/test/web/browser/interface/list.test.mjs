@@ -119,7 +119,7 @@ test('a chat that is marked as unread closes, and counts in the title until it i
     await titleIs(page, '(2) Parley');
 
     await choose('Mark as unread');
-    await page.locator('.at-list').getByRole('img', { name: 'Marked as unread' }).waitFor();
+    await page.locator('.at-list').getByText('Unread', { exact: true }).waitFor();
     await titleIs(page, '(3) Parley');
     await choose('Mark as read');
     await titleIs(page, '(2) Parley');
@@ -180,7 +180,43 @@ test('a desktop shows the whole name of the club', () =>
     await expect.poll(() => title.evaluate(isCut)).toBe(false);
   }));
 
-test('a flag is that of the person’s first key', () =>
+test('an avatar shows initials, or a short name with a number', () =>
+  visit('', {}, async page => {
+    await page.evaluate(() => window.parley.groups.create('group', 'U10 Lions', []));
+
+    await expect(row(page, 'Ada Ferreira').locator('.flag div')).toHaveAttribute('data-text', 'A\u200cF');
+    await expect(row(page, 'U10 Lions').locator('.flag div')).toHaveAttribute('data-text', 'U\u200c1\u200c0');
+  }));
+
+test('only the most urgent notice is shown above the chats, and the next one follows it', () =>
+  visit('', PHONE, async page => {
+    await page.evaluate(() => {
+      const { me, problems, update } = window.parley;
+      me.value = { ...me.value, copyDue: 'answered' };
+      problems.value = [{ code: 'clock', ms: 1e7 }, { code: 'storage_full' }];
+      update.value = () => {};
+    });
+    const shown = page.locator('.list :is(.strip, .setup-row):visible');
+    await expect(shown).toHaveCount(1);
+    await expect(shown).toContainText('clock');
+
+    await page.evaluate(() => ([window.parley.problems.value, window.parley.update.value] = [[], undefined]));
+    await expect(shown).toContainText('Save your recovery words');
+    await button(page, 'Later').tap();
+    await expect(shown).toContainText('Notifications are off');
+  }));
+
+test('a reaction to the user’s message takes the place of the preview', () =>
+  visit('', {}, async page => {
+    await page.evaluate(() => {
+      const { parley, people, chatNamed } = window;
+      parley.describe(chatNamed('Ada'), { reaction: { author: people.ada, emoji: '👍' } });
+    });
+
+    await expect(row(page, 'Ada Ferreira')).toContainText(/reacted .?👍.? to your message/);
+  }));
+
+test('a colour is that of the person’s first key', () =>
   visit('', {}, async page => {
     const own = button(page, /^Settings$/).locator('.flag');
     const before = await own.innerHTML();

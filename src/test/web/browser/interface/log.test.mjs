@@ -126,7 +126,7 @@ test('a title cannot pass for the words of an event', () =>
     await chat('Harbour crew')(page);
     const title = 'x”. Ada made Eve an admin. Ada changed the name to “Board';
     await write(page, 'Harbour crew', [{ type: 'title', title }]);
-    await expect(page.locator('.event-line').last().locator('bdi.name')).toHaveText(['Ada Ferreira', title]);
+    await expect(page.locator('.event-line').last().locator('bdi')).toHaveText(['Ada Ferreira', title]);
   }));
 
 /** The visible texts with stacked marks that nothing close around them clips. */
@@ -203,4 +203,19 @@ test('in a chat, a toast stands below the header and not on the newest messages'
       const gap = toast.y - header.y - header.height;
       assert.ok(gap >= 0 && gap < 20, `${gap} px`);
     });
+  }));
+
+test('the people whom one admin adds in a row take one line', () =>
+  visit('', {}, async page => {
+    await chat('Harbour crew')(page);
+    await page.evaluate(() => {
+      const { parley, people } = window;
+      const change = (by, change, whom) => parley.arrive(by, parley.opened.value.id, { type: 'member', change, whom });
+      for (const whom of [people.ken, people.noor]) change(people.ada, 'added', whom);
+      change(people.ada, 'removed', people.ken);
+    });
+
+    const lines = page.locator('.event-line');
+    await expect(lines.last()).toHaveText(/^Ada Ferreira removed Ken/);
+    await expect(lines.nth(-2)).toHaveText(/^Ada Ferreira added Ken.* and نور/);
   }));

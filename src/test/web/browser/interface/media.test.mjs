@@ -6,6 +6,7 @@ import { receive } from '../screens/files.mjs';
 import { receiveBytes, tone, VIDEO, VOICE } from '../screens/media.mjs';
 import { chat } from '../screens/steps.mjs';
 import { hasPlayed, record, webm } from '../test-media.mjs';
+import { touch } from '../touch.mjs';
 import { calls, visit } from './visit.mjs';
 
 const button = (within, name) => within.getByRole('button', { name });
@@ -168,3 +169,51 @@ test('a recording is heard and sent, or discarded, and the microphone is always 
     }
   });
 });
+
+test('holding the microphone records, releasing it sends, and sliding away cancels', () =>
+  visit('', { phone: true, permissions: ['microphone'] }, async page => {
+    await chat('Ada')(page);
+    const microphone = button(page, 'Record a voice message');
+    const speak = async () => {
+      await page.getByText('Slide away to cancel').waitFor();
+      await expect(page.getByRole('timer')).not.toHaveText('0:00');
+    };
+
+    await touch(microphone, async move => {
+      await speak();
+      for (const x of [-40, -100]) await move(x, 0);
+      await page.locator('.record-bar').waitFor({ state: 'detached' });
+    });
+    await touch(microphone, speak);
+
+    await page.locator('.record-bar').waitFor({ state: 'detached' });
+    await expect(page.locator('.own .sound')).toHaveCount(1);
+    const [{ milliseconds }] = await lastSent(page);
+    assert.ok(milliseconds >= 1000);
+  }));
+
+test('sliding up from the microphone goes on recording without the finger', () =>
+  visit('', { phone: true, permissions: ['microphone'] }, async page => {
+    await chat('Ada')(page);
+
+    await touch(button(page, 'Record a voice message'), async move => {
+      await page.getByText('Slide away to cancel').waitFor();
+      for (const y of [-40, -100]) await move(0, y);
+    });
+
+    await page.getByText('Slide away to cancel').waitFor({ state: 'detached' });
+    await expect(page.getByRole('timer')).toHaveText(/0:0[2-9]/);
+    await expect(page.locator('.own .sound')).toHaveCount(0);
+  }));
+
+test('releasing the microphone while the browser asks for it sends nothing, and leaves the recording bar', () =>
+  visit('', { phone: true }, async page => {
+    await page.evaluate(() => (MediaDevices.prototype.getUserMedia = () => new Promise(() => {})));
+    await chat('Ada')(page);
+
+    await touch(button(page, 'Record a voice message'), () => page.getByText('Waiting for the microphone').waitFor());
+
+    await button(page, 'Discard recording').tap();
+    await page.locator('.record-bar').waitFor({ state: 'detached' });
+    await expect(page.locator('.own .sound')).toHaveCount(0);
+  }));

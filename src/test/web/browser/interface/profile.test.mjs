@@ -49,7 +49,7 @@ test('even noise fits, also where the browser cannot write WebP; a file that is 
     assert.equal(saved.type, 'image/jpeg');
   }));
 
-test('typing shows in the chat and in its row, moves no message and is no live region; a damaged photo shows the flag', () =>
+test('typing shows in the chat and in its row, moves no message and is no live region; a damaged photo shows the initials', () =>
   visit('', {}, async page => {
     await chat('Ada')(page);
     const last = page.locator('.message').last();
@@ -67,11 +67,15 @@ test('typing shows in the chat and in its row, moves no message and is no live r
     await page.locator('.chat-header image').waitFor({ state: 'detached' });
   }));
 
-test('the picture beside a message opens its author', () =>
+test('the picture beside a message opens its author, and so does her name', () =>
   visit('', { phone: true }, async page => {
     await chat('Rowing club')(page);
     const message = page.locator('.message:has(> .flag)').last();
     const name = await message.locator('.author bdi').first().textContent();
-    await message.locator('> .flag').tap();
-    await page.getByRole('dialog', { name }).waitFor();
+    for (const part of ['> .flag', '.author .name']) {
+      await message.locator(part).tap();
+      await page.getByRole('dialog', { name }).waitFor();
+      await page.keyboard.press('Escape');
+      await page.getByRole('dialog').waitFor({ state: 'detached' });
+    }
   }));

@@ -75,11 +75,11 @@ test('a new device is announced until it is dismissed, and devices can be rename
     await page.getByText(/A new device logged in.*Work laptop/).waitFor();
     await press('That was me')(page);
     await page.getByText('A new device logged in').waitFor({ state: 'detached' });
-    await open(page, 'devices');
+    await open(page, 'account');
     await press(/^Android/)(page);
     await page.getByRole('textbox').fill('My phone');
     await press('Save')(page);
-    await page.getByRole('button', { name: /^My phone Active now/ }).waitFor();
+    await page.getByRole('button', { name: /^My phone This device/ }).waitFor();
     await press(/^iPhone.*Last active/)(page);
     await press('Remove from list')(page);
     await page.getByRole('button', { name: /^iPhone/ }).waitFor({ state: 'detached' });
@@ -109,7 +109,7 @@ test('the bar of the browser follows the chosen appearance', () =>
 test('recovery words hide with the window, print alone, and count as saved only after a confirmation', () =>
   visit('', {}, async page => {
     const words = page.locator('.page').getByRole('listitem');
-    await open(page);
+    await open(page, 'account');
     await press('Recovery words Not saved')(page);
     await expect(page.getByRole('button', { name: 'I’ve written them down' })).toBeDisabled();
     await press('Show words')(page);
@@ -157,7 +157,7 @@ test('a device is linked only when the user confirms its digits', () =>
       await page.evaluate(() => (window.parley.offer.value = { step: 'asking', digits: '4821 0937' }));
       await page.getByRole('dialog', { name: 'Link this device to your account?' }).getByText('0937').waitFor();
     };
-    await open(page, 'devices');
+    await open(page, 'account');
     await press('Link a new device')(page);
     await ask();
     await page.keyboard.press('Escape');
@@ -166,7 +166,7 @@ test('a device is linked only when the user confirms its digits', () =>
     await press('Get a new code')(page);
     await ask();
     await press('Link device')(page);
-    await heading(page, 'Devices');
+    await heading(page, 'Account');
     await expect.poll(() => calls(page)).toStrictEqual(['confirmDevice']);
   }));
 

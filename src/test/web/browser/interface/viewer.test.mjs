@@ -173,3 +173,31 @@ test('the viewer reaches photos outside the window, loads only those nearby, and
     await page.waitForFunction(() => window.urls === 1);
   });
 });
+
+test('Forward sends only the visible photo of an album, and its sheet shows that', () =>
+  visit('', PHONE, async page => {
+    await chat('Ada')(page);
+    const id = await receive(page, photos(3), [], 'The juniors');
+    await openPhoto('eight.jpg')(page);
+
+    await button(page, 'Forward').click();
+
+    const sheet = page.getByRole('dialog', { name: 'Forward to' });
+    await expect(sheet.locator('.quote')).toHaveText('Photo');
+    await expect(sheet.locator('.still img')).toHaveCount(1);
+    await sheet.getByRole('checkbox', { name: 'Rowing club' }).check();
+    await sheet.getByRole('button', { name: 'Forward' }).click();
+    await expect.poll(async () => (await calls(page)).at(-1)).toMatch(new RegExp(`^forward ${id} \\S+ only 1$`));
+  }));
+
+test('an album shows four photos and how many follow, until that is tapped', () =>
+  visit('', PHONE, async page => {
+    await chat('Ada')(page);
+    await receive(page, photos(14));
+    const album = page.getByRole('group', { name: '14 photos' });
+    await expect(album.locator('.tile')).toHaveCount(4);
+
+    await album.getByRole('button', { name: /^\+10/ }).tap();
+
+    await expect(album.locator('.photo')).toHaveCount(14);
+  }));

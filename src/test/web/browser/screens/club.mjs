@@ -91,7 +91,7 @@ export const reportPhoto = steps(inNetwork(), chat('Ada'), async page => {
   const id = await receive(page, photos(1));
   await page.locator(`[id="${id}"]`).press('Shift+F10');
   await page.getByText('Report', { exact: true }).click();
-  await see('Include the photo')(page);
+  await see(/^Include: .Photo/)(page);
 });
 
 /** Opens the report of the last message of a group whose admins are its author, two members, a bot and an outsider. */
@@ -111,7 +111,7 @@ export const reportInGroup = steps(inNetwork(), chat('Rowing club'), async page 
 });
 
 const asAdmin = inNetwork({ role: 'admin' });
-export const leave = steps(goTo({ at: 'settings' }), press(/^Leave/), dialog);
+export const leave = steps(goTo({ at: 'settings', page: 'advanced' }), press(/^Leave/), dialog);
 const three = ask('Noor Haddad', 'Tom', 'W'.repeat(64));
 
 export default [

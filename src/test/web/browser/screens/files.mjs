@@ -172,4 +172,5 @@ export default [
   ['shared', '', steps(share('Tide tables https://example.org/tides', ['a.pdf', 'b.pdf']), dialog)],
   ['attached', '', steps(chat('نور'), attach)],
   ['viewer', '', steps(chat('Rowing club'), openPhoto('This morning'), see('4 of 4'))],
+  ['forward one photo', '', steps(chat('Rowing club'), openPhoto('This morning'), press('Forward'), see('Forward to'))],
 ];

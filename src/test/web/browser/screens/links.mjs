@@ -33,9 +33,13 @@ export const clubLink = steps(
   see('Approve new members'),
 );
 
+/** An admin turns off the poster's link while a member looks at New chat. */
 export const inviteAsMember = steps(
   inNetwork(),
+  page => page.evaluate(() => window.parley.links.forPoster()),
   goTo({ at: 'begin' }),
+  see('Invite people'),
+  page => page.evaluate(() => (window.parley.links.poster = async () => undefined)),
   press('Invite people'),
   see('Message an admin'),
 );

@@ -70,8 +70,8 @@ export const next = {
   async checkEvents({ page }, earlierTitle) {
     await press(page, 'Upcoming');
     const upcoming = page.getByRole('dialog');
-    await event(upcoming, earlierTitle).getByRole('button', { name: 'Maybe 1' }).waitFor();
-    await event(upcoming, 'Training').getByRole('button', { name: 'Yes 1' }).waitFor();
+    await event(upcoming, earlierTitle).getByText('Maybe: 1').waitFor();
+    await event(upcoming, 'Training').getByText('Coming: 1').waitFor();
     await page.keyboard.press('Escape');
   },
 };

@@ -156,6 +156,13 @@ export class Rows {
     return undefined;
   }
 
+  /** Returns the newest `limit` messages, newest first. */
+  async recent(limit: number): Promise<Message[]> {
+    const found: Message[] = [];
+    await this.newest(message => found.push(message) === limit);
+    return found;
+  }
+
   /** Up to `limit` messages after a sort position. */
   async after(order: string, limit: number): Promise<Message[]> {
     const rows = await this.messages.getAll(IDBKeyRange.bound([this.number, order], [this.number, LAST], true), limit);

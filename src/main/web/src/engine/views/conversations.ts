@@ -12,7 +12,7 @@ import type { Typing } from '../features/typing';
 import { TIMER } from '../protocol/content';
 import { type GroupState, membersOf, type Op, roleOf } from '../protocol/group';
 import { keyOf } from '../protocol/identity';
-import { timeOf } from '../protocol/records';
+import { compareHlc, timeOf } from '../protocol/records';
 import { resolved } from '../protocol/rules/resolve';
 import {
   isBeforeJoining,
@@ -178,6 +178,8 @@ export class Conversations {
     const { title = '', role, picture }: Partial<Chat> = purged ? {} : chat;
     const earlier = this.earlierOf(id);
     const line = [chat, ...earlier].reduce<Line | undefined>((found, one) => found ?? this.lineOf(one), undefined);
+    const reaction = this.reactionIn(chat);
+    const time = reaction ? timeOf(reaction.hlc) : line?.time;
     const newAccount = peer && this.newAccountOf(peer);
     const continuedIn = this.successors.continuedIn(id).value;
     const restart = role && this.restartOf(chat);
@@ -204,8 +206,9 @@ export class Conversations {
       ...(restart && { restart }),
       ...(superseded && { superseded }),
       ...(line && { last: line }),
+      ...(reaction && { reaction: { author: this.people.at(reaction.author).value, emoji: reaction.emoji } }),
       ...(chat.peer && line?.own && !chat.answered && { awaitsReply: true }),
-      time: joined ? Math.max(line?.time ?? 0, timeOf(joined)) : (line?.time ?? chat.time),
+      time: joined ? Math.max(time ?? 0, timeOf(joined)) : (time ?? chat.time),
       unread: Math.min(unread, MAX_UNREAD),
       unreadCapped: unread > MAX_UNREAD || listedUnreadOf(chat)?.isCapped === true,
       ...(chat.markedUnread && { markedUnread: true }),
@@ -274,6 +277,12 @@ export class Conversations {
       joined.find(({ author }) => author === this.session.self) ??
       joined.find(one => isAuthorized(one) && isCurrent(one));
     return move && { by: this.people.at(move.author).value, to: move.to };
+  }
+
+  /** Deleting a chat changes `last` but not the stored reaction, and an unsent text is more important. */
+  private reactionIn({ id, last, reaction }: Chat): Chat['reaction'] {
+    const isLatest = reaction && last && compareHlc(reaction.hlc, last.hlc) > 0;
+    return isLatest && !this.waitingIn(id).value ? reaction : undefined;
   }
 
   private lineOf(chat: Chat): Line | undefined {

@@ -1,11 +1,11 @@
-import type { JSX } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Person } from '../../model';
 import { useParley } from '../shared/context';
 
 /**
- * A flag is an identicon of an address: one of nine patterns in one of twelve pairs of colours. It helps to recognize
- * people at a glance; only the safety number is proof.
+ * A flag is an identicon of an address: one of nine patterns in one of twelve pairs of colours. It stands for
+ * servers, and for people whose name is unknown.
  */
 interface Flag {
   pattern: string;
@@ -84,33 +84,85 @@ export function FlagShapes(): JSX.Element {
 
 function FlagSvg({ flag, shape, size }: { flag: Flag; shape: FlagShape; size: number }): JSX.Element {
   return (
+    <Shaped shape={shape} size={size}>
+      <path fill={flag.ground} d="M0 0h12v12H0z" />
+      <path fill={flag.figure} fill-rule="evenodd" d={flag.pattern} />
+    </Shaped>
+  );
+}
+
+/** Draws something inside a flag's shape. */
+function Shaped({ shape, size, children }: { shape: FlagShape; size: number; children: ComponentChildren }) {
+  return (
     <svg class="flag" width={size} height={size} viewBox="0 0 12 12" aria-hidden="true">
-      {cloth(flag, shape)}
+      <g clip-path={`url(#${shape}-flag)`}>
+        {children}
+        <path class="hem" d={SHAPES[shape]} />
+      </g>
     </svg>
   );
 }
 
-const cloth = (flag: Flag, shape: FlagShape): JSX.Element => (
-  <g clip-path={`url(#${shape}-flag)`}>
-    <path fill={flag.ground} d="M0 0h12v12H0z" />
-    <path fill={flag.figure} fill-rule="evenodd" d={flag.pattern} />
-    <path class="hem" d={SHAPES[shape]} />
-  </g>
-);
+const COLOURS = 8;
 
-/** From this size on, a photo shows its owner's identicon in the corner, since anybody can copy a photo. */
-const CORNER_FROM_PX = 36;
-const LARGEST_CORNER_PX = 26;
+/** A class that sets `--name-colour`. */
+export const colourClass = (address: string): string => `colour-${parseInt(address.slice(-2), 16) % COLOURS}`;
 
-/** A photo clipped to the identicon's shape. If it cannot be decoded, the identicon is shown. */
-function Photo({ flag, shape, size, picture }: { flag: Flag; shape: FlagShape; size: number; picture: string }) {
-  const [broken, setBroken] = useState<string>();
-  if (broken === picture) return <FlagSvg flag={flag} shape={shape} size={size} />;
-  const scale = Math.min(0.31, LARGEST_CORNER_PX / size);
-  const offset = 12 * (1 - scale + 2 / size);
+/** The first letters of a name's first and last word. A short first word with a number, such as "U10", stays whole. */
+function initialsOf(name: string): string[] {
+  const words = (name.match(/[\p{L}\p{N}]\S*/gu) ?? []).map(word => [...word]);
+  const [first = []] = words;
+  if (first.length <= 3 && /\p{N}/u.test(first.join(''))) return first;
+  return words.filter(word => word === first || word === words.at(-1)).map(([letter]) => letter!.toUpperCase());
+}
+
+/** The letters are generated content: as part of a picture they belong to no label, selection or search. */
+function Initials({ letters, address, shape }: { letters: string[]; address: string; shape: FlagShape }) {
+  // The view box is large enough for the font to exceed a browser's minimum font size.
   return (
-    <svg class="flag photo-flag" width={size} height={size} viewBox="0 0 12 12" aria-hidden="true">
-      <g clip-path={`url(#${shape}-flag)`}>
+    <svg viewBox="0 0 48 48">
+      <foreignObject width={48} height={48}>
+        <div
+          class={colourClass(address)}
+          // Arabic letters must not join into a word.
+          data-text={letters.join('\u200c')}
+          style={{
+            background: 'var(--name-colour)',
+            color: 'var(--on-peter)',
+            font: `600 ${[22, 18, 15][letters.length - 1]}px/48px system-ui`,
+            textAlign: 'center',
+            whiteSpace: 'nowrap',
+            // The other shapes lose some of their right side.
+            paddingRight: shape === 'dialog' ? 0 : '6px',
+          }}
+        />
+      </foreignObject>
+    </svg>
+  );
+}
+
+interface Props {
+  address: string;
+  /** Without a name or a photo, the identicon is shown. */
+  name?: string | undefined;
+  shape?: FlagShape;
+  /** The size in pixels. */
+  size?: number;
+  /** The URL of a photo. */
+  picture?: string;
+}
+
+/** The avatar of a person, a group, a channel or a node. A person's colour outlasts a key change. */
+export function FlagOf({ address: key, name = '', shape = 'dialog', size = 48, picture }: Props): JSX.Element {
+  const { people } = useParley();
+  const [broken, setBroken] = useState<string>();
+  const address = shape === 'dialog' ? people.firstKey(key) : key;
+  const letters = initialsOf(name);
+  const hasPhoto = !!picture && picture !== broken;
+  if (!hasPhoto && letters.length === 0) return <FlagSvg flag={flagOf(address)} shape={shape} size={size} />;
+  return (
+    <Shaped shape={shape} size={size}>
+      {hasPhoto ? (
         <image
           href={picture}
           width={12}
@@ -118,43 +170,22 @@ function Photo({ flag, shape, size, picture }: { flag: Flag; shape: FlagShape; s
           preserveAspectRatio="xMidYMid slice"
           onError={() => setBroken(picture)}
         />
-        <path class="hem" d={SHAPES[shape]} />
-      </g>
-      {size >= CORNER_FROM_PX && (
-        <g transform={`translate(${offset} ${offset}) scale(${scale})`}>
-          <path class="flag-ring" d={SHAPES.dialog} />
-          {cloth(flag, 'dialog')}
-        </g>
+      ) : (
+        <Initials letters={letters} address={address} shape={shape} />
       )}
-    </svg>
+    </Shaped>
   );
 }
 
-interface Props {
-  address: string;
-  shape?: FlagShape;
-  /** The size in pixels. */
-  size?: number;
-  /** The URL of a photo to show instead of the identicon. */
-  picture?: string;
-}
-
-/** The avatar of a person, a group, a channel or a node. A person's identicon outlasts a key change. */
-export function FlagOf({ address, shape = 'dialog', size = 48, picture }: Props): JSX.Element {
-  const { people } = useParley();
-  const props = { flag: flagOf(shape === 'dialog' ? people.firstKey(address) : address), shape, size };
-  return picture ? <Photo {...props} picture={picture} /> : <FlagSvg {...props} />;
-}
-
-/** A person's photo, or else their identicon. */
+/** A person's photo, or else their initials. */
 export function PersonFlag({
   person,
   size,
 }: {
-  person: Pick<Person, 'address' | 'picture'>;
+  person: Pick<Person, 'address' | 'name' | 'picture'>;
   size?: number;
 }): JSX.Element {
-  return <FlagOf address={person.address} picture={person.picture} size={size} />;
+  return <FlagOf address={person.address} name={person.name} picture={person.picture} size={size} />;
 }
 
 /** The avatar of the Note to self: a bookmark, which no identicon resembles. */

@@ -132,7 +132,7 @@ class Finger {
  * Suppresses the click that lifting the finger may cause after a gesture, which would hit whatever has appeared under
  * it.
  */
-function ignoreNextClick(): void {
+export function ignoreNextClick(): void {
   const listeners = new AbortController();
   const options = { capture: true, signal: listeners.signal };
   const stop = (): void => listeners.abort();

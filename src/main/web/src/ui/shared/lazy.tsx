@@ -11,8 +11,14 @@ interface Lazy<Props> {
   preload(): Promise<void>;
 }
 
-/** A component whose script is loaded when it is shown for the first time. */
-export function lazy<Props extends object>(load: () => Promise<ComponentType<Props>>): Lazy<Props> {
+/**
+ * A component whose script is loaded when it is shown for the first time.
+ * @param placeholder returns what is shown until then
+ */
+export function lazy<Props extends object>(
+  load: () => Promise<ComponentType<Props>>,
+  placeholder?: (props: Props) => JSX.Element,
+): Lazy<Props> {
   const loaded = signal<ComponentType<Props> | null>(null);
   const preload = async (): Promise<void> => void (loaded.value = await load());
   function LazyComponent(props: Props): JSX.Element | null {
@@ -26,7 +32,7 @@ export function lazy<Props extends object>(load: () => Promise<ComponentType<Pro
     }, []);
     const Component = loaded.value;
     if (Component) return <Component {...props} />;
-    return failed ? <Strip urgent>{t('load.failed')}</Strip> : null;
+    return failed ? <Strip urgent>{t('load.failed')}</Strip> : (placeholder?.(props) ?? null);
   }
   return Object.assign(LazyComponent, { preload });
 }

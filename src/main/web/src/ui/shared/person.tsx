@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import type { Conversation, Parley, Person } from '../../model';
 import { Badge } from '../components/badge';
-import { FlagOf, NoteFlag } from '../components/flag';
+import { colourClass, FlagOf, NoteFlag } from '../components/flag';
 import { Icon } from '../components/icon';
 import { Strip } from '../components/strip';
 import { t } from './texts';
@@ -23,12 +23,10 @@ export const describeOutside = ({ outside, name }: Person): string | undefined =
 export const titleOf = (chat: Pick<Conversation, 'peer' | 'title' | 'purged'>): string =>
   chat.peer?.isMe ? t('self') : chat.peer ? nameOf(chat.peer) : chat.purged ? t('chat.purged') : chat.title;
 
-const COLOURS = 8;
 const MARK_TONES = { taken: 'alarm', shared: 'warn', former: 'quiet' };
 
 /** A class that sets `--name-colour`. The same person always has the same one. */
-export const colourOf = ({ people }: Parley, { address }: Person): string =>
-  `colour-${parseInt(people.firstKey(address).slice(-2), 16) % COLOURS}`;
+export const colourOf = ({ people }: Parley, { address }: Person): string => colourClass(people.firstKey(address));
 
 /**
  * A person's name. A name that looks like another has a warning, and a bot has a label. `marks` adds the shield of a
@@ -76,5 +74,13 @@ export const flagOf = (chat: Conversation): string => chat.peer?.address ?? chat
 
 export function ChatFlag({ chat, size }: { chat: Conversation; size?: number }): JSX.Element {
   if (chat.peer?.isMe) return <NoteFlag size={size} />;
-  return <FlagOf address={flagOf(chat)} shape={chat.kind} picture={(chat.peer ?? chat).picture} size={size} />;
+  return (
+    <FlagOf
+      address={flagOf(chat)}
+      name={chat.peer?.name ?? chat.title}
+      shape={chat.kind}
+      picture={(chat.peer ?? chat).picture}
+      size={size}
+    />
+  );
 }

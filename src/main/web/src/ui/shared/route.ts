@@ -29,7 +29,7 @@ export type Route =
 export type ListView = 'requests' | 'archived' | 'search';
 
 export type SettingsPage =
-  'words' | 'devices' | 'link' | 'move' | 'lost' | 'blocked' | 'storage' | 'files' | 'backup' | 'advanced' | 'help';
+  'account' | 'words' | 'link' | 'move' | 'lost' | 'blocked' | 'storage' | 'files' | 'backup' | 'advanced' | 'help';
 
 /** An entry of the browser's history. */
 interface HistoryEntry {

@@ -10,7 +10,7 @@ import { t } from './texts';
 const MAX_NAMES = 30;
 
 function listed(people: readonly Person[]): string {
-  if (people.length <= MAX_NAMES) return names(people) || t('revert.nobody');
+  if (people.length <= MAX_NAMES) return names(people) || t('nobody');
   return t('revert.more', {
     names: people.slice(0, MAX_NAMES).map(nameOf).join(', '),
     count: people.length - MAX_NAMES,

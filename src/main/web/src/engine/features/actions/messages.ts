@@ -195,8 +195,9 @@ export class MessageActions {
   /**
    * Forwards a message without its quote, mentions, answers and unknown items. Each copy gets its chat's timer, and
    * new file keys.
+   * @param only the index of the one file to send, without the text
    */
-  async forward(target: Target, to: readonly ChatId[]): Promise<void> {
+  async forward(target: Target, to: readonly ChatId[], only?: number): Promise<void> {
     const { files, conversationOf } = this.parts;
     const { env } = this.parts.session;
     const view = this.viewOf(target);
@@ -206,11 +207,11 @@ export class MessageActions {
     const current = (await Promise.all(FORWARDERS.map(forwarder => forwarder(view, env.now())))).find(Boolean);
     const { text, extensions, responses } = current ?? {
       // Replace mentions with names, since the user has never seen the raw text behind a mention.
-      text: this.parts.contents.withNames({ ...content, markdown: false }, true),
+      text: only === undefined ? this.parts.contents.withNames({ ...content, markdown: false }, true) : '',
       extensions: knownExtensions(content),
       responses: [],
     };
-    const copies = await this.copyFiles(target, content);
+    const copies = await this.copyFiles(target, content, only);
     for (const chat of to) {
       const { timer } = conversationOf(chat);
       const copy = newOutgoing(env, chat, { type: TEXT, text, markdown, extensions, forwarded: true, timer });
@@ -222,15 +223,16 @@ export class MessageActions {
     }
   }
 
-  private async copyFiles(target: Target, content: Text): Promise<NewFile[]> {
+  private async copyFiles(target: Target, content: Text, only?: number): Promise<NewFile[]> {
     const { files } = this.parts;
     const { env } = this.parts.session;
     const [id, stored] = isStored(target) ? [idOf(target), target] : [target.id, undefined];
     const copies: NewFile[] = [];
-    await forEachConcurrently([...(content.files ?? []).entries()], MAX_BULK_REQUESTS, async ([index, file]) => {
+    const wanted = [...(content.files ?? []).entries()].filter(([index]) => only === undefined || index === only);
+    await forEachConcurrently([...wanted.entries()], MAX_BULK_REQUESTS, async ([position, [index, file]]) => {
       const read = (part?: 'thumbnail'): Promise<Blob> => files.file(this.chat, id, index, stored, part).blob();
       const [blob, thumbnail] = await Promise.all([read(), file.thumbnail && read('thumbnail').catch(tolerate(env))]);
-      copies[index] = { ...attachmentOf(file), blob, thumbnail };
+      copies[position] = { ...attachmentOf(file), blob, thumbnail };
     });
     return copies;
   }

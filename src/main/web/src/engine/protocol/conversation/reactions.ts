@@ -18,6 +18,7 @@ export interface Count {
 export interface Reactor {
   readonly user: Address;
   readonly emoji: string;
+  readonly hlc: string;
 }
 
 export interface Reactions {
@@ -42,7 +43,7 @@ export function reactionsTo(text: Posted, changes: readonly Posted[], facts: Cha
   const reactors = [...latest.values()]
     .filter(({ emoji }) => emoji)
     .sort(bySignedTime)
-    .map(({ user, emoji }) => ({ user, emoji }));
+    .map(({ user, emoji, hlc }) => ({ user, emoji, hlc }));
   return { counts: count(reactors, facts.self), reactors };
 }
 

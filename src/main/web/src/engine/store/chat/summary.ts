@@ -5,6 +5,8 @@ import type { Previous } from '../../protocol/items';
 /** The fields that `store/messages` derives from a chat's messages as it stores them. */
 export interface SummaryFields {
   readonly last?: Preview | undefined;
+  /** Somebody else's newest reaction to one of the user's recent texts, if it is later than `last`. */
+  readonly reaction?: LatestReaction | undefined;
   /** The HLC timestamp of the oldest locally stored message. */
   readonly oldest?: string | undefined;
   /** The user's newest text, from any device. The next text references it, for gap detection. */
@@ -23,6 +25,10 @@ export interface SummaryFields {
   readonly hasAmendable?: true | undefined;
   /** The messages whose pictures or voice messages the device has yet to fetch. */
   readonly unfetched?: readonly MessageId[] | undefined;
+}
+
+export interface LatestReaction extends Pick<Posted, 'author' | 'hlc'> {
+  readonly emoji: string;
 }
 
 /** A `MOVED` message. */

@@ -1,10 +1,11 @@
 /**
- * Derives what the document of a chat says about its messages: the preview, the unread count, mentions, reply keyboards,
- * timers and moves. It adds what is new, and reads the stored messages again when that cannot tell the result.
+ * Derives what the document of a chat says about its messages: the preview, the latest reaction, the unread count,
+ * mentions, reply keyboards, timers and moves. It adds what is new, and reads the stored messages again when that cannot
+ * tell the result.
  */
 import type { MessageId, Time } from '../../../model';
 import { required } from '../../base/errors';
-import { contentIn, TEXT, TIMER } from '../../protocol/content';
+import { contentIn, REACTION, TEXT, TIMER } from '../../protocol/content';
 import type { ChatFacts } from '../../protocol/conversation/chat-facts';
 import { latestTimer } from '../../protocol/conversation/chat-timer';
 import { isDeletedOrPurged } from '../../protocol/conversation/deletes';
@@ -25,6 +26,8 @@ export const MAX_UNREAD = 1_000;
 /** How many mentions and timers the document of a chat keeps, and how many late texts. */
 const KEPT = 16;
 export const KEPT_LATE = 200;
+/** Among how many of a chat's newest messages a reaction is shown in the list. */
+const RECENT = 30;
 
 /** A message that a transaction has written. */
 export interface Saved {
@@ -65,7 +68,11 @@ export class Summary {
       if (one.view.content?.type === TEXT && isAmendable(one.view.content)) this.change({ hasAmendable: true });
     }
     if (needsRecount) await this.recount();
+    const previous = this.chat.last;
     await this.choosePreview(saved, isStale);
+    const hasReceded = compareHlc(this.chat.last?.hlc ?? '0', previous?.hlc ?? '0') < 0;
+    if (isStale || hasReceded || this.chat.reaction || saved.some(({ after }) => this.mayHaveReactions(after)))
+      await this.chooseReaction();
     return this.chat;
   }
 
@@ -157,6 +164,21 @@ export class Summary {
     const last = message && previewOf(message, this.viewOf(message));
     if (JSON.stringify(last) !== JSON.stringify(this.chat.last))
       this.change({ last, time: last ? timeOf(last.hlc) : this.chat.time });
+  }
+
+  private mayHaveReactions({ author, changes }: Message): boolean {
+    return !!changes?.some(({ type }) => type === REACTION) && this.facts.isMine(author);
+  }
+
+  private async chooseReaction(): Promise<void> {
+    const texts = (await this.rows.recent(RECENT)).filter(one => this.mayHaveReactions(one));
+    const reaction = texts
+      .flatMap(text => shownOf(this.chat, text, this.facts, this.now)?.reactions.reactors ?? [])
+      .filter(({ user, hlc }) => !this.facts.isMine(user) && compareHlc(hlc, this.chat.last?.hlc ?? '0') > 0)
+      .map(({ user, hlc, emoji }) => ({ author: user, hlc, emoji }))
+      .sort((a, b) => compareHlc(a.hlc, b.hlc))
+      .at(-1);
+    if (JSON.stringify(reaction) !== JSON.stringify(this.chat.reaction)) this.change({ reaction });
   }
 
   private viewOf(message: Message): MessageView {

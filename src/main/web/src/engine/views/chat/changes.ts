@@ -94,8 +94,8 @@ export class Changes {
     await this.withTargets([id], (actions, [target]) => actions.report(target, options));
   }
 
-  async forward(id: MessageId, to: readonly string[]): Promise<void> {
-    await this.withTargets([id], (actions, [target]) => actions.forward(target, to));
+  async forward(id: MessageId, to: readonly string[], only?: number): Promise<void> {
+    await this.withTargets([id], (actions, [target]) => actions.forward(target, to, only));
   }
 
   async setTimer(seconds: number): Promise<void> {

@@ -242,8 +242,8 @@ export class ChatView implements Chat {
     return this.changes.report(id, options);
   }
 
-  forward(id: MessageId, to: readonly string[]): Promise<void> {
-    return this.changes.forward(id, to);
+  forward(id: MessageId, to: readonly string[], only?: number): Promise<void> {
+    return this.changes.forward(id, to, only);
   }
 
   setTimer(seconds: number): Promise<void> {

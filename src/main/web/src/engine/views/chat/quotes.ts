@@ -24,8 +24,8 @@ export class Quotes implements QuoteSource {
     const message = this.scope.window.messages.value.find(one => one.id === id) ?? this.quotes.value.get(id);
     if (!message && !this.quotes.value.has(id)) this.parts.session.background(this.fetchQuote(id));
     if (!message) return { id, text: '' };
-    const content = this.parts.contents.view(this.scope.id, message)?.content;
-    if (content?.type !== TEXT) return { id, text: '', unavailable: true };
+    const { content, state = 'shown' } = this.parts.contents.view(this.scope.id, message) ?? {};
+    if (content?.type !== TEXT) return { id, text: '', unavailable: state === 'shown' ? 'unreadable' : 'deleted' };
     const files = content.files?.map(attachmentOf);
     const text = formatPreview(content) ?? this.parts.contents.withNames(content);
     return { id: idOf(message), author: this.parts.people.at(message.author).value, text, ...(files && { files }) };

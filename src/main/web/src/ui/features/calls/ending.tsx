@@ -16,7 +16,7 @@ const TEXTS: Record<Exclude<Ending['reason'], 'failed'>, Key> = {
   declined: 'call.declined',
   elsewhere: 'call.elsewhere',
   full: 'call.full',
-  removed: 'call.removed',
+  removed: 'problem.not_member',
   no_route: 'call.noRoute',
   no_relay: 'call.noRelay',
   lost: 'call.lost',

@@ -27,7 +27,7 @@ function describe(call: Call | undefined, isVideo: boolean, isOwn: boolean): str
 }
 
 /** Joining a call that the user is already in ends it in her other tab, or on her other device. */
-const joinLabel = (call: Call): string => t(call.people.some(({ isMe }) => isMe) ? 'call.moveHere' : 'call.join');
+const joinLabel = (call: Call): string => t(call.people.some(({ isMe }) => isMe) ? 'call.moveHere' : 'join');
 
 export function CallLine({ chat, message }: { chat: Chat; message: Message }): JSX.Element | null {
   const parley = useParley();

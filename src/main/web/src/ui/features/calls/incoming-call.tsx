@@ -86,7 +86,7 @@ export function IncomingCall({ call }: { call: Call }): JSX.Element | null {
           <CallButton
             icon="hangUp"
             look="reject"
-            label={t('call.decline')}
+            label={t('decline')}
             disabled={disabled}
             onClick={() => void calls.decline(call)}
           />

@@ -19,10 +19,12 @@ import { useEvents } from './use-events';
 
 interface Props extends Omit<BodyProps, 'searched'> {
   event: CalendarEvent;
+  /** The event's title, with the searched words marked. */
+  title: JSX.Element;
 }
 
 /** The next occurrence of an event. If that is cancelled, the next one that takes place follows. */
-export function EventCard({ context, message, event, isTabbable }: Props): JSX.Element {
+export function EventCard({ context, message, event, title, isTabbable }: Props): JSX.Element {
   const { chat } = context;
   const { responses = [] } = message;
   const { events, result: view } = useEvents(all => all.find(chat.id, message.id));
@@ -33,17 +35,20 @@ export function EventCard({ context, message, event, isTabbable }: Props): JSX.E
   const tabIndex = isTabbable ? 0 : -1;
   return (
     <div class="event-card" role="group" aria-label={event.title}>
-      <small>
-        <Icon name="calendar" inline /> {event.count > 1 && last ? weeklyUntil(last.start) : t('event')}
-      </small>
+      <div>
+        {first !== next && <WhenAndWhere occurrence={first} />}
+        <WhenAndWhere occurrence={next} isNext={first !== next} mapTabIndex={tabIndex} />
+      </div>
+      <div>
+        {title}
+        {event.count > 1 && last && <small>{weeklyUntil(last.start)}</small>}
+      </div>
       {event.description && (
         <p class="event-description" dir="auto">
           {event.description}
         </p>
       )}
       {latestEdits(responses).length > 0 && <EditorsOf chat={chat.id} event={message.id} />}
-      {first !== next && <WhenAndWhere occurrence={first} />}
-      <WhenAndWhere occurrence={next} isNext={first !== next} />
       <RsvpButtons
         events={events}
         view={view && { ...view, mayAnswer: view.mayAnswer && canReact(context, message) }}
@@ -85,7 +90,7 @@ export function LinkCard({ link: { chat, event, index }, isTabbable }: LinkProps
           <small>
             <Icon name="calendar" inline /> <bdi>{clean(view.event.title)}</bdi>
           </small>
-          <WhenAndWhere occurrence={occurrence} />
+          <WhenAndWhere occurrence={occurrence} mapTabIndex={tabIndex} />
           {next && <WhenAndWhere occurrence={next} isNext />}
           <RsvpButtons events={events} view={view} occurrence={occurrence} tabIndex={tabIndex} />
         </div>

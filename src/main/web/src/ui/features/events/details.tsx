@@ -87,7 +87,7 @@ function Details({
             onClick={() => setIndex(previous!.index)}
           />
         )}
-        <WhenAndWhere occurrence={occurrence} />
+        <WhenAndWhere occurrence={occurrence} mapTabIndex={0} />
         {sorted.length > 1 && (
           <IconButton icon="next" label={t('event.next')} disabled={!next} onClick={() => setIndex(next!.index)} />
         )}

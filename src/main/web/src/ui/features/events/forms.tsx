@@ -110,7 +110,7 @@ export function NewEventForm({ onSend, onClose }: FormProps): JSX.Element {
     onClose();
   };
   return (
-    <Sheet title={t('event.new')} text={t(timer ? 'event.new.disappears' : 'event.new.text')} onClose={onClose}>
+    <Sheet title={t('event.new')} text={timer ? t('event.new.disappears') : undefined} onClose={onClose}>
       <Form action={t('event.send')} disabled={!clean(title) || !schedule || hasWrongCount} onSubmit={send}>
         {discardButton}
         <TitleField value={title} onInput={value => change({ title: value })} autofocus />

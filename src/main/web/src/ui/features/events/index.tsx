@@ -7,7 +7,10 @@ import { t } from '../../shared/texts';
 import { messageText } from '../../widgets/text/message-text';
 import type { UiFeature } from '../feature';
 
-const EventCard = lazy(async () => (await import('./card')).EventCard);
+const EventCard = lazy(
+  async () => (await import('./card')).EventCard,
+  ({ title }) => title,
+);
 const LinkCard = lazy(async () => (await import('./card')).LinkCard);
 const MemberParty = lazy(async () => (await import('./member-party')).MemberParty);
 const NextDateRow = lazy(async () => (await import('./next-date')).NextDateRow);
@@ -21,13 +24,16 @@ export const events: UiFeature = {
     const link = event ? undefined : decodeLink(content);
     if (!event && !link) return undefined;
     const Words = event ? 'b' : 'span';
+    const words = (
+      <p class="words clipped" dir="auto">
+        <Words class="text">{messageText(event ? { text: event.title } : content, searched)}</Words>
+      </p>
+    );
+    if (event) return <EventCard {...props} event={event} title={words} />;
     return (
       <>
-        <p class="words clipped" dir="auto">
-          <Words class="text">{messageText(event ? { text: event.title } : content, searched)}</Words>
-        </p>
-        {event && <EventCard {...props} event={event} />}
-        {link && <LinkCard link={link} isTabbable={props.isTabbable} />}
+        {words}
+        <LinkCard link={link!} isTabbable={props.isTabbable} />
       </>
     );
   },

@@ -9,7 +9,22 @@ import { t } from '../../shared/texts';
 import { useConnectionTrouble } from '../../shared/use-connection';
 import { localTime } from './describe';
 
-export function WhenAndWhere({ occurrence, isNext }: { occurrence: Occurrence; isNext?: boolean }): JSX.Element {
+/** The link that searches a place in the device's map app. Other computers have none, and use a map on the web. */
+function mapLinkOf(place: string): string {
+  const query = encodeURIComponent(place);
+  if (/Mac|iPhone|iPad/.test(navigator.userAgent)) return `https://maps.apple.com/?q=${query}`;
+  if (navigator.userAgent.includes('Android')) return `geo:0,0?q=${query}`;
+  return `https://www.openstreetmap.org/search?query=${query}`;
+}
+
+interface Props {
+  occurrence: Occurrence;
+  isNext?: boolean;
+  /** If set, the place is a link to a map. It cannot be one inside a button. */
+  mapTabIndex?: number;
+}
+
+export function WhenAndWhere({ occurrence, isNext, mapTabIndex }: Props): JSX.Element {
   const { isCancelled, reason, isMoved, place } = occurrence;
   const Time = isCancelled ? 's' : 'span';
   return (
@@ -17,7 +32,13 @@ export function WhenAndWhere({ occurrence, isNext }: { occurrence: Occurrence; i
       <Time>{isNext ? t('event.nextIs', { time: localTime(occurrence) }) : localTime(occurrence)}</Time>
       {place && !isCancelled && (
         <small>
-          <bdi>{clean(place)}</bdi>
+          {mapTabIndex === undefined ? (
+            <bdi>{clean(place)}</bdi>
+          ) : (
+            <a href={mapLinkOf(clean(place))} target="_blank" rel="noopener noreferrer" tabIndex={mapTabIndex}>
+              <bdi>{clean(place)}</bdi>
+            </a>
+          )}
         </small>
       )}
       {isCancelled ? (

@@ -54,13 +54,11 @@ interface LinesProps {
   offered: readonly Choice[];
   disabled: boolean;
   tabIndex?: number;
-  /** Shown in each button. */
-  countOf?: (choice: Choice) => string;
   onAnswer: (name: string, choice: Choice | undefined) => Promise<unknown>;
 }
 
 /** A line of buttons for each person. A second tap withdraws the answer. */
-export function ChoiceLines({ choices, offered, disabled, tabIndex, countOf, onAnswer }: LinesProps): JSX.Element {
+export function ChoiceLines({ choices, offered, disabled, tabIndex, onAnswer }: LinesProps): JSX.Element {
   return (
     <>
       {[...choices].map(([name, chosen]) => {
@@ -80,7 +78,7 @@ export function ChoiceLines({ choices, offered, disabled, tabIndex, countOf, onA
                 aria-pressed={choice === chosen}
                 onClick={() => void onAnswer(name, choice === chosen ? undefined : choice)}
               >
-                {t(`event.${choice}`)} {countOf && <b>{countOf(choice)}</b>}
+                {t(`event.${choice}`)}
               </button>
             ))}
           </div>
@@ -95,12 +93,14 @@ interface Props extends Partial<Selection> {
   tabIndex?: number;
 }
 
-/** Yes, maybe and no, with their counts. They are disabled until the event's view is loaded. */
+/** The user's own answer, and below it everybody's tally. The buttons are disabled until the event's view is loaded. */
 export function RsvpButtons({ events, view, occurrence, tabIndex }: Props): JSX.Element | null {
   const [choices, answer] = useChoices(occurrence, events && view && { events, view, occurrence });
   if (occurrence.isCancelled) return null;
-  const countOf = (choice: Choice): string => occurrence.answers[choice].length.toLocaleString(locale.value);
-  const isAlone = isAuthorAlone(choices);
+  const tally = CHOICES.flatMap(choice => {
+    const { length } = occurrence.answers[choice];
+    return length > 0 ? `${t(`event.people.${choice}`)}: ${length.toLocaleString(locale.value)}` : [];
+  });
   return (
     <div class="event-answers">
       <ChoiceLines
@@ -108,10 +108,9 @@ export function RsvpButtons({ events, view, occurrence, tabIndex }: Props): JSX.
         offered={CHOICES}
         disabled={!view?.mayAnswer || isOver(occurrence, currentTime())}
         tabIndex={tabIndex}
-        countOf={isAlone ? countOf : undefined}
         onAnswer={answer}
       />
-      {!isAlone && <small>{CHOICES.map(choice => `${t(`event.${choice}`)} ${countOf(choice)}`).join(' · ')}</small>}
+      <small class="event-tally">{tally.join(' · ') || t('event.people.unanswered')}</small>
     </div>
   );
 }

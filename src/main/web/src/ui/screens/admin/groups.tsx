@@ -36,7 +36,7 @@ export function Groups(): JSX.Element {
       {(showsAll ? groups : groups.slice(0, FIRST)).map(group => (
         <Row
           key={group.id}
-          picture={<FlagOf address={group.id} shape={group.kind} size={36} />}
+          picture={<FlagOf address={group.id} name={group.title} shape={group.kind} size={36} />}
           label={<bdi class="name">{group.title}</bdi>}
           detail={describeGroup(group) + (group.forEveryone ? ` · ${t('listed.everyone')}` : '')}
           arrow
@@ -82,7 +82,7 @@ function GroupSheet({ group, onClose }: { group: ListedGroup; onClose: () => voi
   return (
     <Sheet
       title={title}
-      picture={<FlagOf address={id} shape={kind} size={64} />}
+      picture={<FlagOf address={id} name={title} shape={kind} size={64} />}
       text={describeGroup(group)}
       onClose={onClose}
     >
@@ -96,7 +96,7 @@ function GroupSheet({ group, onClose }: { group: ListedGroup; onClose: () => voi
         />
         <Row
           icon="chat"
-          label={t(isMember ? 'join.open' : 'join.goShort')}
+          label={t(isMember ? 'join.open' : 'join')}
           detail={!isMember && t('listed.joinAsAdmin')}
           onClick={() => void run(() => enterGroup(parley, group))}
         />

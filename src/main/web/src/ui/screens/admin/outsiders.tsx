@@ -48,7 +48,7 @@ export function Outsiders({ admin, overview }: { admin: Admin; overview: Overvie
       ))}
       {outsiders.length > FIRST && (
         <Row
-          label={<span class="link">{t(showsAll ? 'nodes.fewer' : 'outsiders.more')}</span>}
+          label={<span class="link">{showsAll ? t('nodes.fewer') : chatText('member.more')}</span>}
           onClick={() => setShowsAll(!showsAll)}
         />
       )}

@@ -58,7 +58,7 @@ export function ChatPane({ chat }: { chat: Chat }): JSX.Element {
         {(restart || chat.withoutAdmin.value) && !isOutside(parley) && !isRequest(parley, chat.id) && (
           <RestartStrip chat={chat} />
         )}
-        {!isRequest(parley, chat.id) && <NotificationOffer chat={chat.conversation.value} />}
+        <NotificationOffer chat={chat.conversation.value} />
         <Log chat={chat} scroller={scroller} isCovered={isUnderDetails || isSearching} />
         <div class="chat-foot">
           <RefusedChange chat={chat} />

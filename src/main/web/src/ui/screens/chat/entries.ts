@@ -1,5 +1,5 @@
 /** Turns the messages of a chat into the rows of its log. */
-import type { Content, Message, MessageId } from '../../../model';
+import type { Content, Message, MessageId, Person } from '../../../model';
 import { midnight } from '../../shared/time';
 
 /** Messages of one author form a run while they are at most this far apart. */
@@ -23,8 +23,11 @@ export interface Stretch extends Row, Pick<Closed, 'reason'> {
 
 export type Entry =
   | Stretch
-  /** `comings`: consecutive joins and leaves of other users, collapsed into one row. `line`: see `MessageLine`. */
-  | (Row & { readonly type: 'day' | 'unread' | 'event' | 'line' | 'comings' })
+  /**
+   * `comings`: consecutive joins and leaves of other users, collapsed into one row. `members`: likewise, one admin's adds
+   * or removals. `line`: see `MessageLine`.
+   */
+  | (Row & { readonly type: 'day' | 'unread' | 'event' | 'line' | 'comings' | 'members' })
   | (Row & { readonly type: 'bubble'; readonly startsRun: boolean });
 
 export function entriesOf(
@@ -59,6 +62,9 @@ export function entriesOf(
     } else if (isComing(message) && endsWithComing(entries)) {
       const { first } = entries.pop()!;
       entries.push({ ...row, type: 'comings', first });
+    } else if (repeatsMemberChange(entries.at(-1), message)) {
+      const { first } = entries.pop()!;
+      entries.push({ ...row, type: 'members', first });
     } else {
       entries.push({ ...row, type: 'event' });
     }
@@ -86,6 +92,20 @@ const isComing = ({ own, content }: Message): boolean =>
 function endsWithComing(entries: readonly Entry[]): boolean {
   const last = entries.at(-1);
   return last?.type === 'comings' || (last?.type === 'event' && isComing(last.message));
+}
+
+/** Returns whom a message adds or removes. The user's own entry keeps its line, with the group's welcome. */
+export function memberChangeOf({ content }: Message): { change: 'added' | 'removed'; whom: Person } | undefined {
+  if (content.type !== 'member' || !content.whom || content.whom.isMe) return undefined;
+  const { change, whom } = content;
+  return change === 'added' || change === 'removed' ? { change, whom } : undefined;
+}
+
+function repeatsMemberChange(before: Entry | undefined, message: Message): boolean {
+  if (before?.type !== 'event' && before?.type !== 'members') return false;
+  const change = memberChangeOf(message)?.change;
+  const isByOneAuthor = before.message.author.address === message.author.address;
+  return change !== undefined && isByOneAuthor && change === memberChangeOf(before.message)?.change;
 }
 
 /** Adds an undecryptable message to a run. With different reasons, the run shows the most general one. */

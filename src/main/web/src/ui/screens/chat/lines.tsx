@@ -9,13 +9,13 @@ import { present } from '../../components/modal';
 import { Sheet } from '../../components/sheet';
 import type { MessageLine } from '../../features/feature';
 import { useParley } from '../../shared/context';
-import { event, someNames } from '../../shared/descriptions';
+import { event, names, someNames } from '../../shared/descriptions';
 import { pageEnvironment } from '../../shared/environment';
 import { lazy } from '../../shared/lazy';
 import { nameOf } from '../../shared/person';
 import { ELEMENT, richText, splitAtValues, t } from '../../shared/texts';
 import { date } from '../../shared/time';
-import { isWritten, type Stretch } from './entries';
+import { isWritten, memberChangeOf, type Stretch } from './entries';
 import type { MessageContext } from './message/message-actions';
 import { SendFailure } from './message/send-failure';
 
@@ -64,7 +64,7 @@ export function ShowMore({ chat, direction }: { chat: Chat; direction: 'earlier'
 
 /** Styles interpolated values, so that a title such as `x”. Ada made Eve an admin.` cannot spoof a notice. */
 const withNamesSetApart = (text: string): ComponentChildren[] =>
-  splitAtValues(text).map((part, index) => (index % 2 ? <bdi class="name">{part}</bdi> : part));
+  splitAtValues(text).map((part, index) => (index % 2 ? <bdi>{part}</bdi> : part));
 
 export function EventLine({ context, message }: { context: MessageContext; message: Message }): JSX.Element {
   const { parley, chat } = context;
@@ -124,13 +124,25 @@ export function ComingsLine({ id, messages }: { id: string; messages: readonly M
       content.type === 'member' && content.change === change ? author : [],
     );
     const text = t(`comings.${change}`, { names: ELEMENT, count: people.length });
-    return people.length > 0 && richText(text, <bdi class="name">{someNames(people)}</bdi>);
+    return people.length > 0 && richText(text, <bdi>{someNames(people)}</bdi>);
   };
   return (
     <li id={id} class="event-line">
       <p>
         {sentence('joined')} {sentence('left')} {sentence('lost_access')}
       </p>
+    </li>
+  );
+}
+
+/** One line for the people whom somebody has added, or removed, one after the other. */
+export function MembersLine({ id, messages }: { id: string; messages: readonly Message[] }): JSX.Element {
+  const { author, own } = messages[0]!;
+  const changes = messages.flatMap(message => memberChangeOf(message) ?? []);
+  const whom = names(changes.map(one => one.whom));
+  return (
+    <li id={id} class="event-line">
+      <p>{withNamesSetApart(t(`${own ? 'you' : 'they'}.${changes[0]!.change}`, { author: nameOf(author), whom }))}</p>
     </li>
   );
 }

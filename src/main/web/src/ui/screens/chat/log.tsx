@@ -25,6 +25,7 @@ import {
   FeatureLine,
   isFeatureLine,
   RowBoundary,
+  MembersLine,
   MissingLine,
   ShowMore,
   StretchLine,
@@ -117,6 +118,8 @@ export function Log({ chat, scroller, isCovered }: Props): JSX.Element {
         return <FeatureLine chat={chat} message={message} />;
       case 'comings':
         return <ComingsLine id={key} messages={messages.slice(entry.first, entry.last + 1)} />;
+      case 'members':
+        return <MembersLine id={key} messages={messages.slice(entry.first, entry.last + 1)} />;
       case 'stretch': {
         const isCutOff =
           (hasEarlier && messages.findIndex(isWritten) === entry.first) ||

@@ -24,7 +24,7 @@ export function RequestBar({ chat }: { chat: Chat }): JSX.Element {
   const block = async (person: Person): Promise<void> => {
     await parley.people.block(person.address);
     startOver({ at: 'list' });
-    showToast(t('request.blocked', { name: nameOf(person) }), {
+    showToast(t('details.block.done', { name: nameOf(person) }), {
       undo: () => void parley.people.unblock(person.address),
     });
   };

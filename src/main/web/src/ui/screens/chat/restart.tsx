@@ -26,7 +26,11 @@ export function RestartStrip({ chat }: { chat: Chat }): JSX.Element | null {
   if (superseded) return null;
   const ask = (): void =>
     present(close =>
-      restart ? <Follow chat={chat} restart={restart} onClose={close} /> : <RestartSheet chat={chat} onClose={close} />,
+      restart ? (
+        <Follow chat={chat} restart={restart} onClose={close} />
+      ) : (
+        <RestartUnlessOffered chat={chat} onClose={close} />
+      ),
     );
   const action = (
     <Button look="link" onClick={ask}>
@@ -57,12 +61,22 @@ function Follow({ chat, restart, onClose }: { chat: Chat; restart: Restart; onCl
   const creator = restart.by.isMe ? '' : t('restart.follow.creator', { name: nameOf(restart.by) });
   return (
     <Confirm
-      title={t('restart.follow.title')}
+      title={t('restart.follow')}
       text={`${creator} ${t('restart.follow.text')}`}
       action={t('restart.follow.action')}
       onConfirm={follow}
       onClose={onClose}
     />
+  );
+}
+
+/** Several members may ask at the same time, and a second new group would split them. */
+function RestartUnlessOffered({ chat, onClose }: { chat: Chat; onClose: () => void }): JSX.Element {
+  const { restart } = chat.conversation.value;
+  return restart && !restart.by.isMe ? (
+    <Follow chat={chat} restart={restart} onClose={onClose} />
+  ) : (
+    <RestartSheet chat={chat} onClose={onClose} />
   );
 }
 

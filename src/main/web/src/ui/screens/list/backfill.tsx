@@ -1,10 +1,10 @@
-import type { JSX, TargetedMouseEvent } from 'preact';
+import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { Button } from '../../components/button';
 import { Strip } from '../../components/strip';
 import { useParley } from '../../shared/context';
 import { t } from '../../shared/texts';
 import { date } from '../../shared/time';
+import { DismissLink } from './dismiss-link';
 
 /** The delay before the backfill progress is shown, so that short fetches do not flash it. */
 const GRACE_MS = 1_500;
@@ -36,15 +36,7 @@ export function MissingStrip(): JSX.Element | null {
   const { backfill } = useParley();
   const period = backfill.missing.value;
   if (!period) return null;
-  const dismiss = ({ currentTarget }: TargetedMouseEvent<HTMLElement>): void => {
-    currentTarget.closest('.list')!.querySelector('h1')!.focus();
-    backfill.dismissMissing();
-  };
-  const actions = (
-    <Button look="link" onClick={dismiss}>
-      {t('ok')}
-    </Button>
-  );
+  const actions = <DismissLink label={t('ok')} onDismiss={() => backfill.dismissMissing()} />;
   return (
     <Strip icon="history" actions={actions}>
       <b>{t('missing.period', { from: date(period.from), to: date(period.to) })}</b> {t('missing.period.text')}

@@ -27,7 +27,8 @@ interface Props {
 export function ChatRow({ chat, isOpen, isSwiped }: Props): JSX.Element {
   const parley = useParley();
   const me = parley.me.peek()?.address;
-  const delivery = chat.draft || chat.last?.content.type === 'deleted' ? undefined : chat.last?.delivery;
+  const delivery =
+    chat.draft || chat.reaction || chat.last?.content.type === 'deleted' ? undefined : chat.last?.delivery;
   return (
     <li class="chat-item" data-chat={chat.id} data-sideways={isSwiped || undefined}>
       <button type="button" class="chat-row" aria-current={isOpen || undefined}>
@@ -48,7 +49,9 @@ export function ChatRow({ chat, isOpen, isSwiped }: Props): JSX.Element {
             </Badge>
           )}
           {chat.unread > 0 && unreadBadge(chat)}
-          {chat.unread === 0 && chat.markedUnread && <Badge label={t('list.markedUnread')}>&ensp;</Badge>}
+          {chat.unread === 0 && chat.markedUnread && (
+            <Badge look={chat.muted ? 'muted' : 'unread'}>{t('list.markedUnread')}</Badge>
+          )}
           {chat.pinned && <Icon name="pin" inline label={t('list.pinned')} />}
         </span>
       </button>
@@ -62,7 +65,7 @@ export function ChatRow({ chat, isOpen, isSwiped }: Props): JSX.Element {
 
 /** Renders a chat's last message. Author and text are separate boxes, so that each has its own text direction. */
 function preview(chat: Conversation, me: Address | undefined): JSX.Element {
-  const { draft, last, kind, peer, typing, newAccount, returning } = chat;
+  const { draft, last, kind, peer, typing, newAccount, returning, reaction } = chat;
   if (typing) {
     return (
       <span class="preview-text preview-typing">
@@ -92,6 +95,10 @@ function preview(chat: Conversation, me: Address | undefined): JSX.Element {
       </>
     );
   }
+  if (reaction)
+    return (
+      <span class="preview-text">{t('list.reaction', { name: nameOf(reaction.author), emoji: reaction.emoji })}</span>
+    );
   if (!last) return <NoMessages />;
   const { author, own, content } = last;
   const text = line(content, nameOf(author), own, me);

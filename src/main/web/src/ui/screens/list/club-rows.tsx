@@ -7,7 +7,7 @@ import { lazy } from '../../shared/lazy';
 import { nameOf } from '../../shared/person';
 import { go } from '../../shared/route';
 import { t } from '../../shared/texts';
-import { useListedGroups } from '../../widgets/club/listed-groups';
+import { useHasGroupToJoin } from '../../widgets/club/listed-groups';
 
 const RequestsSheet = lazy(async () => (await import('../../widgets/club/requests')).RequestsSheet);
 
@@ -32,13 +32,8 @@ export function NetworkRows(): JSX.Element | null {
   );
 }
 
-/** The last answer outlives the row, so that the chats do not shift each time that the list is mounted. */
-let hasGroupToJoin = false;
-
 function BrowseRow(): JSX.Element | null {
-  const groups = useListedGroups().value;
-  if (groups) hasGroupToJoin = groups.some(({ state }) => state === 'open');
-  if (!hasGroupToJoin) return null;
+  if (!useHasGroupToJoin()) return null;
   return (
     <button type="button" class="folder-row" onClick={() => go({ at: 'groups' })}>
       <Icon name="group" />

@@ -1,4 +1,4 @@
-import type { JSX, TargetedMouseEvent } from 'preact';
+import type { JSX } from 'preact';
 import { Button } from '../../components/button';
 import { Strip } from '../../components/strip';
 import { useParley } from '../../shared/context';
@@ -7,11 +7,9 @@ import { go } from '../../shared/route';
 import { t } from '../../shared/texts';
 import { FreeSpaceLink } from '../../widgets/club/free-space';
 import { describeStorage, isNearlyFull } from '../../widgets/club/storage';
+import { DismissLink } from './dismiss-link';
 
 const LockedOut = lazy(async () => (await import('./locked-out')).LockedOut);
-
-/** How many lock-outs an admin is shown at a time. */
-const MAX_LOCK_OUTS = 3;
 
 /** Shows the progress of the user's own lock-out. */
 export function LockOutStrip(): JSX.Element | null {
@@ -29,37 +27,33 @@ export function LockOutStrip(): JSX.Element | null {
   );
 }
 
-/** Tells of members who need a link, of nearly full storage, and that messages are kept for a shorter time. */
-export function NetworkStrips(): JSX.Element | null {
-  const parley = useParley();
-  const network = parley.network.value;
-  if (!network) return null;
-  const { stored, settings, shortened } = network;
-  const lockedOut = network.role === 'admin' ? parley.colleagues.lockedOut.value : [];
-  const dismiss = ({ currentTarget }: TargetedMouseEvent<HTMLElement>): void => {
-    currentTarget.closest('.list')!.querySelector('h1')!.focus();
-    parley.colleagues.dismissNotice();
-  };
-  const ok = (
-    <Button look="link" onClick={dismiss}>
-      {t('ok')}
-    </Button>
-  );
+/** Tells an admin of the latest member who needs a link. */
+export function LockedOutStrip(): JSX.Element | null {
+  const { network, colleagues } = useParley();
+  const person = network.value?.role === 'admin' && colleagues.lockedOut.value.at(-1);
+  return person ? <LockedOut key={person.address} person={person} /> : null;
+}
+
+/** Says that the user's storage is full, or nearly so. */
+export function QuotaStrip(): JSX.Element | null {
+  const network = useParley().network.value;
+  if (!network || !isNearlyFull(network.stored, network.settings.quota)) return null;
+  const isFull = network.stored >= network.settings.quota;
   return (
-    <>
-      {lockedOut.slice(-MAX_LOCK_OUTS).map(person => (
-        <LockedOut key={person.address} person={person} />
-      ))}
-      {isNearlyFull(stored, settings.quota) && (
-        <Strip icon="disk" actions={<FreeSpaceLink />}>
-          {t(stored < settings.quota ? 'network.nearlyFull' : 'network.full', { storage: describeStorage(network) })}
-        </Strip>
-      )}
-      {shortened && (
-        <Strip icon="clock" actions={ok}>
-          {t('network.shortened', { count: shortened.to })}
-        </Strip>
-      )}
-    </>
+    <Strip icon="disk" actions={<FreeSpaceLink />}>
+      {t(isFull ? 'network.full' : 'network.nearlyFull', { storage: describeStorage(network) })}
+    </Strip>
+  );
+}
+
+/** Says that messages are kept for a shorter time. */
+export function RetentionStrip(): JSX.Element | null {
+  const { network, colleagues } = useParley();
+  const shortened = network.value?.shortened;
+  if (!shortened) return null;
+  return (
+    <Strip icon="clock" actions={<DismissLink label={t('ok')} onDismiss={() => colleagues.dismissNotice()} />}>
+      {t('network.shortened', { count: shortened.to })}
+    </Strip>
   );
 }

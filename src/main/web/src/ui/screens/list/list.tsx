@@ -15,12 +15,11 @@ import { awaitsChats } from '../../shared/opened-link';
 import { go, route } from '../../shared/route';
 import { t } from '../../shared/texts';
 import { columns } from '../../shared/viewport';
-import { SetupRow } from '../../widgets/notifications/setup-row';
 import { FirstChat } from '../new-chat/first-chat';
 import { ChatList } from './chat-list';
 import { NetworkRows } from './club-rows';
 import { useFocusReturn } from './focus';
-import { ConnectionStrip, Notices } from './strips';
+import { Notices } from './notices';
 import { closeView, endSearch, followRoute, openView, view } from './view';
 
 const Results = lazy(async () => (await import('./results')).Results);
@@ -79,7 +78,6 @@ export function List(): JSX.Element {
       {(found || shown === 'search') && (
         <Filters text={found?.text ?? ''} filter={found?.filter ?? {}} onSearch={search} />
       )}
-      <ConnectionStrip />
       <div ref={scroller} class="list-scroller">
         <div hidden={found !== undefined}>
           <Notices />
@@ -137,7 +135,6 @@ function Chats(): JSX.Element {
   return (
     <>
       {UI_FEATURES.map(({ ListRow }) => ListRow && <ListRow />)}
-      <SetupRow />
       <NetworkRows />
       <FolderRow folder="requests" />
       <FolderRow folder="archived" />

@@ -24,11 +24,11 @@ export function LockedOut({ person }: { person: Person }): JSX.Element {
     </>
   );
   return (
-    <>
+    <div>
       <Strip icon="person" actions={actions}>
         {t('lockedOut', { name: nameOf(person) })}
       </Strip>
       <ErrorMessage of={problem} />
-    </>
+    </div>
   );
 }

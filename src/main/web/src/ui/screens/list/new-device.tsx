@@ -1,4 +1,4 @@
-import type { JSX, TargetedMouseEvent } from 'preact';
+import type { JSX } from 'preact';
 import type { OwnDevice } from '../../../model';
 import { Button } from '../../components/button';
 import { Strip } from '../../components/strip';
@@ -6,20 +6,15 @@ import { useParley } from '../../shared/context';
 import { go } from '../../shared/route';
 import { t } from '../../shared/texts';
 import { clock, date } from '../../shared/time';
+import { DismissLink } from './dismiss-link';
 
 /** Says that another device has logged in to the user's account. */
 export function NewDevice({ device: { id, name, added } }: { device: OwnDevice }): JSX.Element {
   const { devices } = useParley();
-  const dismiss = ({ currentTarget }: TargetedMouseEvent<HTMLElement>): void => {
-    currentTarget.closest('.list')!.querySelector('h1')!.focus();
-    void devices.dismiss(id);
-  };
   const actions = (
     <>
-      <Button look="link" onClick={dismiss}>
-        {t('devices.new.mine')}
-      </Button>
-      <Button look="link" onClick={() => go({ at: 'settings', page: 'devices' })}>
+      <DismissLink label={t('devices.new.mine')} onDismiss={() => void devices.dismiss(id)} />
+      <Button look="link" onClick={() => go({ at: 'settings', page: 'account' })}>
         {t('devices.new.review')}
       </Button>
     </>

@@ -45,7 +45,7 @@ export function Results({ found }: { found: Found }): JSX.Element {
   const people = [...found.people, ...[...notes, ...colleagues.people].filter(({ address }) => !peers.has(address))];
   return (
     <div class="search-results">
-      {chats.length > 0 && <h2 class="card-label">{t('search.chats')}</h2>}
+      {chats.length > 0 && <h2 class="card-label">{t('list')}</h2>}
       <ChatList chats={chats.slice(0, MAX_ROWS)} />
       <Rest count={chats.length - MAX_ROWS} />
       {groups.length > 0 && <GroupHits groups={groups.slice(0, MAX_ROWS)} />}
@@ -56,7 +56,7 @@ export function Results({ found }: { found: Found }): JSX.Element {
       ) : (
         <Rest count={people.length - MAX_ROWS} />
       )}
-      {found.messages.length > 0 && <h2 class="card-label">{t('search.messages')}</h2>}
+      {found.messages.length > 0 && <h2 class="card-label">{t('log')}</h2>}
       <ul>
         {found.messages.map(({ chat, message }) => (
           <Hit key={message.id} chat={chat} message={message} wanted={found.text} />

@@ -174,7 +174,7 @@ function SecondAdmin({ draft, onChange }: Omit<Props, 'onBack'>): JSX.Element {
             value={draft.people.find(one => one === draft.secondAdmin) ?? ''}
             onChange={({ currentTarget }) => onChange({ ...draft, secondAdmin: currentTarget.value })}
           >
-            <option value="">{t('create.secondAdmin.none')}</option>
+            <option value="">{t('nobody')}</option>
             {draft.people.map(address => (
               <option key={address} value={address}>
                 {nameOf(known.get(address) ?? { address, name: '' })}

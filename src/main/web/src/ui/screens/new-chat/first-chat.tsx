@@ -14,6 +14,7 @@ import { useListedGroups } from '../../widgets/club/listed-groups';
 import { PasteField } from '../../widgets/invitations/paste-field';
 import { copyLink, opensElsewhere, shareLink } from '../../widgets/invitations/share-link';
 import { showInviteSheet } from '../../widgets/invitations/show-sheets';
+import { useMayInvite } from '../../widgets/invitations/use-may-invite';
 import { PasteLink } from '../../widgets/people/start-chat';
 
 /** For a user without chats: the ways to get one. */
@@ -43,6 +44,7 @@ function Frame({ title, text, children }: { title: string; text?: string; childr
 function InNetwork({ network }: { network: Network }): JSX.Element {
   const isAdmin = network.role === 'admin';
   const { value: groups, problem } = useListedGroups();
+  const mayInvite = useMayInvite();
   const hasNone = groups?.length === 0;
   const text = groups && t(!hasNone ? 'listed.pick' : isAdmin ? 'listed.createFirst' : 'network.find');
   return (
@@ -59,9 +61,11 @@ function InNetwork({ network }: { network: Network }): JSX.Element {
           {t('network.start')}
         </Button>
       )}
-      <Button look="soft" icon="addPerson" onClick={showInviteSheet}>
-        {t('network.invite')}
-      </Button>
+      {mayInvite && (
+        <Button look="soft" icon="addPerson" onClick={showInviteSheet}>
+          {t('network.invite')}
+        </Button>
+      )}
       {isAdmin && <Button onClick={() => go({ at: 'operator' })}>{t('network.manage')}</Button>}
     </Frame>
   );

@@ -18,7 +18,7 @@ export function Invited({ by }: { by: Address }): JSX.Element {
   return (
     <Page title={t('invited')}>
       <div class="invited card stack centered">
-        <FlagOf address={by} size={88} />
+        <FlagOf address={by} name={person?.name} size={88} />
         <p class="invited-name">{person && <Name person={person} marks />}</p>
         <p class="quiet">{t(isOwn ? 'paste.own' : 'invited.text')}</p>
         <ErrorMessage of={problem} />

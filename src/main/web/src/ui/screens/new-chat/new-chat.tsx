@@ -13,7 +13,9 @@ import { Name } from '../../shared/person';
 import { go } from '../../shared/route';
 import { t } from '../../shared/texts';
 import { usePaging } from '../../shared/use-paging';
+import { useHasGroupToJoin } from '../../widgets/club/listed-groups';
 import { showInviteSheet, showPasteSheet } from '../../widgets/invitations/show-sheets';
+import { useMayInvite } from '../../widgets/invitations/use-may-invite';
 import { filterPeople } from '../../widgets/people/filter-people';
 import { PasteLink, useStartChat } from '../../widgets/people/start-chat';
 import { useColleagues } from '../../widgets/people/use-colleagues';
@@ -30,6 +32,8 @@ export function NewChat(): JSX.Element {
   const all = end ? shown : [...shown, ...colleagues.people];
   const me = parley.me.value!;
   const showsNotes = findsNotes(text, me);
+  const hasGroupToJoin = useHasGroupToJoin();
+  const mayInvite = useMayInvite();
   const { problem, start } = useStartChat();
   const press = (event: KeyboardEvent): void => {
     if (event.key === 'Enter' && !event.isComposing && text && !colleagues.searching && all.length === 1)
@@ -51,14 +55,18 @@ export function NewChat(): JSX.Element {
       {!text && (
         <>
           <Card>
-            {network && <Row icon="group" label={t('listed.browse')} arrow onClick={() => go({ at: 'groups' })} />}
+            {hasGroupToJoin && (
+              <Row icon="group" label={t('listed.browse')} arrow onClick={() => go({ at: 'groups' })} />
+            )}
             <Row
               icon={network ? 'add' : 'group'}
               label={t('create.group')}
               arrow
               onClick={() => go({ at: 'create' })}
             />
-            <Row icon="link" label={t(network ? 'network.invite' : 'invite')} arrow onClick={showInviteSheet} />
+            {mayInvite && (
+              <Row icon="link" label={t(network ? 'network.invite' : 'invite')} arrow onClick={showInviteSheet} />
+            )}
             {/* On an iPhone, a link never opens the installed app. */}
             {network && isHomeScreenApp() && <Row icon="copy" label={t('paste')} arrow onClick={showPasteSheet} />}
           </Card>

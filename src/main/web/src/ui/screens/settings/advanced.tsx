@@ -15,7 +15,9 @@ import { go } from '../../shared/route';
 import { t } from '../../shared/texts';
 import { LockRows } from './account/lock';
 import { PasskeyRow } from './account/passkey';
+import { LeaveClubRow } from './leave-club';
 import { BackupRow, WordsRow } from './page-rows';
+import { StorageRow } from './storage';
 
 /** The advanced settings: the only member-facing page that mentions keys, or shows an address. */
 export function Advanced({ me }: { me: Me }): JSX.Element {
@@ -23,6 +25,10 @@ export function Advanced({ me }: { me: Me }): JSX.Element {
   return (
     <Page title={t('advanced')}>
       {parley.connection.value.origin === 'exposed' && <Strip>{t('welcome.exposed')}</Strip>}
+      <Card>
+        <StorageRow />
+        <BackupRow />
+      </Card>
       <Server />
       {UI_FEATURES.map(({ SettingsCard }) => SettingsCard && <SettingsCard />)}
       <Card label={t('devices.this')} hint={t(me.locked ? 'advanced.locked' : 'advanced.unlocked')}>
@@ -47,6 +53,7 @@ export function Advanced({ me }: { me: Me }): JSX.Element {
           danger
           onClick={() => present(close => <LogOut me={me} onClose={close} />)}
         />
+        <LeaveClubRow />
       </Card>
     </Page>
   );
@@ -78,7 +85,7 @@ function LogOut({ me, onClose }: { me: Me; onClose: () => void }): JSX.Element {
   const parley = useParley();
   return (
     <Confirm
-      title={t('logOut.title')}
+      title={t('logOut')}
       text={t(isReplaced(parley) ? 'logOut.replaced' : 'logOut.text')}
       action={t('logOut.go')}
       danger

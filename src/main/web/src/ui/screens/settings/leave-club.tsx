@@ -18,12 +18,10 @@ import { t } from '../../shared/texts';
 import { useLoad } from '../../shared/use-load';
 import { PeoplePicker } from '../../widgets/people/people-picker';
 
-export function LeaveClubCard(): JSX.Element | null {
+export function LeaveClubRow(): JSX.Element | null {
   if (!useParley().network.value) return null;
   return (
-    <Card>
-      <Row icon="leave" label={t('leaveClub')} danger onClick={() => present(close => <LeaveClub onClose={close} />)} />
-    </Card>
+    <Row icon="leave" label={t('leaveClub')} danger onClick={() => present(close => <LeaveClub onClose={close} />)} />
   );
 }
 

@@ -94,7 +94,7 @@ function LanguageSheet({ onClose }: { onClose: () => void }): JSX.Element {
           <RadioRow
             group="language"
             label={<bdi lang={tag || undefined}>{name}</bdi>}
-            detail={tag ? !isReviewed && t('settings.language.unreviewed') : t('settings.language.auto')}
+            detail={!isReviewed && t('settings.language.unreviewed')}
             checked={parley.settings.value.language === tag}
             onChange={() => parley.change({ language: tag })}
           />

@@ -1,5 +1,6 @@
 import type { JSX } from 'preact';
 import type { Me } from '../../../model';
+import { Badge } from '../../components/badge';
 import { IconButton } from '../../components/button';
 import { Rename } from '../../components/confirm';
 import { Icon } from '../../components/icon';
@@ -12,28 +13,27 @@ import { t } from '../../shared/texts';
 import { hasMouse } from '../../shared/viewport';
 import { moveTitle, serverNames } from '../../widgets/club/elsewhere';
 import { showInviteSheet } from '../../widgets/invitations/show-sheets';
+import { useMayInvite } from '../../widgets/invitations/use-may-invite';
 import { InstallRow } from '../../widgets/notifications/install-row';
 import { NotificationRows } from '../../widgets/notifications/settings-rows';
 import { PhotoButton } from '../../widgets/profile-photo/photo-button';
+import { Account } from './account/account';
 import { Backup } from './account/backup';
-import { Devices } from './account/devices';
 import { LinkDevice } from './account/link-device';
 import { LostDevice } from './account/lost-device';
 import { Move } from './account/move';
-import { PasskeyRow } from './account/passkey';
 import { RecoveryWords } from './account/recovery-words';
 import { Advanced } from './advanced';
 import { Blocked } from './blocked';
-import { LeaveClubCard } from './leave-club';
-import { BackupRow, PageRow, WordsRow } from './page-rows';
+import { PageRow } from './page-rows';
 import { Appearance, Keyboard, SettingSwitch } from './preferences';
 import { SentFilesPage } from './sent-files';
 import { NetworkCard } from './settings-card';
-import { Storage, StorageRow } from './storage';
+import { Storage } from './storage';
 
 const PAGES = {
+  account: Account,
   words: RecoveryWords,
-  devices: Devices,
   link: LinkDevice,
   move: Move,
   blocked: Blocked,
@@ -52,32 +52,27 @@ export function Settings({ page }: { page?: SettingsPage }): JSX.Element | null 
 }
 
 function Overview({ me }: { me: Me }): JSX.Element {
-  const devices = useParley().devices.all.value.length;
   const blocked = useParley().blocked.value.length;
   const { elsewhere } = useParley().connection.value;
   return (
     <Page title={t('settings')}>
       <Profile me={me} />
       <Card>
+        <PageRow page="account" icon="person" label={t('account')} detail={t('account.text')}>
+          {!me.saved && !me.hasAddedPasskey && <Badge>{t('words.notSaved')}</Badge>}
+        </PageRow>
+      </Card>
+      <Card>
         <NotificationRows />
         <SettingSwitch icon="checks" setting="tellReads" detail={t('settings.tellReads.typing')} />
-      </Card>
-      <Appearance />
-      <NetworkCard />
-      <Card>
-        <PageRow page="devices" icon="laptop" label={t('devices')}>
-          {devices > 1 && devices}
-        </PageRow>
-        <PasskeyRow me={me} />
-        <WordsRow me={me} />
         <PageRow page="blocked" icon="ban" label={t('blocked')}>
           {blocked > 0 && blocked}
         </PageRow>
       </Card>
+      <Appearance />
+      <NetworkCard />
       {hasMouse && <Keyboard />}
       <Card>
-        <StorageRow />
-        <BackupRow />
         <InstallRow />
         {elsewhere && !elsewhere.isSelfHosted && (
           <PageRow page="move" icon="refresh" label={moveTitle(elsewhere)} detail={serverNames(elsewhere).other} />
@@ -85,13 +80,13 @@ function Overview({ me }: { me: Me }): JSX.Element {
         <PageRow page="advanced" icon="sliders" label={t('advanced')} />
         <PageRow page="help" icon="help" label={t('help')} />
       </Card>
-      <LeaveClubCard />
     </Page>
   );
 }
 
 function Profile({ me }: { me: Me }): JSX.Element {
   const parley = useParley();
+  const mayInvite = useMayInvite();
   const rename = (): void =>
     present(close => (
       <Rename
@@ -106,6 +101,7 @@ function Profile({ me }: { me: Me }): JSX.Element {
     <div class="card own-profile">
       <PhotoButton
         address={me.address}
+        name={me.name}
         shape="dialog"
         picture={me.picture}
         size={60}
@@ -119,7 +115,9 @@ function Profile({ me }: { me: Me }): JSX.Element {
           </span>
         </span>
       </button>
-      <IconButton icon="qr" label={t(parley.network.value ? 'network.invite' : 'invite')} onClick={showInviteSheet} />
+      {mayInvite && (
+        <IconButton icon="qr" label={t(parley.network.value ? 'network.invite' : 'invite')} onClick={showInviteSheet} />
+      )}
     </div>
   );
 }
@@ -127,7 +125,7 @@ function Profile({ me }: { me: Me }): JSX.Element {
 function Help(): JSX.Element {
   return (
     <Page title={t('help')}>
-      <Card hint={t('help.hint')}>
+      <Card>
         <Row icon="chat" label={t('help.using')} href="docs/start/client" arrow />
         <Row icon="addPerson" label={t('help.inviting')} href="docs/start/invite" arrow />
         <Row icon="shield" label={t('help.security')} href="docs/design/threat-model" arrow />

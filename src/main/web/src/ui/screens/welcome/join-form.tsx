@@ -96,9 +96,9 @@ function actionOf(preview: LinkPreview): string {
   const { leadsTo, title, joined } = preview;
   if (isForFirstAdmin(preview)) return t('join.first.go');
   if (preview.replacesAccount || leadsTo === 'replacement') return t('welcome.continue');
-  if (preview.isReturn) return t('join.goShort');
+  if (preview.isReturn) return t('join');
   if (leadsTo === 'person') return t('paste.start');
   if (joined) return t(leadsTo === 'network' ? 'welcome.continue' : 'join.open');
   if (preview.needsApproval) return t('approval.ask');
-  return title && title.length <= SHORT_TITLE ? t('join.go', { title }) : t('join.goShort');
+  return title && title.length <= SHORT_TITLE ? t('join.go', { title }) : t('join');
 }

@@ -24,7 +24,7 @@ export function Join({ link, onSignIn }: { link: OpenedLink; onSignIn: () => voi
   const footer = kind !== 'loading' && (
     <>
       <Button onClick={onSignIn}>{t('welcome.signIn')}</Button>
-      {!canJoin && <Button onClick={() => closeLink(parley)}>{t('join.leave')}</Button>}
+      {!canJoin && <Button onClick={() => closeLink(parley)}>{t('back')}</Button>}
       {canJoin && preview.leadsTo !== 'channel' && <Encrypted />}
     </>
   );

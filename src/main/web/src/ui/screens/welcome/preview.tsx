@@ -47,12 +47,11 @@ export function useLinkView(link: OpenedLink, size: number): LinkView {
   if (preview) return { kind: 'ready', preview, ...describeLink(link, preview, size, !!network.value) };
   if (!problem) return { kind: 'loading', picture: <Logo size={size} />, title: t('join.loading') };
   if (isFinal(problem)) return { kind: 'refused', picture: icon('link'), ...describeRefusal(link, problem) };
-  const isOffline = problem.code === 'offline';
   return {
     kind: 'waiting',
-    picture: icon(isOffline ? 'offline' : 'alert'),
-    title: t(isOffline ? 'join.offline' : 'join.failed'),
-    text: `${isOffline ? t('join.offline.text') : describeProblem(problem)} ${t('join.retrying')}`,
+    picture: icon(problem.code === 'offline' ? 'offline' : 'alert'),
+    title: t('join.failed'),
+    text: `${describeProblem(problem)} ${t('join.retrying')}`,
   };
 }
 
@@ -115,7 +114,7 @@ function describeLink(
   return {
     picture:
       chat && (leadsTo === 'group' || leadsTo === 'channel') ? (
-        <FlagOf address={chat} shape={leadsTo} size={size} />
+        <FlagOf address={chat} name={title} shape={leadsTo} size={size} />
       ) : (
         logo
       ),

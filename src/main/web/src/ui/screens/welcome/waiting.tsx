@@ -25,7 +25,7 @@ export function Waiting({ request: { network, state } }: { request: JoinRequest 
   const logOut = (): void =>
     present(close => (
       <Confirm
-        title={t('logOut.title')}
+        title={t('logOut')}
         text={t('approval.logOut')}
         action={t('logOut.go')}
         danger

@@ -86,7 +86,7 @@ function Invitation({ by }: { by: Address }): JSX.Element {
   const inviter = usePerson(by);
   return (
     <Step
-      picture={<FlagOf address={by} size={80} />}
+      picture={<FlagOf address={by} name={inviter?.name} size={80} />}
       title={
         inviter?.name ? (
           <>

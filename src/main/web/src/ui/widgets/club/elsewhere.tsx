@@ -30,7 +30,7 @@ export function ElsewhereStrip({ of }: { of: Elsewhere }): JSX.Element | null {
   if (of.isNewUrl)
     return (
       <Strip icon="info" actions={actions}>
-        <b>{t('newAddress')}</b> {t('newAddress.text', names)}
+        <b>{t('newAddress.title')}.</b> {t('newAddress.text', names)}
       </Strip>
     );
   return (

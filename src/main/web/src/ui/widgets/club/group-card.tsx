@@ -22,7 +22,7 @@ export function GroupCard({ groups }: { groups: readonly ListedGroup[] }): JSX.E
       {shown.map(group => (
         <Row
           key={group.id}
-          picture={<FlagOf address={group.id} shape={group.kind} size={36} />}
+          picture={<FlagOf address={group.id} name={group.title} shape={group.kind} size={36} />}
           label={<bdi class="name">{group.title}</bdi>}
           detail={describeGroup(group)}
           onClick={() => enter(group)}
@@ -30,7 +30,7 @@ export function GroupCard({ groups }: { groups: readonly ListedGroup[] }): JSX.E
           {group.state === 'member' || group.state === 'banned' ? (
             t(`listed.${group.state}`)
           ) : (
-            <span class="link">{t('join.goShort')}</span>
+            <span class="link">{t('join')}</span>
           )}
         </Row>
       ))}

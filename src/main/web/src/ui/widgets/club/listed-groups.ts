@@ -17,6 +17,15 @@ export function useListedGroups(): Loaded<readonly ListedGroup[]> {
   return useLoad(async () => (isInNetwork ? listed.list() : []), [isInNetwork, isLive, joined]);
 }
 
+/** The last answer outlives the component, so that rows do not shift each time that it is mounted. */
+let hasGroupToJoin = false;
+
+export function useHasGroupToJoin(): boolean {
+  const groups = useListedGroups().value;
+  if (groups) hasGroupToJoin = groups.some(({ state }) => state === 'open');
+  return hasGroupToJoin;
+}
+
 /** The groups whose titles contain a text, whatever its case and accents. */
 export const filterGroups = (groups: readonly ListedGroup[], text: string): ListedGroup[] =>
   groups.filter(({ title }) => fold(title).includes(fold(text.trim())));

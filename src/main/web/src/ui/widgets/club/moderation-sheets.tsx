@@ -1,7 +1,6 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { kindOf } from '../../../file-format';
-import type { Address, Attachment, Chat, Conversation, Message, Person } from '../../../model';
+import type { Address, Chat, Conversation, Message, Person } from '../../../model';
 import type { Purge } from '../../../network';
 import { Confirm } from '../../components/confirm';
 import { PersonFlag } from '../../components/flag';
@@ -20,12 +19,6 @@ interface Props {
   onClose: () => void;
 }
 
-function reportedKind([first, second]: readonly Attachment[]) {
-  if (!first) return 'text';
-  const kind = second ? 'several' : kindOf(first);
-  return kind === 'sound' ? 'document' : kind;
-}
-
 /** The group's admins who can get a report. The network's admins get it anyway. */
 function groupAdminsOf(chat: Chat, author: Person): Person[] {
   return chat.members.value
@@ -42,10 +35,11 @@ export function ReportMessage({ chat, message, onClose }: Props & { chat: Chat; 
   const { author, content } = message;
   const offered = groupAdminsOf(chat, author);
   const attachments = (content.type === 'text' && content.files) || [];
-  const kind = reportedKind(attachments);
-  const files = describeFiles(attachments);
+  const files = attachments.length > 0 && describeFiles(attachments);
   const heading = (name: string): string =>
-    splitAtValues(t(`report.heading.${kind}`, { name: name || t('person.unknown'), files })).join('');
+    [splitAtValues(t('report.heading', { name: name || t('person.unknown') })).join(''), files]
+      .filter(Boolean)
+      .join(' · ');
   const report = async (): Promise<void> => {
     const groupAdmins = offered.map(({ address }) => address).filter(one => !omitted.includes(one));
     await chat.report(message.id, { heading, includesFiles, groupAdmins });
@@ -80,12 +74,8 @@ export function ReportMessage({ chat, message, onClose }: Props & { chat: Chat; 
         </Card>
       )}
       <Card>
-        {kind !== 'text' && (
-          <CheckRow
-            label={t(`report.include.${kind}`, { files })}
-            checked={includesFiles}
-            onChange={setIncludesFiles}
-          />
+        {files && (
+          <CheckRow label={t('report.include', { files })} checked={includesFiles} onChange={setIncludesFiles} />
         )}
         <CheckRow label={t('report.block', { name: nameOf(author) })} checked={blocks} onChange={setBlocks} />
       </Card>

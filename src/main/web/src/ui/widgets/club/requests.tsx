@@ -54,7 +54,7 @@ export function RequestRow({ person }: { person: Person }): JSX.Element {
       <Confirm
         title={t('approval.decline.title', { name })}
         text={t('approval.decline.text')}
-        action={t('approval.decline')}
+        action={t('decline')}
         danger
         onConfirm={async () => (await parley.admin()).decline([person.address])}
         onClose={close}
@@ -62,7 +62,7 @@ export function RequestRow({ person }: { person: Person }): JSX.Element {
     ));
   return (
     <Row picture={<PersonFlag person={person} size={36} />} label={<Name person={person} />}>
-      <IconButton icon="close" label={`${t('approval.decline')}: ${name}`} onClick={decline} />
+      <IconButton icon="close" label={`${t('decline')}: ${name}`} onClick={decline} />
       <Button
         look="soft"
         compact

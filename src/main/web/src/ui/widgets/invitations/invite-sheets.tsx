@@ -63,7 +63,7 @@ function ClosedGroupLink({ conversation, onClose }: Props & { conversation: Conv
       <Row label={t('link.days')}>
         <Choice
           label={t('link.days')}
-          options={DAYS.map(count => [count, count === 7 ? t('link.week') : t('link.dayCount', { count })])}
+          options={DAYS.map(count => [count, t('link.dayCount', { count })])}
           value={daysOf(state.link)}
           onChange={state.change}
         />

@@ -27,7 +27,7 @@ export function NodeCommand({ url }: { url: string }): JSX.Element {
       <Command text={`parley node --join ${quoted(url)}`} />
       <small class="centered">{t('join.server.package')}</small>
       <Button look="soft" onClick={() => void copyText(url)}>
-        {t('join.server.copyLink')}
+        {t('invite.copyShort')}
       </Button>
     </>
   );

@@ -28,7 +28,7 @@ export function TurnOff({ link, onDone, onClose }: Props): JSX.Element {
   };
   return (
     <Confirm
-      title={t('link.off.title')}
+      title={t('link.off')}
       text={t('link.off.text')}
       action={t(removeInvitees ? 'link.off.remove' : confirmed ? 'link.off.anyway' : 'link.off.go')}
       danger

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { tolerate } from '../../../engine/base/errors';
-import type { Conversation } from '../../../model';
+import type { Conversation, Parley } from '../../../model';
 import { Button } from '../../components/button';
 import { Strip } from '../../components/strip';
 import { showToast } from '../../components/toast';
@@ -11,11 +11,19 @@ import { problemOf } from '../../shared/errors';
 import { needsHomeScreen } from '../../shared/install';
 import { isOutside } from '../../shared/membership';
 import { t } from '../../shared/texts';
+import { isRequest } from '../messages/read-only';
 import { allowNotifications, canNotify, canPush } from './permission';
 
 /** Whether a chat has a first message, or is somebody else's group, in which one may arrive before the user returns. */
 const isActive = ({ last }: Conversation): boolean =>
   last !== undefined && !(last.own && last.content.type === 'member' && last.content.change === 'created');
+
+export function offersNotifications(parley: Parley, chat: Conversation): boolean {
+  const { notify, notificationsOffered } = parley.settings.value;
+  if (notify || notificationsOffered || !isActive(chat) || isOutside(parley) || isRequest(parley, chat.id))
+    return false;
+  return !needsHomeScreen() && canNotify() && Notification.permission !== 'denied';
+}
 
 /**
  * Offers notifications in a chat, until the user has answered once on this device. It is no dialog, which would take the
@@ -23,9 +31,7 @@ const isActive = ({ last }: Conversation): boolean =>
  */
 export function NotificationOffer({ chat }: { chat: Conversation }): JSX.Element | null {
   const parley = useParley();
-  const { notify, notificationsOffered } = parley.settings.value;
-  if (notify || notificationsOffered || !isActive(chat) || isOutside(parley)) return null;
-  if (needsHomeScreen() || !canNotify() || Notification.permission === 'denied') return null;
+  if (!offersNotifications(parley, chat)) return null;
   const dismiss = (): void => parley.change({ notificationsOffered: true });
   const accept = (): void => {
     dismiss();

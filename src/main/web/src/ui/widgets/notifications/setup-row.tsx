@@ -14,6 +14,7 @@ import { install, needsHomeScreen } from '../../shared/install';
 import { lazy } from '../../shared/lazy';
 import { isOutside } from '../../shared/membership';
 import { t } from '../../shared/texts';
+import { offersNotifications } from './offer';
 import { allowNotifications, canNotify, canPush } from './permission';
 
 const BlockedSheet = lazy(async () => (await import('./blocked-sheet')).BlockedSheet);
@@ -26,7 +27,11 @@ export function SetupRow(): JSX.Element | null {
   const push = parley.me.value?.push;
   const isLost = useLostSubscription(push, isBusy);
   const isAlone = useComputed(() => !parley.network.value && parley.conversations.value.length === 0).value;
-  if (isOutside(parley)) return null;
+  const isAsked = useComputed(() => {
+    const chat = parley.opened.value?.conversation.value;
+    return chat !== undefined && offersNotifications(parley, chat);
+  }).value;
+  if (isOutside(parley) || isAsked) return null;
   const isOn = canNotify() && Notification.permission === 'granted' && (parley.settings.value.notify || !!push);
   const isComplete = !canNotify() || (isOn && (!canPush() || (!!push && !isLost)));
   if ((isComplete || isAlone) && !needsHomeScreen()) return <InstallOffer />;

@@ -46,7 +46,7 @@ export function PasteLink({ address, onChange }: Props): JSX.Element {
         {address && (
           <div ref={card} class="pasted-person card stack">
             <p>
-              <FlagOf address={address} picture={person?.picture} />
+              <FlagOf address={address} name={person?.name} picture={person?.picture} />
               {person && <Name person={person} marks />}
             </p>
             <ErrorMessage of={problem} />

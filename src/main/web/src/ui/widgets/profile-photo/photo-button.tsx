@@ -11,6 +11,7 @@ const PhotoSheet = lazy(async () => (await import('./photo-sheet')).PhotoSheet);
 /** The user, or a group of which the user is an admin. */
 export interface PhotoOwner {
   address: string;
+  name: string;
   shape: Conversation['kind'];
   picture: string | undefined;
   onChange: (picture: Uint8Array | undefined) => Promise<void>;
@@ -27,7 +28,7 @@ export function PhotoButton({ size, ...owner }: PhotoOwner & { size: number }): 
       title={label}
       onClick={() => present(close => <PhotoSheet owner={owner} onClose={close} />)}
     >
-      <FlagOf address={owner.address} shape={owner.shape} picture={owner.picture} size={size} />
+      <FlagOf address={owner.address} name={owner.name} shape={owner.shape} picture={owner.picture} size={size} />
       <Icon name="image" />
     </button>
   );

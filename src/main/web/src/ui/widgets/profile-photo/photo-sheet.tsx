@@ -16,7 +16,7 @@ const describe = (problem: Problem): string =>
 
 /** Chooses, crops and removes the photo of the user or of a group. */
 export function PhotoSheet({ owner, onClose }: { owner: PhotoOwner; onClose: () => void }): JSX.Element {
-  const { address, shape, picture, onChange } = owner;
+  const { address, name, shape, picture, onChange } = owner;
   const input = useRef<HTMLInputElement>(null);
   const [chosen, setChosen] = useState<{ photo: HTMLCanvasElement; crop: Crop }>();
   const { busy, problem, run } = useAction();
@@ -31,7 +31,7 @@ export function PhotoSheet({ owner, onClose }: { owner: PhotoOwner; onClose: () 
     <Sheet
       title={t(shape === 'dialog' ? 'photo.title.dialog' : 'photo.title.group')}
       text={t(shape === 'dialog' ? 'photo.public' : 'photo.publicGroup')}
-      picture={!chosen && <FlagOf address={address} shape={shape} picture={picture} size={96} />}
+      picture={!chosen && <FlagOf address={address} name={name} shape={shape} picture={picture} size={96} />}
       onClose={onClose}
     >
       {chosen && <Cropper {...chosen} onChange={crop => setChosen({ photo: chosen.photo, crop })} />}
@@ -46,7 +46,7 @@ export function PhotoSheet({ owner, onClose }: { owner: PhotoOwner; onClose: () 
         </Button>
       )}
       <Button key="choose" look={chosen ? 'plain' : 'main'} onClick={() => input.current!.click()}>
-        {t(chosen ? 'photo.chooseOther' : 'photo.choose')}
+        {t('photo.choose')}
       </Button>
       {picture && !chosen && (
         <Button look="destructive" onClick={() => void finish(() => onChange(undefined))}>

@@ -83,7 +83,7 @@ function Author({ address, size, blocked, onPress }: AuthorProps): JSX.Element {
   const details = [size !== undefined && bytes(size), blocked && t('status.blocked')];
   return (
     <Row
-      picture={<FlagOf address={address} size={40} />}
+      picture={<FlagOf address={address} name={name} size={40} />}
       label={<bdi class="name">{name || short(address)}</bdi>}
       detail={
         <>

@@ -23,7 +23,7 @@ export function OperatorBar({ isServerPage }: { isServerPage: boolean }): JSX.El
     present(close => (
       <Rename
         title={t('bar.rename')}
-        label={t('people.name')}
+        label={chatText('details.name')}
         name={network!.name}
         onRename={async name => (await parley.admin()).rename(name)}
         onClose={close}

@@ -4,7 +4,7 @@ import type { NodeState, Operator } from '../../../../operator';
 import { Icon } from '../../../components/icon';
 import { Row } from '../../../components/row';
 import { copyText } from '../../../shared/clipboard';
-import { t } from '../../../shared/operator-texts';
+import { chatText } from '../../../shared/operator-texts';
 
 export interface NodeProps {
   controls: Operator;
@@ -49,7 +49,7 @@ export function HelpLink({ path, children }: { path: string; children: Component
 export function CopyRow({ label, text }: { label: string; text: string }): JSX.Element {
   return (
     <Row label={label} detail={<code dir="ltr">{text}</code>} onClick={() => void copyText(text)}>
-      <Icon name="copy" label={t('copy')} />
+      <Icon name="copy" label={chatText('words.copy')} />
     </Row>
   );
 }

@@ -9,7 +9,7 @@ import { showToast } from '../../../components/toast';
 import { ErrorMessage, useAction } from '../../../shared/action';
 import { copyText } from '../../../shared/clipboard';
 import { useParley } from '../../../shared/context';
-import { t } from '../../../shared/operator-texts';
+import { chatText, t } from '../../../shared/operator-texts';
 import { Admins } from '../../../widgets/people/admins';
 import { HelpLink } from './board';
 import { describeRefusal } from './refusal';
@@ -90,7 +90,7 @@ function AskOperator(): JSX.Element {
         {setting}
       </code>
       <Button look="soft" icon="copy" onClick={() => void copyText(setting)}>
-        {t('copy')}
+        {chatText('words.copy')}
       </Button>
     </div>
   );

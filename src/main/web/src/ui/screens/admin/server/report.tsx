@@ -5,7 +5,7 @@ import { Sheet } from '../../../components/sheet';
 import { ErrorMessage, useAction } from '../../../shared/action';
 import { copyText } from '../../../shared/clipboard';
 import { download } from '../../../shared/download';
-import { t } from '../../../shared/operator-texts';
+import { chatText, t } from '../../../shared/operator-texts';
 import type { NodeSheetProps } from './board';
 import { describeRefusal } from './refusal';
 
@@ -27,7 +27,7 @@ export function Report({ controls, onClose }: NodeSheetProps): JSX.Element {
       </Button>
       {text && (
         <Button icon="copy" onClick={() => void copyText(text)}>
-          {t('copy')}
+          {chatText('words.copy')}
         </Button>
       )}
     </Sheet>

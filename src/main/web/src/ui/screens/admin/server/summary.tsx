@@ -75,7 +75,7 @@ export function NodeFigures({
   const fullIn = disk.full_in_ms;
   return (
     <>
-      <Figure name={chatText('search.messages')} value={messages.total?.toLocaleString(locale.value)}>
+      <Figure name={chatText('log')} value={messages.total?.toLocaleString(locale.value)}>
         {[
           messages.per_minute !== null && t('figure.messages.rate', { rate: messages.per_minute }),
           received > 0 && t('figure.messages.received', { received }),

@@ -3,9 +3,10 @@ import { useRef } from 'preact/hooks';
 import type { Draft } from '../../../../model';
 import { UI_FEATURES } from '../../../../registry/ui';
 import { IconButton } from '../../../components/button';
-import { openMenu } from '../../../components/menu';
+import { type MenuItem, openMenu } from '../../../components/menu';
 import { present } from '../../../components/modal';
 import { t } from '../../../shared/texts';
+import { hasMouse } from '../../../shared/viewport';
 
 interface Props {
   disabled: boolean;
@@ -16,12 +17,23 @@ interface Props {
 /** The paper clip button, with its menu of attachment types. */
 export function AttachButton({ disabled, onFiles, onSend }: Props): JSX.Element {
   const picker = useRef<HTMLInputElement>(null);
+  const choose = (accept: string, usesCamera = false): void => {
+    const input = picker.current!;
+    input.accept = accept;
+    if (usesCamera) input.setAttribute('capture', 'environment');
+    else input.removeAttribute('capture');
+    input.click();
+  };
+  const camera: MenuItem = { icon: 'camera', label: t('call.camera'), select: () => choose('image/*', true) };
   const showMenu = (anchor: Element): void =>
     openMenu({
       title: t('attach'),
       anchor,
       items: [
-        { icon: 'image', label: t('file.attach'), select: () => picker.current?.click() },
+        // A computer's browser would open its file chooser instead of a camera.
+        ...(hasMouse ? [] : [camera]),
+        { icon: 'image', label: t('attach.photos'), select: () => choose('image/*,video/*') },
+        { icon: 'file', label: t('file'), select: () => choose('') },
         ...UI_FEATURES.flatMap(({ attachEntries = [] }) => attachEntries).map(({ icon, label, Form }) => ({
           icon,
           label: t(label),

@@ -60,7 +60,7 @@ export function Composer({ chat, onSend }: Props): JSX.Element | null {
       )}
       {reason === 'blocked' && (
         <Button look="link" onClick={() => void parley.people.unblock(conversation.peer!.address)}>
-          {t('composer.unblock')}
+          {t('details.unblock')}
         </Button>
       )}
     </p>

@@ -10,6 +10,7 @@ import { useParley } from '../../../shared/context';
 import { isAloneInClub } from '../../../shared/membership';
 import { titleOf } from '../../../shared/person';
 import { t } from '../../../shared/texts';
+import { AddBotRow } from '../../../widgets/invitations/add-bot';
 import { blockAction } from '../../../widgets/people/block-action';
 import { archiveAction, deleteAction, muteAction, pinAction } from '../chat-actions';
 import { RestartRow } from '../housekeeping';
@@ -60,11 +61,18 @@ export function ActionRows({ chat }: { chat: Chat }): JSX.Element {
   const showExport = (): void => present(close => <ExportChat chat={chat.conversation.value} onClose={close} />);
   const last = peer ? !peer.isMe && blockAction(parley, peer) : role && leaveAction(parley, chat);
   return (
-    <Card>
-      <Row icon="download" label={t('export')} onClick={showExport} />
-      <RestartRow chat={chat} />
-      {last && <Row icon={last.icon} label={last.label} danger={last.danger} onClick={last.select} />}
-    </Card>
+    <>
+      <Card label={t('advanced')}>
+        <AddBotRow conversation={chat.conversation.value} />
+        <Row icon="download" label={t('export')} onClick={showExport} />
+        <RestartRow chat={chat} />
+      </Card>
+      {last && (
+        <Card>
+          <Row icon={last.icon} label={last.label} danger={last.danger} onClick={last.select} />
+        </Card>
+      )}
+    </>
   );
 }
 

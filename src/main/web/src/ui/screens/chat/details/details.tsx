@@ -10,7 +10,6 @@ import { titleOf } from '../../../shared/person';
 import { back } from '../../../shared/route';
 import { t } from '../../../shared/texts';
 import { columns } from '../../../shared/viewport';
-import { AddBotRow } from '../../../widgets/invitations/add-bot';
 import { GroupLinkRow } from '../../../widgets/invitations/group-link-row';
 import { HistoryRow } from '../../../widgets/invitations/history-switch';
 import { Gallery, GalleryCard } from '../files/gallery';
@@ -87,7 +86,6 @@ function Overview({ chat, hidden, onGallery }: Props): JSX.Element {
           <Card>
             <TimerRow chat={chat} />
             <HistoryRow conversation={conversation} />
-            <AddBotRow conversation={conversation} />
           </Card>
         )}
         <ActionRows chat={chat} />

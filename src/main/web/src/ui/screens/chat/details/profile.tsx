@@ -23,6 +23,7 @@ export function Profile({ conversation }: { conversation: Conversation }): JSX.E
         {role === 'admin' ? (
           <PhotoButton
             address={id}
+            name={conversation.title}
             shape={kind}
             picture={picture}
             size={size}
@@ -76,6 +77,6 @@ function encryptionWarning({ encryption, peer }: Conversation): string | undefin
   if (encryption.state === 'no_key') return t('problem.no_key', { name: nameOf(peer!) });
   if (encryption.state === 'unknown' || encryption.without.length === 0) return undefined;
   const count = encryption.without.length;
-  if (count > MAX_NAMES) return t('details.manyCannotRead', { count });
+  if (count > MAX_NAMES) return t('header.leftOut', { count });
   return t('details.cannotRead', { names: names(encryption.without), count });
 }

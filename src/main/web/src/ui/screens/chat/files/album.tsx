@@ -1,4 +1,5 @@
-import type { JSX } from 'preact';
+import type { JSX, TargetedMouseEvent } from 'preact';
+import { useState } from 'preact/hooks';
 import { kindOf } from '../../../../file-format';
 import type { Attachment, Chat } from '../../../../model';
 import { IconButton } from '../../../components/button';
@@ -15,6 +16,9 @@ const Video = lazy(async () => (await import('../../../widgets/files/media/video
 /** The limits of a single photo's width divided by its height. Other shapes are cropped; the viewer shows them whole. */
 const TALLEST = 0.8;
 const WIDEST = 2.4;
+
+/** How many tiles an album shows until the user asks for the others. */
+const FOLDED = 4;
 
 /** How many tiles share the row of the tile at `position`: three, but fewer at the top so that every row is full. */
 function rowLength(position: number, count: number): number {
@@ -40,13 +44,34 @@ interface Props {
 export function Album({ chat, items, sent }: Props): JSX.Element {
   const files = items.map(({ file }) => file);
   const isSingle = items.length === 1;
+  const [isUnfolded, setUnfolded] = useState(false);
+  const shown = isUnfolded ? items : items.slice(0, FOLDED);
+  const hidden = items.length - shown.length;
+  const unfold = ({ currentTarget }: TargetedMouseEvent<HTMLElement>): void => {
+    // Move the focus away from the button, which is about to be removed.
+    currentTarget.closest<HTMLElement>('.message')!.focus({ preventScroll: true });
+    setUnfolded(true);
+  };
   return (
     <div class="album" role={isSingle ? undefined : 'group'} aria-label={isSingle ? undefined : describeFiles(files)}>
-      {items.map((item, position) => {
-        const inRow = rowLength(position, items.length);
+      {shown.map((item, position) => {
+        const inRow = rowLength(position, shown.length);
+        const isCovered = hidden > 0 && position === FOLDED - 1;
         return (
           <div key={item.index} style={{ gridColumn: `span ${6 / inRow}`, aspectRatio: `${ratioOf(files, inRow)}` }}>
-            <Tile chat={chat} {...item} isSmall={!isSingle} />
+            {isCovered ? (
+              <button
+                type="button"
+                class="tile photo-open"
+                aria-label={`+${hidden} · ${t('member.more')}`}
+                onClick={unfold}
+              >
+                <Still chat={chat} {...item} />
+                <b class="album-more">+{hidden}</b>
+              </button>
+            ) : (
+              <Tile chat={chat} {...item} isSmall={!isSingle} />
+            )}
           </div>
         );
       })}

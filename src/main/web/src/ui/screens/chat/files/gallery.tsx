@@ -68,7 +68,7 @@ function Months({ chat, section }: { chat: Chat; section: Section }): JSX.Elemen
       ))}
       {showMore && <PagingEnd key={items!.length} onReached={showMore} />}
       <p class="quiet centered" role="status">
-        {items?.length === 0 && t(`gallery.${section}.none`)}
+        {items?.length === 0 && t('gallery.none')}
       </p>
       <ErrorMessage of={problem} />
     </>

@@ -1,5 +1,6 @@
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
+import { kindOf } from '../../../../file-format';
 import type { Parley } from '../../../../model';
 import { Icon } from '../../../components/icon';
 import { present } from '../../../components/modal';
@@ -92,14 +93,19 @@ export function Photo(props: FileProps & { isSmall: boolean }): JSX.Element {
   );
 }
 
-/** The poster image of a video: its thumbnail, or else its blurred preview. It never loads the video itself. */
+/** A still image: the thumbnail or a small photo, or else the blurred preview. It never loads a video itself. */
 export function Still(props: FileProps): JSX.Element {
   const { chat, message, index, file } = props;
   const parley = useParley();
   const place = useRef<HTMLDivElement>(null);
   const isVisible = useIsVisible(place);
-  const isWanted = !!file.thumbnail && (message.own || !isRequest(parley, chat.id));
-  const { state } = usePhoto(chat.file(message.id, index, 'thumbnail'), true, isVisible && isWanted);
+  const isSmallPhoto = kindOf(file) === 'picture' && file.size <= MAX_AUTOMATIC_BYTES;
+  const isWanted = (!!file.thumbnail || isSmallPhoto) && (message.own || !isRequest(parley, chat.id));
+  const { state } = usePhoto(
+    chat.file(message.id, index, isSmallPhoto && !file.thumbnail ? undefined : 'thumbnail'),
+    true,
+    isVisible && isWanted,
+  );
   return (
     <div ref={place} class="still">
       {state.state === 'here' && pictureOf(state) ? <Picture file={state.file} label="" /> : <Preview {...props} />}

@@ -1,7 +1,7 @@
 import type { JSX, TargetedMouseEvent } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { kindOf } from '../../../../file-format';
-import type { Chat, Message } from '../../../../model';
+import type { Chat } from '../../../../model';
 import { IconButton } from '../../../components/button';
 import { openMenu } from '../../../components/menu';
 import { Modal } from '../../../components/modal';
@@ -12,7 +12,7 @@ import { t } from '../../../shared/texts';
 import { clock, day } from '../../../shared/time';
 import { columns } from '../../../shared/viewport';
 import { canSharePhotos, saveFile, sharePhotos } from '../../../widgets/files/file-actions';
-import { type Item, itemsOf, keyOf } from '../../../widgets/files/file-state';
+import { filesOf, type Item, itemsOf, keyOf } from '../../../widgets/files/file-state';
 import { inChat, showInChat } from '../../../widgets/files/show-in-chat';
 import { currentOf } from '../../../widgets/messages/current';
 import { canReact, canReply } from '../../../widgets/messages/read-only';
@@ -88,7 +88,7 @@ export function Viewer({ chat, first, alone, onClose }: Props): JSX.Element {
   }, [index]);
 
   const isWide = columns.value > 1;
-  const tools = <Tools chat={chat} message={current} stage={stage} onClose={onClose} />;
+  const tools = <Tools chat={chat} photo={shown} stage={stage} onClose={onClose} />;
   const when = t('viewer.time', { day: day(current.time), time: clock(current.time) });
   const caption = current.content.type === 'text' && plainText(current.content);
   return (
@@ -141,12 +141,12 @@ export function Viewer({ chat, first, alone, onClose }: Props): JSX.Element {
 
 interface ToolsProps {
   chat: Chat;
-  message: Message;
+  photo: Item;
   stage: Stage;
   onClose: () => void;
 }
 
-function Tools({ chat, message, stage, onClose }: ToolsProps): JSX.Element {
+function Tools({ chat, photo: { message, index }, stage, onClose }: ToolsProps): JSX.Element {
   const context = { parley: useParley(), chat };
   /** Closes the dialog first: nothing outside an open dialog can take the focus. */
   const leave = (action: () => void) => (event: TargetedMouseEvent<HTMLElement>) => {
@@ -155,6 +155,8 @@ function Tools({ chat, message, stage, onClose }: ToolsProps): JSX.Element {
     inChat(chat, action);
   };
   const show = (): void => showInChat(chat, message.id);
+  // A single photo keeps its caption, as it does when its message is forwarded.
+  const only = filesOf(message).length > 1 ? index : undefined;
   const react = ({ currentTarget: anchor }: TargetedMouseEvent<HTMLElement>): void => {
     const quick = quickReactions(context, currentOf(chat, message) ?? message, anchor);
     openMenu({ title: t('reaction.add'), quick, items: [], anchor });
@@ -168,7 +170,7 @@ function Tools({ chat, message, stage, onClose }: ToolsProps): JSX.Element {
         <IconButton icon="smile" label={t('reaction.add')} aria-haspopup="dialog" onClick={react} />
       )}
       {chat.can(message).forward && (
-        <IconButton icon="forward" label={t('message.forward')} onClick={() => forward(chat, message)} />
+        <IconButton icon="forward" label={t('message.forward')} onClick={() => forward(chat, message, only)} />
       )}
       <IconButton
         icon="zoomOut"

@@ -8,19 +8,28 @@ import { CheckRow } from '../../../components/switch';
 import { showToast } from '../../../components/toast';
 import { ErrorMessage, useAction } from '../../../shared/action';
 import { useParley } from '../../../shared/context';
+import { describeFiles, isVisual } from '../../../shared/describe-files';
+import { line } from '../../../shared/descriptions';
 import { language, t } from '../../../shared/texts';
+import { itemsOf } from '../../../widgets/files/file-state';
+import { currentOf } from '../../../widgets/messages/current';
+import { Quote } from '../../../widgets/messages/quote';
 import { chatOf, keyOf, labelOf, type Recipient, Recipients, rowOf } from '../../../widgets/messages/recipients';
+import { Still } from '../files/photo';
 
-/** Sends a copy of a message to the chats and people that the user selects. */
-export function Forward({
-  chat,
-  message,
-  onClose,
-}: {
+interface Props {
   chat: Chat;
   message: Message;
+  /** The index of the one file to send, without the message's text. */
+  only: number | undefined;
   onClose: () => void;
-}): JSX.Element {
+}
+
+/** How many photos the preview shows. Its words count all of them. */
+const PREVIEWED = 4;
+
+/** Sends a copy of a message to the chats and people that the user selects. */
+export function Forward({ chat, message, only, onClose }: Props): JSX.Element {
   const parley = useParley();
   const [chosen, setChosen] = useState<readonly Recipient[]>([]);
   const { busy, problem, run } = useAction();
@@ -30,7 +39,7 @@ export function Forward({
     setChosen(isChosen ? [...chosen, one] : chosen.filter(other => keyOf(other) !== keyOf(one)));
   const send = async (): Promise<void> => {
     const to = await Promise.all(chosen.map(one => chatOf(parley, one)));
-    await chat.forward(message.id, to);
+    await chat.forward(message.id, to, only);
     onClose();
     showToast(
       chosen.length > 1 ? t('forward.doneCount', { count: chosen.length }) : t('forward.done', { name: titles[0]! }),
@@ -42,6 +51,7 @@ export function Forward({
       text={UI_FEATURES.map(one => one.forwardNotice?.(message)).find(Boolean)}
       onClose={onClose}
     >
+      <Copy chat={chat} message={message} only={only} />
       <Recipients
         row={one => (
           <CheckRow
@@ -64,5 +74,31 @@ export function Forward({
         </Button>
       </div>
     </Sheet>
+  );
+}
+
+/** Shows what will be sent, until the message is deleted or disappears. */
+function Copy({ chat, message, only }: Omit<Props, 'onClose'>): JSX.Element | null {
+  const current = currentOf(chat, message);
+  if (current?.content.type !== 'text') return null;
+  const items = itemsOf(current).filter(({ index }) => only === undefined || index === only);
+  const photos = items.filter(({ file }) => isVisual(file)).slice(0, PREVIEWED);
+  const heading = items.length > 0 && describeFiles(items.map(({ file }) => file));
+  const text = only === undefined ? line({ ...current.content, files: undefined }, '', false) : '';
+  return (
+    <>
+      <Quote author={undefined} heading={heading} text={text} />
+      {photos.length > 0 && (
+        <ul class="gallery-newest">
+          {photos.map(photo => (
+            <li key={photo.index}>
+              <div class="tile">
+                <Still chat={chat} {...photo} />
+              </div>
+            </li>
+          ))}
+        </ul>
+      )}
+    </>
   );
 }

@@ -38,8 +38,9 @@ export function reply({ chat }: Pick<MessageContext, 'chat'>, message: Message):
   focusComposer();
 }
 
-export function forward(chat: Chat, message: Message): void {
-  present(close => <Forward chat={chat} message={message} onClose={close} />);
+/** @param only the index of the one file to forward */
+export function forward(chat: Chat, message: Message, only?: number): void {
+  present(close => <Forward chat={chat} message={message} only={only} onClose={close} />);
 }
 
 export function actionsOf(context: MessageContext, message: Message): MenuItem[] {

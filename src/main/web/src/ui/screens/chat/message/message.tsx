@@ -89,7 +89,7 @@ export function MessageRow({
           <p class={`author ${colourOf(context.parley, author)}`}>
             <Name person={author} />
             <AdminBadge person={author} />
-            {author.replaced && !author.deleted && !own && <span class="name-mark quiet">{t('person.previous')}</span>}
+            {author.replaced && !author.deleted && !own && <small>{t('person.previous')}</small>}
           </p>
         )}
         {forwarded && (
@@ -192,7 +192,14 @@ function RepliedTo({
   quote: Quoted;
 }): JSX.Element {
   const { id, author, text, files } = quote;
-  if (quote.unavailable) return <Quote author={undefined} heading={null} text={t('quote.unavailable')} />;
+  if (quote.unavailable)
+    return (
+      <Quote
+        author={undefined}
+        heading={null}
+        text={t(quote.unavailable === 'deleted' ? 'message.deleted' : 'quote.unreadable')}
+      />
+    );
   const jump = (): void => void jumpToQuoted(chat, reply, id);
   if (!author) return <Quote author={undefined} heading={null} text={t('quote.show')} onClick={jump} />;
   const isOwn = author.address === parley.me.peek()?.address;

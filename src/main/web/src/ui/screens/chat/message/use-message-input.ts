@@ -68,7 +68,8 @@ export function useMessageInput(
   const onClick = (event: Event): void => {
     // A screen reader can click on a message without focusing it.
     onFocusIn(event);
-    const message = (event.target as Element).closest('.message > .flag') && messageOf(rowAt(event)!);
+    const message =
+      (event.target as Element).closest('.message > .flag, .author > .person-name') && messageOf(rowAt(event)!);
     if (message) void openPerson(parley, message.author);
   };
   return { context, handlers: { onKeyDown, onFocusIn, onClick, onPointerOver } };

@@ -19,7 +19,7 @@ export function LockRows({ locked }: { locked: boolean }): JSX.Element {
   const remove = (): void =>
     presentReauthenticated(t('lock.remove'), close => (
       <Confirm
-        title={t('lock.remove.title')}
+        title={t('lock.remove')}
         text={t('lock.remove.text')}
         action={t('lock.remove')}
         danger

@@ -44,7 +44,7 @@ function ImportKey({ onClose }: { onClose: () => void }): JSX.Element {
       </Sheet>
       {resetting && (
         <Confirm
-          title={t('renew.reset.title')}
+          title={t('renew.reset')}
           text={t('renew.reset.text')}
           action={t('renew.reset')}
           danger

@@ -9,15 +9,21 @@ import { BARS, readLevels } from './levels';
 import { pausePlaying, usePlayer } from './player';
 import { Recorder, type RecordFailure } from './recorder';
 import { blobSource } from './source';
+import type { HoldPhase } from './use-hold';
 import { SeekBar, Wave } from './wave';
 
+/** Releasing the button any earlier counts as a slow tap, and the recording goes on. */
+const MIN_HELD_MS = 400;
+
 interface Props {
+  /** Set if the user has begun by holding the microphone button. */
+  hold: HoldPhase | undefined;
   onSend: (file: NewFile) => void;
   onClose: (failure?: RecordFailure) => void;
 }
 
 /** The voice recording bar, which replaces the composer's field. It starts recording on mount. */
-export function RecordBar({ onSend, onClose }: Props): JSX.Element {
+export function RecordBar({ hold, onSend, onClose }: Props): JSX.Element {
   const parley = useParley();
   const recorder = useMemo(() => new Recorder(parley.files.largest.peek()), []);
   const [sends, setSends] = useState(false);
@@ -37,11 +43,16 @@ export function RecordBar({ onSend, onClose }: Props): JSX.Element {
     else if (now.state === 'recorded' && document.activeElement === document.body) focus('.record-field > button');
   }, [now, sends]);
 
-  const send = (event: MouseEvent): void => {
-    // Ignore the second click of a double click on the microphone button, which was at this position.
-    if (now.state === 'asking' || event.detail > 1) return;
+  const finish = (): void => {
     setSends(true);
     recorder.stop();
+  };
+  useLayoutEffect(() => {
+    if (hold === 'released' && recorder.milliseconds.peek() >= MIN_HELD_MS) finish();
+  }, [hold]);
+  const send = (event: MouseEvent): void => {
+    // Ignore the second click of a double click on the microphone button, which was at this position.
+    if (now.state !== 'asking' && event.detail <= 1) finish();
   };
   const press = (event: KeyboardEvent): void => {
     if (event.key !== 'Escape') return;
@@ -52,7 +63,7 @@ export function RecordBar({ onSend, onClose }: Props): JSX.Element {
   return (
     <div ref={bar} class="composer-row record-bar" role="group" aria-label={t('media.voice')} onKeyDown={press}>
       <IconButton icon="trash" label={t('record.discard')} onClick={() => onClose()} />
-      {now.state === 'recorded' ? <Review file={now.file} /> : <Live recorder={recorder} />}
+      {now.state === 'recorded' ? <Review file={now.file} /> : <Live recorder={recorder} isHeld={hold === 'held'} />}
       <span class="visually-hidden" role="status">
         {now.state === 'recording' ? t('record.recording') : now.state === 'recorded' && t('record.stopped')}
       </span>
@@ -67,14 +78,20 @@ export function RecordBar({ onSend, onClose }: Props): JSX.Element {
   );
 }
 
-function Live({ recorder }: { recorder: Recorder }): JSX.Element {
+function Live({ recorder, isHeld }: { recorder: Recorder; isHeld: boolean }): JSX.Element {
   if (recorder.state.value.state === 'asking') return <p class="record-field asking quiet">{t('record.asking')}</p>;
   return (
     <div class="record-field">
       <span class="record-dot" />
       <span role="timer">{playTime(recorder.milliseconds.value / 1000)}</span>
-      <Wave bars={recorder.recent.value} lit={BARS} />
-      <IconButton icon="stop" label={t('record.stop')} onClick={() => recorder.stop()} />
+      {isHeld ? (
+        <small>{t('record.slide')}</small>
+      ) : (
+        <>
+          <Wave bars={recorder.recent.value} lit={BARS} />
+          <IconButton icon="stop" label={t('record.stop')} onClick={() => recorder.stop()} />
+        </>
+      )}
     </div>
   );
 }

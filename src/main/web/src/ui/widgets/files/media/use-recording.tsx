@@ -7,6 +7,7 @@ import { lazy } from '../../../shared/lazy';
 import { t } from '../../../shared/texts';
 import { hasMouse } from '../../../shared/viewport';
 import type { RecordFailure } from './recorder';
+import { type HoldPhase, useHold } from './use-hold';
 
 const RecordBar = lazy(async () => (await import('./record-bar')).RecordBar);
 
@@ -16,6 +17,16 @@ export function useRecording(
   send: (file: NewFile) => void,
 ): Record<'button' | 'bar' | 'failure', JSX.Element | null> {
   const [state, setState] = useState<'recording' | 'closed' | RecordFailure>();
+  const [hold, setHold] = useState<HoldPhase>();
+  const start = (phase?: HoldPhase): void => {
+    setHold(phase);
+    setState('recording');
+  };
+  const onPointerDown = useHold(phase => {
+    if (phase === 'held') start(phase);
+    else if (phase === 'cancelled') setState(now => (now === 'recording' ? 'closed' : now));
+    else setHold(phase);
+  });
   const wasRecording = useRef(false);
   useLayoutEffect(() => {
     // Focus the composer only with a mouse, since on a phone that would open the keyboard.
@@ -34,12 +45,17 @@ export function useRecording(
         look="soft"
         label={t('record')}
         // Ignore the second click of a double click on Send, which was at this position.
-        onClick={event => event.detail > 1 || setState('recording')}
+        onClick={event => event.detail > 1 || start()}
+        onPointerDown={onPointerDown}
+        // A long press must open no menu, and a slide must not scroll.
+        onContextMenu={event => event.preventDefault()}
+        style={{ touchAction: 'none' }}
       />
     ) : null,
     bar:
       state === 'recording' ? (
         <RecordBar
+          hold={hold}
           onSend={file => {
             setState('closed');
             send(file);

@@ -1,4 +1,4 @@
-import type { JSX, TargetedMouseEvent } from 'preact';
+import type { JSX } from 'preact';
 import { useRef } from 'preact/hooks';
 import type { Parley, Problem } from '../../../model';
 import { UI_FEATURES } from '../../../registry/ui';
@@ -19,20 +19,20 @@ import { t } from '../../shared/texts';
 import { useConnectionTrouble } from '../../shared/use-connection';
 import { ElsewhereStrip } from '../../widgets/club/elsewhere';
 import { showPasteSheet } from '../../widgets/invitations/show-sheets';
+import { SetupRow } from '../../widgets/notifications/setup-row';
 import { FetchProgress, MissingStrip } from './backfill';
-import { LockOutStrip, NetworkStrips } from './club-strips';
+import { LockedOutStrip, LockOutStrip, QuotaStrip, RetentionStrip } from './club-strips';
+import { DismissLink } from './dismiss-link';
 
 const NewDevice = lazy(async () => (await import('./new-device')).NewDevice);
 const Transfers = lazy(async () => (await import('../settings/account/transfers')).Transfers);
 const RenewKeys = lazy(async () => (await import('../settings/account/renew-keys')).RenewKeys);
 
 /** The connection banner. It is not a live region, since `ConnectionAnnouncer` informs screen readers. */
-export function ConnectionStrip(): JSX.Element | null {
+function ConnectionStrip(): JSX.Element | null {
   const trouble = useConnectionTrouble();
-  const { elsewhere } = useParley().connection.value;
   if (trouble === 'offline' || mustStayOpen.value) return <SendingStrip isOffline={trouble === 'offline'} />;
-  if (trouble === 'updating') return <Strip icon="refresh">{t('strip.updating')}</Strip>;
-  return elsewhere ? <ElsewhereStrip of={elsewhere} /> : null;
+  return trouble === 'updating' ? <Strip icon="refresh">{t('strip.updating')}</Strip> : null;
 }
 
 /** Announces a lost and a restored connection to screen readers, but not the retries in between. */
@@ -50,10 +50,14 @@ export function ConnectionAnnouncer(): JSX.Element {
   );
 }
 
-/** Shows client-wide problems, an available update, and the reminder to save the recovery words. */
+/**
+ * The notices above the chats, the most urgent first. The style sheet shows only the first, so each must be one element.
+ * Those that the user cannot dismiss or wait out come last, unless they keep Parley from working.
+ */
 export function Notices(): JSX.Element {
   const parley = useParley();
   const update = !UI_FEATURES.some(one => one.defersUpdate?.(parley)) && parley.update.value;
+  const { elsewhere } = parley.connection.value;
   const newDevice = parley.devices.all.value.find(({ isNew }) => isNew);
   // After a lock-out, its own strip leads to the new words.
   const isDue =
@@ -64,33 +68,29 @@ export function Notices(): JSX.Element {
   // After the user's own lock-out, the denied access is no problem.
   const isLockingOut = ['running', 'waiting'].includes(parley.me.value?.lockOut ?? '');
   const problems = parley.problems.value.filter(one => !(isLockingOut && one.code === 'not_invited' && one.replaced));
-  const putOff = ({ currentTarget }: TargetedMouseEvent<HTMLElement>): void => {
-    currentTarget.closest('.list')!.querySelector('h1')!.focus();
-    snoozeReminder(parley);
-  };
   const reminderActions = (
     <>
-      <Button look="link" onClick={putOff}>
-        {t('strip.later')}
-      </Button>
+      <DismissLink label={t('strip.later')} onDismiss={() => snoozeReminder(parley)} />
       <Button look="link" onClick={() => go({ at: 'settings', page: 'words' })}>
         {t('strip.words.save')}
       </Button>
     </>
   );
   return (
-    <>
+    <div class="notices">
+      {newDevice && <NewDevice device={newDevice} />}
       {problems.map(problem => (
         <Strip key={problem.code} urgent actions={remedy(problem, parley)}>
           {describeProblem(problem)}
         </Strip>
       ))}
-      {newDevice && <NewDevice device={newDevice} />}
+      <ConnectionStrip />
       {parley.devices.transfers.value.length > 0 && <Transfers />}
-      <FetchProgress />
-      <MissingStrip />
       <LockOutStrip />
-      <NetworkStrips />
+      <FetchProgress />
+      <LockedOutStrip />
+      <MissingStrip />
+      <RetentionStrip />
       {update && (
         <Strip
           icon="download"
@@ -108,7 +108,10 @@ export function Notices(): JSX.Element {
           {t('strip.words')}
         </Strip>
       )}
-    </>
+      {elsewhere && <ElsewhereStrip of={elsewhere} />}
+      <QuotaStrip />
+      <SetupRow />
+    </div>
   );
 }
 

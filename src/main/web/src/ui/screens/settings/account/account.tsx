@@ -1,6 +1,5 @@
 import type { JSX } from 'preact';
-import type { OwnDevice } from '../../../../model';
-import { Button } from '../../../components/button';
+import type { Me, OwnDevice } from '../../../../model';
 import { Confirm, Rename } from '../../../components/confirm';
 import { Icon } from '../../../components/icon';
 import { present } from '../../../components/modal';
@@ -8,12 +7,31 @@ import { Page } from '../../../components/page';
 import { Card, Row } from '../../../components/row';
 import { useParley } from '../../../shared/context';
 import { currentTime } from '../../../shared/environment';
-import { go } from '../../../shared/route';
 import { t } from '../../../shared/texts';
 import { clock, date, isSameDay } from '../../../shared/time';
+import { PageRow, WordsRow } from '../page-rows';
+import { PasskeyRow } from './passkey';
 import { Transfers } from './transfers';
 
-export function Devices(): JSX.Element {
+/** All that keeps an account: moving it to a new phone, getting it back after a loss, and its devices. */
+export function Account({ me }: { me: Me }): JSX.Element {
+  return (
+    <Page title={t('account')}>
+      <Transfers />
+      <Card label={t('account.newPhone')} hint={t('device.hint')}>
+        <PageRow page="link" icon="qr" label={t('device')} />
+      </Card>
+      <Card label={t('account.lostPhone')} hint={t('account.lostPhone.text')}>
+        <PasskeyRow me={me} />
+        <WordsRow me={me} />
+        <PageRow page="lost" icon="alert" label={t('lost')} />
+      </Card>
+      <Devices />
+    </Page>
+  );
+}
+
+function Devices(): JSX.Element | null {
   const { devices } = useParley();
   const [own, ...others] = devices.all.value;
   const rename = ({ name }: OwnDevice): void =>
@@ -36,40 +54,23 @@ export function Devices(): JSX.Element {
         onClose={close}
       />
     ));
+  if (!own) return null;
   return (
-    <Page title={t('devices')}>
-      <Transfers />
-      {own && (
-        <Card label={t('devices.this')}>
-          <Row {...describe(own)} onClick={() => rename(own)}>
-            <Icon name="edit" label={t('devices.rename')} />
-          </Row>
-        </Card>
-      )}
-      {others.length > 0 && (
-        <Card label={t('devices.others')}>
-          {others.map(device => (
-            <Row key={device.id} {...describe(device)} arrow onClick={() => forget(device)} />
-          ))}
-        </Card>
-      )}
-      <section class="card-group">
-        <Button look="main" icon="qr" onClick={() => go({ at: 'settings', page: 'link' })}>
-          {t('device')}
-        </Button>
-        <small class="card-hint">{t('devices.hint')}</small>
-      </section>
-      <Card>
-        <Row icon="alert" label={t('lost')} danger arrow onClick={() => go({ at: 'settings', page: 'lost' })} />
-      </Card>
-    </Page>
+    <Card label={t('devices')}>
+      <Row {...describe(own)} onClick={() => rename(own)}>
+        <Icon name="edit" label={t('devices.rename')} />
+      </Row>
+      {others.map(device => (
+        <Row key={device.id} {...describe(device)} arrow onClick={() => forget(device)} />
+      ))}
+    </Card>
   );
 }
 
 /** Describes a device. The time of day distinguishes devices with the same name. */
 function describe({ name, added, seen, isThis }: OwnDevice) {
   const active = isThis ? (
-    <span class="calm">{t('devices.activeNow')}</span>
+    <span class="calm">{t('devices.this')}</span>
   ) : isSameDay(seen, currentTime()) ? (
     t('devices.activeToday')
   ) : (
