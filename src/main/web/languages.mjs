@@ -1,12 +1,18 @@
 /**
- * A plugin for esbuild that finds the languages in `src/texts`, and checks their placeholders. Each translation becomes
- * a file of its own. `ui/shared/modules.d.ts` describes the modules that it makes.
+ * A plugin for esbuild that finds the languages in `src/texts`, and checks their placeholders and plural forms. Each
+ * translation becomes a file of its own. `ui/shared/modules.d.ts` describes the modules that it makes.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const FOLDER = fileURLToPath(new URL('src/texts', import.meta.url));
+
+/**
+ * The languages whose texts a native speaker has written or reviewed. The list is not in the files, where a translator
+ * would copy it along with the texts.
+ */
+const REVIEWED = ['en'];
 
 /** Whether a text belongs to the operator's dashboard. Few people see those, so they are not in the initial bundle. */
 const isForOperator = key => key.startsWith('operator.');
@@ -30,12 +36,23 @@ function mistakesIn(text, english) {
     ]);
 }
 
+/** Lists the plural forms that a translation lacks. Those for fractions and millions may be left to `other`. */
+function missingFormsIn(text, english, locale) {
+  if (typeof english === 'string') return [];
+  const rules = new Intl.PluralRules(locale);
+  const needed = new Set(Array.from({ length: 200 }, (_, count) => rules.select(count)));
+  const forms = typeof text === 'string' ? ['other'] : Object.keys(text);
+  return [...needed].filter(form => !forms.includes(form)).map(form => `lacks the plural form "${form}"`);
+}
+
 /** Filters out the empty and obsolete texts that translation tools leave in a file. */
-function usable(file, texts, english) {
+function usable(file, locale, texts, english) {
   const isComplete = text => formsOf(text).every(Boolean) && (typeof text === 'string' || 'other' in text);
   const kept = select(texts, (key, text) => key in english && isComplete(text));
   const mistakes = Object.entries(kept).flatMap(([key, text]) =>
-    mistakesIn(text, english[key]).map(mistake => `${file}: "${key}" ${mistake}`),
+    [...mistakesIn(text, english[key]), ...missingFormsIn(text, english[key], locale)].map(
+      mistake => `${file}: "${key}" ${mistake}`,
+    ),
   );
   if (mistakes.length > 0) throw new Error(mistakes.join('\n'));
   return kept;
@@ -46,10 +63,10 @@ export function readLanguages(folder = FOLDER) {
   const read = file => JSON.parse(readFileSync(join(folder, file), 'utf8'));
   const english = read('en.json');
   const others = readdirSync(folder).filter(file => file.endsWith('.json') && file !== 'en.json');
-  const files = ['en.json', ...others.sort()].map(file => ({
-    locale: new Intl.Locale(basename(file, '.json').replaceAll('_', '-')),
-    texts: usable(file, read(file), english),
-  }));
+  const files = ['en.json', ...others.sort()].map(file => {
+    const locale = new Intl.Locale(basename(file, '.json').replaceAll('_', '-'));
+    return { locale, texts: usable(file, locale, read(file), english) };
+  });
   return files.map(({ locale, texts }) => {
     const tag = locale.baseName;
     const name = new Intl.DisplayNames(tag, { type: 'language', languageDisplay: 'standard' }).of(tag);
@@ -57,7 +74,7 @@ export function readLanguages(folder = FOLDER) {
       tag,
       name: name[0].toLocaleUpperCase(tag) + name.slice(1),
       direction: (locale.getTextInfo?.() ?? locale.textInfo).direction,
-      isReviewed: texts['language.reviewed'] === 'yes',
+      isReviewed: REVIEWED.includes(tag),
       texts: { ...files.find(one => one.locale.baseName === locale.language)?.texts, ...texts },
     };
   });

@@ -12,7 +12,6 @@ declare const SOURCES: string;
 const { readLanguages } = await import(pathToFileURL(join(SOURCES, '../languages.mjs')).href);
 
 const ENGLISH = {
-  'language.reviewed': 'yes',
   hello: 'Hello, {name}',
   bye: 'Bye',
   files: { one: '{count} file in {chat}', other: '{count} files in {chat}' },
@@ -30,14 +29,14 @@ function languagesOf(files: Record<string, object>): any[] {
   }
 }
 
-test('a file makes a language, with its name and direction', () => {
-  const found = languagesOf({ he: {}, pt_BR: { 'language.reviewed': 'yes' } });
+test('a file makes a language, with its name and direction, and a copy of English is not reviewed', () => {
+  const found = languagesOf({ he: {}, pt_BR: ENGLISH });
 
   assert.deepEqual(
     found.map(({ tag, name, direction, isReviewed }) => [tag, name, direction, isReviewed]),
     [
       ['he', 'עברית', 'rtl', false],
-      ['pt-BR', 'Português (Brasil)', 'ltr', true],
+      ['pt-BR', 'Português (Brasil)', 'ltr', false],
     ],
   );
 });
@@ -62,6 +61,17 @@ test('a wrong placeholder fails the build, but a plural form may spell its numbe
   assert.throws(() => languagesOf({ fr: { hello: 'Salut, {name} {name' } }), /"hello" has \{name$/);
   assert.throws(() => languagesOf({ fr: { files: { one: 'Un fichier', other } } }), /"files" lacks \{chat\}/);
   assert.ok(languagesOf({ fr: { files: { one: 'Un fichier dans {chat}', other } } })[0].texts.files);
+});
+
+test('a text with a number needs the plural forms of its language', () => {
+  const [one, other] = ['plik w {chat}', '{count} w {chat}'];
+
+  assert.throws(
+    () => languagesOf({ pl: { files: { one, many: other, other } } }),
+    /"files" lacks the plural form "few"$/,
+  );
+  assert.throws(() => languagesOf({ de: { files: other } }), /lacks the plural form "one"$/);
+  assert.ok(languagesOf({ pl: { files: { one, few: other, many: other, other } }, ja: { files: other } }));
 });
 
 test('any translation may use the name of the club', () => {
