@@ -17,7 +17,7 @@ import {
   suspend,
   withFaults,
 } from './faults.mjs';
-import { chatRow, confirm, copyInviteLink, openAdvanced, openPage, press, sees, start, write } from './user.mjs';
+import { chatRow, confirm, copyInviteLink, openAdvanced, openPage, press, row, sees, start, write } from './user.mjs';
 
 const { url } = await new Node('local').start();
 
@@ -226,10 +226,10 @@ test('a visible tab takes over from a leader that has stopped, which then follow
 
   await talkBothWays(second);
 
+  // Both tabs write the chat's document, which has the draft, so let the second one finish.
+  await row(second, 'Loud and clear').getByRole('img', { name: /^Read/ }).waitFor();
   await wake();
-  // Until it has caught up, the tab replays the other one's drafts.
-  await sees(first, 'Loud and clear');
-  await expect(composer(first)).toHaveValue('');
+  await expect.poll(() => first.evaluate(async () => (await navigator.locks.query()).pending.length)).toBe(1);
   await write(first, 'Awake again');
   await sees(ben, 'Awake again');
   await expect(ben.locator('.message', { hasText: 'Loud and clear' })).toHaveCount(1);

@@ -34,6 +34,22 @@ const answered = ({ page }, method) =>
 const bodies = async () =>
   (await (await navigator.serviceWorker.ready).getNotifications()).map(({ body }) => body).join();
 
+/**
+ * Runs in the page, and records each notification that it has shown. Polling `bodies` instead would be a race:
+ * getNotifications() makes Chromium forget a notification that it is just about to show.
+ */
+function recordNotifications() {
+  const { showNotification } = ServiceWorkerRegistration.prototype;
+  window.shownBodies = [];
+  ServiceWorkerRegistration.prototype.showNotification = async function (title, options) {
+    await showNotification.call(this, title, options);
+    window.shownBodies.push(options.body);
+  };
+}
+
+const showsNotification = ({ page }, text) =>
+  page.waitForFunction(text => window.shownBodies.some(body => body.includes(text)), text);
+
 const closePage = ({ page }) => page.goto('about:blank');
 
 /** Turns notifications on with a button. Then `user.rings()` delivers the one push that is due, and lists the tray. */
@@ -182,19 +198,20 @@ test('a hidden page notifies of a request itself, and the push then makes no sec
   await sees(ada.page, 'the boat leaks');
   await until(async () => !(await ada.page.evaluate(bodies)), 'the visible page to close all notifications');
   await ada.page.evaluate(() => void Object.defineProperty(document, 'visibilityState', { value: 'hidden' }));
+  await ada.page.evaluate(recordNotifications);
 
   await ask('Noah');
 
-  await until(async () => (await ada.page.evaluate(bodies)).includes('Noah'), 'the notification of the page');
+  await showsNotification(ada, 'Noah');
   const shown = await ada.rings();
   assert.deepEqual(shown, ['Riverside | Noah asks to join (silent)']);
 });
 
 test('a hidden page shows a call and then a missed call, without a push', async () => {
   await press(mara.page, 'Voice call');
-  await until(async () => (await ada.page.evaluate(bodies)).includes('is calling'), 'the call');
+  await showsNotification(ada, 'is calling');
   await ada.page.getByRole('dialog', { name: /is calling/ }).waitFor();
   await press(mara.page, 'End');
 
-  await until(async () => (await ada.page.evaluate(bodies)).includes('Missed call'), 'the missed call');
+  await showsNotification(ada, 'Missed call');
 });

@@ -71,6 +71,8 @@ test('a page whose node is removed moves at once, with its draft', async () => {
 test('days of an outage urge no move, and in a move on request a third site that has its code and its tab gets nothing', async () => {
   await moveClocks(3 * DAY);
   const page = await ada.restart();
+  // The reminder of the recovery words comes first.
+  await press(page, 'Later');
   await page.getByText(/You’re connected through .c\.parley\.test/).waitFor();
   await expect(page.getByText('Move to this server')).toHaveCount(0);
   await press(page, 'Settings');

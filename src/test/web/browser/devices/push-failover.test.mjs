@@ -65,7 +65,7 @@ test('a member subscribes at a server that is in no pool, and closes the page', 
   await chatRow(ada.page, 'Hello').click();
   await write(ada.page, 'Welcome');
   await ben.page.getByText('Welcome').first().waitFor();
-  await press(ada.page, /^Notifications are off/);
+  await press(ada.page, 'Turn on notifications');
   await ada.page.getByText('Notifications are on', { exact: true }).waitFor();
   deliver = await pusher(ada.page);
   await ada.page.goto('about:blank');

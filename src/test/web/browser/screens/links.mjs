@@ -95,7 +95,13 @@ export default [
     steps(inNetwork(), goTo({ at: 'begin' }), page => page.getByLabel('Search people').fill('ha'), see('Hana')),
   ],
   ['settings', '', steps(inNetwork({ role: 'admin' }), goTo({ at: 'settings' }), see('Manage club'))],
-  ['strips', '', steps(inNetwork({ stored: 472e6, shortened: { from: 365, to: 30 } }), see('almost full'))],
+  [
+    'strips',
+    '',
+    steps(inNetwork({ stored: 472e6, shortened: { from: 365, to: 30 } }), page =>
+      page.locator('.notices .strip').first().waitFor(),
+    ),
+  ],
   ['chat with somebody who was removed', '', steps(adaLeft, chat('Ada'), see('is no longer in'))],
   ['group with somebody who was removed', '', steps(adaLeft, chat('Harbour crew'), see('Remove from group'))],
   [

@@ -26,13 +26,9 @@ const atLocalAddress = page =>
 
 async function trouble(page) {
   await page.evaluate(() => {
-    const { me, connection, problems, update } = window.parley;
-    me.value = { ...me.value, copyDue: 'answered' };
-    connection.value = { ...connection.value, state: 'offline' };
-    problems.value = [{ code: 'keys_replaced', time: Date.now() }];
-    update.value = () => {};
+    window.parley.problems.value = [{ code: 'keys_replaced', time: Date.now() }];
   });
-  await see('Messages will send')(page);
+  await page.locator('.notices .strip').waitFor();
 }
 
 const hostileChats = page =>

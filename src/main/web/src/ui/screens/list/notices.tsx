@@ -78,6 +78,7 @@ export function Notices(): JSX.Element {
   );
   return (
     <div class="notices">
+      {parley.devices.transfers.value.length > 0 && <Transfers />}
       {newDevice && <NewDevice device={newDevice} />}
       {problems.map(problem => (
         <Strip key={problem.code} urgent actions={remedy(problem, parley)}>
@@ -85,7 +86,6 @@ export function Notices(): JSX.Element {
         </Strip>
       ))}
       <ConnectionStrip />
-      {parley.devices.transfers.value.length > 0 && <Transfers />}
       <LockOutStrip />
       <FetchProgress />
       <LockedOutStrip />
