@@ -59,7 +59,12 @@ export const restarted =
     page.evaluate(archived => {
       const { id, conversation } = window.parley.opened.value;
       const to = window.parley.conversations.value.find(one => one.role && one.id !== id).id;
-      conversation.value = { ...conversation.value, restart: { by: window.people.ken, to }, archived };
+      conversation.value = {
+        ...conversation.value,
+        restart: { by: window.people.ken, to },
+        archived,
+        superseded: archived,
+      };
     }, archived);
 
 const askAdmin = question => page =>
@@ -192,7 +197,7 @@ export default [
   [
     'started again, follow',
     '',
-    steps(inNetwork(), chat('Rowing club'), restarted(), press('Move to the new group'), see('leave Upcoming')),
+    steps(inNetwork(), chat('Rowing club'), restarted(), press('Move to the new group'), see('can still read it')),
   ],
   ['started again, archived', '', steps(inNetwork(), chat('Rowing club'), restarted(true), see('read-only'))],
   ['report a photo', '', reportPhoto],
