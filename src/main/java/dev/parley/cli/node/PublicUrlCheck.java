@@ -224,6 +224,9 @@ final class PublicUrlCheck {
 
   private static Future<Answer> headOf(HttpClientResponse response) {
     if (response.statusCode() == 101) {
+      // Without these handlers, Vert.x logs an error when the connection is closed.
+      response.request().exceptionHandler(closed -> {});
+      response.exceptionHandler(closed -> {});
       return Future.succeededFuture(new Answer(101, ""));
     }
     Promise<Void> read = Promise.promise();

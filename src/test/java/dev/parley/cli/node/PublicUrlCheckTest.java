@@ -3,6 +3,10 @@ package dev.parley.cli.node;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import dev.parley.OwnJvm;
 import dev.parley.cli.InProcessCli;
 import dev.parley.libp2p.keys.KeyType;
 import dev.parley.libp2p.keys.PrivateKey;
@@ -22,13 +26,13 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** Anybody may answer at the public URL, and with anything. */
-@Tag("slow")
+@OwnJvm("it reads the log")
 @ExtendWith(VertxExtension.class)
 class PublicUrlCheckTest {
 
@@ -61,6 +65,32 @@ class PublicUrlCheckTest {
         answerUpgrades(response -> response.setStatusCode(403).end("{\"code\":\"peers_refused\"}"));
 
     assertThat(check(url)).contains("The public URL passes WebSockets.");
+  }
+
+  @Test
+  void closing_an_accepted_web_socket_logs_nothing() {
+    int port =
+        await(
+                vertx
+                    .createHttpServer()
+                    .webSocketHandler(socket -> socket.exceptionHandler(closed -> {}))
+                    .requestHandler(
+                        request ->
+                            request.response().end(JsonObject.of("peer_id", peerId).encode()))
+                    .listen(0, "127.0.0.1"))
+            .actualPort();
+    Logger log = (Logger) LoggerFactory.getLogger("io.vertx.core");
+    ListAppender<ILoggingEvent> logged = new ListAppender<>();
+    logged.start();
+    log.addAppender(logged);
+
+    try {
+      assertThat(check("http://127.0.0.1:" + port)).contains("The public URL passes WebSockets.");
+    } finally {
+      log.detachAppender(logged);
+    }
+
+    assertThat(logged.list).extracting(ILoggingEvent::getMessage).isEmpty();
   }
 
   @Test
