@@ -94,6 +94,28 @@ END
   certutil -d "sql:$work/.pki/nssdb" -A -t C,, -n Pebble -i "$work/root.crt"
 }
 
+# A node sends no push to the addresses that are reserved for examples.
+services_address=11.0.0.1
+
+# Accepts every POST, as a push service or a webhook, under the names given to start_authority. services.log has each.
+start_services() {
+  ip -n "$world-internet" address add "$services_address" dev lo
+  daemon services python3 -c '
+import http.server, socket, ssl, sys
+class Handler(http.server.BaseHTTPRequestHandler):
+    def do_POST(self):
+        self.rfile.read(int(self.headers["Content-Length"]))
+        self.send_response(201)
+        self.send_header("Content-Length", "0")
+        self.end_headers()
+http.server.ThreadingHTTPServer.address_family = socket.AF_INET6
+server = http.server.ThreadingHTTPServer(("::", 443), Handler)
+tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+tls.load_cert_chain(*sys.argv[1:])
+server.socket = tls.wrap_socket(server.socket, server_side=True)
+server.serve_forever()' "$work"/pebble.{crt,key}
+}
+
 add_dns_record() {
   eventually at internet curl -f -d "{\"host\": \"$1.\", \"addresses\": [\"$2\"]}" http://127.0.0.1:8055/add-a
 }

@@ -4,6 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { chromium } from 'playwright-core';
+import { usePushService } from '../pusher.mjs';
 import { press, row, write } from '../user.mjs';
 import { first, second } from './server.mjs';
 
@@ -31,6 +32,7 @@ export class Device {
       reducedMotion: 'reduce',
       permissions: ['clipboard-read', 'clipboard-write'],
     });
+    await this.context.addInitScript(usePushService, 'fcm.googleapis.com');
     const page = (this.page = this.context.pages()[0]);
     page.setDefaultTimeout(120_000);
     page.on('pageerror', error => this.errors.push(error.message));

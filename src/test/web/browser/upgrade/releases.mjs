@@ -1,5 +1,6 @@
 // The steps that depend on the two releases. Each release brings this file up to date.
-import { confirm, press, readWords } from '../user.mjs';
+import { expect } from '../expect.mjs';
+import { confirm, press } from '../user.mjs';
 
 /** Screens as the previous release has them. */
 export const previous = {
@@ -25,18 +26,45 @@ export const previous = {
     return page.evaluate(() => navigator.clipboard.readText());
   },
 
-  /** Sends an event, and answers it. */
   async planEvent(device, title) {
     await device.openForm('Event');
     await device.page.getByLabel('Title').fill(title);
     await device.page.getByLabel('Starts').fill(startIn(7));
     await confirm(device.page, 'Send event');
-    await event(device.page, title).getByRole('button', { name: 'Maybe' }).click();
+    await card(device.page, title).waitFor();
+  },
+
+  async answerForChildren({ page }, title) {
+    await card(page, title).getByRole('button', { name: 'Yes' }).click();
+    await card(page, title).getByRole('button', { name: 'View event' }).click();
+    await press(page, 'Answer for children or guests');
+    await page.getByLabel('Names').fill('Mia, Tom');
+    await page.getByRole('switch', { name: 'Count me too' }).uncheck();
+    await press(page, 'Send answer');
+    await page.getByRole('dialog').getByText('Coming · 2').waitFor();
+    await page.keyboard.press('Escape');
+  },
+
+  /** Waits for an event from before the user has joined, which only a publication can bring. */
+  async seesPublishedEvent({ page }, title) {
+    await press(page, 'Upcoming');
+    await event(page.getByRole('dialog'), title).waitFor();
+    await page.keyboard.press('Escape');
+  },
+
+  async turnOnNotifications({ page }) {
+    await press(page, /^Notifications are off/);
+    await page.getByText('Notifications are on', { exact: true }).waitFor();
   },
 
   async recoveryWords({ page }) {
     await press(page, 'Settings');
-    return readWords(page);
+    await press(page, /^Recovery words/);
+    await press(page, 'Show words');
+    await page.locator('.word-list').waitFor();
+    const words = await page.locator('.word-list .name').allTextContents();
+    await press(page, 'Back');
+    return words.join(' ');
   },
 
   async logIn({ page }, words) {
@@ -49,14 +77,20 @@ export const previous = {
 };
 
 /** Whether the next release migrates the databases of nodes and of browsers. */
-export const differences = { nodeDatabase: true, browserDatabase: true };
+export const differences = { nodeDatabase: false, browserDatabase: true };
 
 const startIn = days => new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 16);
 
 const event = (scope, name) => scope.getByRole('group', { name }).first();
 
-/** Features that the previous release lacks. */
+/** An event in the open chat. The row above the chats has the same name. */
+const card = (page, name) => event(page.locator('.log'), name);
+
+/** Screens as the next release has them. */
 export const next = {
+  /** The notice of a new device hides all others. */
+  acknowledgeLogIn: ({ page }) => press(page, 'That was me'),
+
   async planEvent(device) {
     const { page } = device;
     await device.openForm('Event');
@@ -64,14 +98,17 @@ export const next = {
     await page.getByLabel('Starts').fill(startIn(3));
     await page.getByRole('switch', { name: 'Repeat every week' }).check();
     await confirm(page, 'Send event');
-    await event(page, 'Training').getByRole('button', { name: 'Yes' }).click();
+    await card(page, 'Training').getByRole('button', { name: 'Yes' }).click();
+    await press(page, 'Only myself');
   },
 
-  async checkEvents({ page }, earlierTitle) {
+  /** @param hasCamp whether the user was a member when that event was planned. Publications no longer count. */
+  async checkEvents({ page }, hasCamp) {
     await press(page, 'Upcoming');
     const upcoming = page.getByRole('dialog');
-    await event(upcoming, earlierTitle).getByText('Maybe: 1').waitFor();
+    await event(upcoming, 'Regatta').getByText('Coming: 2').waitFor();
     await event(upcoming, 'Training').getByText('Coming: 1').waitFor();
+    await expect(event(upcoming, 'Camp')).toHaveCount(hasCamp ? 1 : 0);
     await page.keyboard.press('Escape');
   },
 };

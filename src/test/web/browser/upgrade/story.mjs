@@ -1,7 +1,8 @@
-// A club lives through an upgrade, on the machines of src/test/debian/upgrade. Ada's page is open, Ben's is closed, and
-// Cem's is offline with unsent messages. Dan uses the terminal, Eve was removed, and Fay joins while the
-// versions differ.
+// A club lives through an upgrade, on the machines of src/test/debian/upgrade. Ada's page is open, Ben's is closed and
+// gets pushes, and Cem's is offline with unsent messages. Dan uses the terminal, Eve was removed, and Fay joins while
+// the versions differ.
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { eventually } from '../../wait.mjs';
 import { expect } from '../expect.mjs';
 import { confirm, press, row, sees, start, write } from '../user.mjs';
@@ -9,7 +10,7 @@ import { Device } from './device.mjs';
 import { differences, next, previous } from './releases.mjs';
 import { first, linkIn, second } from './server.mjs';
 
-const { UPGRADE, EXPORT, DOWNGRADE, ROLLBACK, IMPORT } = process.env;
+const { UPGRADE, EXPORT, DOWNGRADE, ROLLBACK, IMPORT, PUSH_LOG } = process.env;
 const [ada, ben, cem] = [new Device('Ada', first), new Device('Ben', first), new Device('Cem', second)];
 const fay = new Device('Fay', second);
 
@@ -26,6 +27,16 @@ const shows = (read, pattern) => eventually(() => read().then(screen => assert.m
 async function botSays(text) {
   await eventually(() => first.curl(`${botApi}/getMe`));
   await first.curl('--data-binary', noted(text), hook);
+}
+
+/** The pushes that the push service has got. */
+const pushes = () => readFileSync(PUSH_LOG, 'utf8').match(/"POST /g)?.length ?? 0;
+
+/** Runs an action that must cause a push to Ben, who is the only subscriber. */
+async function notifyingBen(action) {
+  const before = pushes();
+  await action();
+  await eventually(() => assert.ok(pushes() > before, 'no push'));
 }
 
 async function sharesFile(device, name, caption) {
@@ -59,6 +70,7 @@ async function install() {
   const forNode = linkIn(await first.run('parley network invite --for-node'));
   await second.enter('apt-get -qq install ./parley_1.deb', second.domain, forNode);
   link = await previous.createGroup(ada, 'Crew');
+  await previous.planEvent(ada, 'Camp');
   words = await previous.recoveryWords(ada);
   await ada.startFromCache();
 }
@@ -68,17 +80,18 @@ async function join() {
     await second.newKey(name);
     await eventually(() => second.chat(name, `join --node ${second.url} --name ${name} '${link}'`));
   }
-  groupId = JSON.parse(await dan('inbox --json | grep Crew')).chat_id;
+  groupId = JSON.parse(await dan('inbox --json 2>/dev/null | grep Crew')).chat_id;
   for (const device of [ben, cem]) {
     await device.open(link);
     await start(device.page, device.name);
     await device.page.locator('.chat-header').getByRole('heading', { name: 'Crew' }).waitFor();
     await device.startFromCache();
+    await previous.seesPublishedEvent(device, 'Camp');
   }
+  await ben.context.grantPermissions(['notifications']);
+  await previous.turnOnNotifications(ben);
   await first.run(`mkdir -p /etc/parley-bot; echo 'OPTIONS=--join ${link} --name Monitor' >/etc/parley-bot/alerts.env`);
   await first.run('systemctl enable --now parley-bot@alerts');
-  // In the previous release, an early `show` could create the bot's files as root.
-  await eventually(() => first.run('test -e /var/lib/parley-bot/alerts/bot.json.lock'));
   await eventually(async () => {
     const screen = await first.run('parley bot --key /var/lib/parley-bot/alerts/bot.json show');
     hook = /hook=(\S+) .*Crew/.exec(screen)[1];
@@ -97,6 +110,7 @@ async function fill() {
   await danSays('Dan before the upgrade');
   await sharesFile(ben, 'tides.txt', 'The tides');
   await previous.planEvent(ada, 'Regatta');
+  await previous.answerForChildren(ben, 'Regatta');
   await ada.openForm('Poll');
   await ada.page.getByLabel('Question').fill('Which day?');
   await ada.page.getByLabel(/Option.*1/).fill('Saturday');
@@ -121,7 +135,7 @@ async function upgradeUnderOpenPage() {
   await second.run('systemctl stop parley');
   const before = await first.records();
   await upgrade(first);
-  await says(ada, 'An old page at a new server');
+  await notifyingBen(() => says(ada, 'An old page at a new server'));
   await ada.acceptUpdate();
   await hasEverything(ada, 2);
   await sharesFile(ada, 'plan.txt', 'The plan');
@@ -142,7 +156,7 @@ async function rollBack(before) {
     await first.enter(`set +e; ${IMPORT}`);
   }
   await eventually(() => first.run('parley network status'));
-  await botSays('Bot after the rollback');
+  await notifyingBen(() => botSays('Bot after the rollback'));
 
   const laptop = new Device('laptop', first);
   await laptop.open();
@@ -152,6 +166,7 @@ async function rollBack(before) {
 
   assert.deepEqual(ada.errors, []);
   await ada.open();
+  await next.acknowledgeLogIn(ada);
   await ada.acceptUpdate();
   if (differences.browserDatabase) await ada.page.getByRole('heading', { name: 'Something went wrong' }).waitFor();
   else await hasEverything(ada, 2);
@@ -183,7 +198,7 @@ async function runMixedVersions() {
   await ada.page.reload();
   await expect.poll(() => ada.script()).not.toBe(outdated);
 
-  await danSays('Dan at an old server');
+  await notifyingBen(() => danSays('Dan at an old server'));
   await botSays('Bot at a new server');
   await hasEverything(ada, 2);
   await shows(() => dan(`read ${groupId}`), /Bot at a new server/);
@@ -222,7 +237,7 @@ async function comeBack() {
 async function checkEverything() {
   for (const device of [ada, ben, cem]) {
     await hasEverything(device, 3);
-    await next.checkEvents(device, 'Regatta');
+    await next.checkEvents(device, device === ada);
     await device.openChat('General');
     await sees(device.page, 'Hello, club');
     assert.deepEqual(device.errors, []);
