@@ -5,6 +5,7 @@ import type { Attendee, EventView } from 'engine/features/events/api';
 import { AUTHOR, decodeLink, encodeRsvp, eventFormat, withText } from 'engine/features/events/format';
 import { voteFor } from 'engine/features/polls/format';
 import { Database } from 'engine/store/database';
+import { VERSION } from 'engine/store/schema';
 import type { Parley, Person } from 'model';
 import { env } from './environment';
 import {
@@ -226,7 +227,7 @@ for (const isStored of [false, true])
     });
     await db.write(({ tx }) => tx.objectStore('search').clear());
     db.close();
-    await editDocuments(ben, 'node', node => ({ ...node, processedWith: undefined }));
+    await editDocuments(ben, 'node', node => ({ ...node, processedWith: VERSION - 1 }));
 
     const upgraded = await browser(localNode, databaseOf(ben));
 

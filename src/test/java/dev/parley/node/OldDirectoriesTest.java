@@ -49,7 +49,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 class OldDirectoriesTest {
 
-  private static final int FIRST_FORMAT = 12;
+  private static final int FIRST_FORMAT = 13;
 
   @TempDir Path data;
 

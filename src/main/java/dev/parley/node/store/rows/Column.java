@@ -46,8 +46,7 @@ public enum Column implements Family {
   DIGESTS(0);
 
   /** The database of the network's records. A new format needs a migration. */
-  public static final DatabaseLayout LAYOUT =
-      new DatabaseLayout(13, List.of(values()), Migrations.ALL);
+  public static final DatabaseLayout LAYOUT = new DatabaseLayout(13, List.of(values()));
 
   private final int prefixLength;
 
