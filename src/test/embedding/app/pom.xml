@@ -15,7 +15,7 @@
   </dependencyManagement>
 
   <dependencies>
-    <dependency><groupId>dev.parley</groupId><artifactId>parley</artifactId><version>1.0.0-rc.3</version></dependency>
+    <dependency><groupId>dev.parley</groupId><artifactId>parley</artifactId><version>1.0.0-rc.4</version></dependency>
 
     <dependency><groupId>org.example</groupId><artifactId>bot</artifactId><version>1.0</version></dependency>
   </dependencies>
