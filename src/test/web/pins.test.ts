@@ -83,7 +83,7 @@ test('a pin is shown if the sync stores its message just after the first lookup'
   await atAda.features.pins.set(idOf(atAda, 'door code'), true);
   atBen.markRead(idOf(atBen, 'chatter 119'));
   await until(() => rowOf(ben, id)!.unread === 0, 'that all is read');
-  atBen.close();
+  ben.close();
   const reopened = await openGroup(ben, id);
   await hasPins(reopened, 'door code');
   const show = (message: string) => reopened.showQuoted(message, new AbortController().signal, () => undefined);

@@ -1,4 +1,3 @@
-import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { expect } from '../expect.mjs';
 import { choose, messageMenu } from '../screens/chat.mjs';
@@ -70,6 +69,6 @@ for (const [userAgent, link] of [
       const card = page.locator('.log').getByRole('group', { name: 'Training' });
 
       await expect(card).toHaveText(/^Sat.*boathouse.*Training.*Coming: 3/s);
-      assert.equal(await card.getByRole('link', { name: 'At the boathouse' }).getAttribute('href'), link);
+      await expect(card.getByRole('link', { name: 'At the boathouse' })).toHaveAttribute('href', link);
     }));
 }
