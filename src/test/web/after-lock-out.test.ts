@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import type { Parley, SearchFilter } from 'model';
 import { ada, admin, general, gone, inGeneral, lockOutAndReturn, member, messageIn, node } from './club';
+import { newFile } from './files';
 import { addressOf, browser, closeAll, dialog, openGroup, restored, rowOf, say } from './people';
 import { follow, newAdmin, newcomer } from './private-network';
 import { eventually, idle, until } from './wait.mjs';
@@ -21,6 +22,27 @@ test('an unanswered dialog does not turn into a message request', async () => {
   await until(async () => (await cem.people.lookUp(old)).replaced, 'that Cem knows');
   await idle(cem);
   assert.deepEqual(cem.requests.value, []);
+});
+
+test('a dialog that continues an earlier one forwards only the chosen file', async () => {
+  const [zoe, ole] = [await member('Zoe'), await member('Ole')];
+  await say(await dialog(ole, zoe), 'Hello');
+  const before = await dialog(zoe, ole);
+  await before.send({ text: 'the team', files: ['one', 'two', 'three'].map(bytes => newFile(bytes)) });
+  await messageIn(await dialog(ole, zoe), 'the team');
+  await idle(zoe);
+  await lockOutAndReturn(zoe);
+  const continued = await until(async () => {
+    const chat = await dialog(zoe, ole);
+    return chat.messages.value.some(({ content }) => content.type === 'new_account') && chat;
+  }, 'the continued dialog');
+  const album = await messageIn(continued, 'the team');
+
+  await continued.forward(album.id, [await zoe.people.dialog(addressOf(zoe))], 1);
+
+  const notes = await dialog(zoe, zoe);
+  const copy = await until(() => notes.messages.value.find(({ content }) => content.type === 'text'), 'the copy');
+  assert.equal(copy.content.type === 'text' && copy.content.files?.length, 1);
 });
 
 test('the texts of the user’s former key are not unread', async () => {

@@ -166,8 +166,8 @@ class ContinuedChat extends ChatView {
     return this.isAbove(id) ? this.before.report(id, options) : super.report(id, options);
   }
 
-  override forward(id: MessageId, to: readonly ChatId[]): Promise<void> {
-    return this.isAbove(id) ? this.before.forward(id, to) : super.forward(id, to);
+  override forward(...args: Parameters<Chat['forward']>): Promise<void> {
+    return this.isAbove(args[0]) ? this.before.forward(...args) : super.forward(...args);
   }
 
   override markRead(id: MessageId): void {
