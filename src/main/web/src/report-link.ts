@@ -3,17 +3,15 @@ import type { Address, MessageId } from './model';
 
 export interface Reported {
   readonly message: MessageId;
-  /** Absent in the reports of earlier versions. */
-  readonly author?: Address | undefined;
+  readonly author: Address;
 }
 
-export const reportFragment = ({ message, author }: Reported): string =>
-  `#purge=${message}${author ? `&by=${author}` : ''}`;
+export const reportFragment = ({ message, author }: Reported): string => `#purge=${message}&by=${author}`;
 
 /** Parses the link with which a text or a URL ends. */
 export function reportedIn(text: string): Reported | undefined {
-  const [, message, author] = /#purge=([0-9a-f]{64})(?:&by=(0x[0-9a-f]{40}))?$/.exec(text) ?? [];
-  return message ? { message, author } : undefined;
+  const [, message, author] = /#purge=([0-9a-f]{64})&by=(0x[0-9a-f]{40})$/.exec(text) ?? [];
+  return message && author ? { message, author } : undefined;
 }
 
 /** Removes the last line of a report, which is its link. */

@@ -139,7 +139,7 @@ test('the link for a new node is made once, and can be turned off', () =>
 
 test('the link of a report offers no purge of a message that the admin cannot read', () => {
   const id = 'ab'.repeat(32);
-  return visit(`#purge=${id}`, {}, async page => {
+  return visit(`#purge=${id}&by=0x${'cd'.repeat(20)}`, {}, async page => {
     await see('Only an admin of this club')(page);
     await inNetwork({ role: 'admin' })(page);
     await see('only the reporter’s word')(page);

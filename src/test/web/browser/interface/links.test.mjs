@@ -328,7 +328,12 @@ test('a screen reader gets a report and its photo without the link', () =>
   visit('', {}, async page => {
     await chat('Ada')(page);
     const heading = '⚠ Reported a photo by Nick';
-    await receive(page, photos(1), [], `${heading}\nhttps://club.example/#purge=${'5a'.repeat(32)}`);
+    await receive(
+      page,
+      photos(1),
+      [],
+      `${heading}\nhttps://club.example/#purge=${'5a'.repeat(32)}&by=0x${'cd'.repeat(20)}`,
+    );
     await expect(page.locator('p[role=log]')).toHaveText(/by Nick$/);
     await expect(page.locator('.log').getByRole('img', { name: heading, exact: true })).toBeVisible();
   }));

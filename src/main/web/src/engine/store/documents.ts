@@ -369,7 +369,7 @@ export interface Person {
   readonly keyChanged?: Time | undefined;
   /** The names that this device has seen the person give up, oldest first. */
   readonly formerNames?: readonly { readonly name: string; readonly until: Time }[] | undefined;
-  /** Absent if the name was stored by an earlier version. */
+  /** Absent until the first identity is stored. */
   readonly named?: NameHistory | undefined;
   /** When the key joined the network. Set only if this device was in use by then. */
   readonly joined?: Time | undefined;

@@ -1,10 +1,11 @@
 /** Tracks since when people have their names, and marks those whose names look alike. */
 import { computed } from '@preact/signals';
 import type { Address, Time } from '../../model';
+import { required } from '../base/errors';
 import { append } from '../base/lists';
 import { computedFor } from '../base/signals';
 import { DAY } from '../base/time';
-import { marksOf, type NameClaim, type NameHistory } from '../protocol/name-conflicts';
+import { marksOf, type NameClaim } from '../protocol/name-conflicts';
 import { skeleton } from '../protocol/names';
 import type { Person as Known } from '../store/documents';
 import type { Session } from './session';
@@ -13,13 +14,11 @@ const MAX_FORMER_NAMES = 8;
 /** How long a lost account keeps its name: the lifetime of the link that replaces it. */
 const REPLACEMENT_MS = 7 * DAY;
 
-export const nameHistoryOf = ({ named, asked }: Known): NameHistory => named ?? { seen: asked, notBefore: 0 };
-
 /** Records the name in a person's new identity, which was signed at `ts`. */
 export function withNameHistory(old: Known, former: string, name: string, ts: Time, now: Time): Known {
   if (!former) return { ...old, named: { seen: now, notBefore: old.named?.seen ?? 0 } };
-  const history = nameHistoryOf(old);
-  if (name === former) return { ...old, named: history };
+  if (name === former) return old;
+  const history = required(old.named, 'name history');
   // The signed time can be backdated, but not the times at which this device still saw the former name.
   const until = Math.min(now, Math.max(ts, old.asked, history.seen));
   const all = [...(old.formerNames ?? []), { name: former, until }];
@@ -90,7 +89,7 @@ export class NameMarks {
     const standing = this.standingOf(person);
     // A nickname says nothing about who had a name first.
     if (name !== this.profileSkeleton(key).value) return { person, standing, seen: Number.MAX_VALUE, notBefore: 0 };
-    const { seen, notBefore } = nameHistoryOf(known);
+    const { seen, notBefore } = required(known.named, 'name history');
     return { person, standing, seen, notBefore: Math.max(notBefore, known.joined ?? 0) };
   }
 }

@@ -14,7 +14,7 @@ import { identityDigest, isNewerIdentity } from '../protocol/records';
 import { checkIdentity, isBase64, type WireIdentity } from '../protocol/wire';
 import type { Person as Known } from '../store/documents';
 import { isBlocked } from '../store/persons';
-import { nameHistoryOf, NameMarks, withNameHistory } from './name-marks';
+import { NameMarks, withNameHistory } from './name-marks';
 import { hasCode } from './node/api';
 import type { Session } from './session';
 
@@ -36,8 +36,7 @@ export const newPerson = (address: Address): Known => ({ ...UNKNOWN, address });
 /** Updates a person with a fetched and verified identity, or with its absence. */
 export function withIdentity(old: Known, identity: Pick<WireIdentity, 'blob' | 'ts'> | undefined, now: Time): Known {
   const asked = now;
-  if (!identity || !isNewerIdentity(identity, old))
-    return { ...old, asked, ...(old.blob && { named: nameHistoryOf(old) }) };
+  if (!identity || !isNewerIdentity(identity, old)) return { ...old, asked };
   const parsed = parseIdentity(unbase64(identity.blob));
   const formerKey = keyOf(identityOf(old));
   const isKeyReplaced = formerKey && !equal(formerKey, keyOf(parsed) ?? new Uint8Array());

@@ -19,7 +19,6 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /**
  * Records the new readers of a group until the user has been notified. It diffs the readers after
@@ -47,13 +46,6 @@ final class ReaderLog {
   ReaderLog(GroupCache disk, LongSupplier clock) {
     this.disk = disk;
     this.clock = clock;
-  }
-
-  /** Starts the log of a group unless it has one. The members of this state are not reported. */
-  void start(Hash chat, Supplier<GroupState> state) {
-    if (read(chat).isEmpty()) {
-      noteMembers(chat, state.get());
-    }
   }
 
   /** Compares the members with the previous ones. The first call for a group starts its log. */

@@ -9,7 +9,6 @@ import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.groups.GroupClientImpl.History;
 import dev.parley.client.groups.GroupClientImpl.OpStore;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.membership.GroupState;
 import dev.parley.protocol.records.MemberOp;
@@ -111,7 +110,6 @@ final class VerifiedGroups {
         stored = stored.with(ops);
         disk.write(chat, stored);
       }
-      startLog(chat, stored);
       entry = new Entry(new KnownOps(stored), 0, false);
       memory.put(chat, entry);
     }
@@ -120,17 +118,6 @@ final class VerifiedGroups {
         forget(chat);
         disk.append(op);
       }
-    }
-  }
-
-  /**
-   * Creates the reader log of a group that was downloaded by an earlier version, which had none.
-   */
-  private void startLog(Hash chat, History stored) {
-    if (!stored.cursor().isEmpty()
-        && !stored.ops().isEmpty()
-        && stored.ops().get(0).kind() != ChatKind.NETWORK) {
-      readers.start(chat, () -> GroupState.of(stored.ops()).withoutNode());
     }
   }
 
@@ -260,9 +247,6 @@ final class VerifiedGroups {
             ? before.ops.group()
             : VerifiedGroup.of(
                 history, before == null ? ResolvedOps.NONE : before.ops.lastResolved());
-    if (before == null) {
-      startLog(chat, known);
-    }
     readers.noteMembers(chat, group.state());
     if (!history.cursor().equals(known.cursor()) || history.ops().size() != known.ops().size()) {
       disk.write(chat, group.history());
