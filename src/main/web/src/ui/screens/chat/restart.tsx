@@ -24,14 +24,7 @@ const DECISIONS = ['admin', 'member', 'none'] as const;
 export function RestartStrip({ chat }: { chat: Chat }): JSX.Element | null {
   const { restart, superseded } = chat.conversation.value;
   if (superseded) return null;
-  const ask = (): void =>
-    present(close =>
-      restart ? (
-        <Follow chat={chat} restart={restart} onClose={close} />
-      ) : (
-        <RestartUnlessOffered chat={chat} onClose={close} />
-      ),
-    );
+  const ask = (): void => present(close => <FollowOrRestart chat={chat} onClose={close} />);
   const action = (
     <Button look="link" onClick={ask}>
       {t(restart ? 'restart.follow' : 'restart')}
@@ -71,9 +64,11 @@ function Follow({ chat, restart, onClose }: { chat: Chat; restart: Restart; onCl
 }
 
 /** Several members may ask at the same time, and a second new group would split them. */
-function RestartUnlessOffered({ chat, onClose }: { chat: Chat; onClose: () => void }): JSX.Element {
+function FollowOrRestart({ chat, onClose }: { chat: Chat; onClose: () => void }): JSX.Element {
   const { restart } = chat.conversation.value;
-  return restart && !restart.by.isMe ? (
+  // The sheet stays while it makes the user's own restart.
+  const [offered] = useState(restart);
+  return restart && (offered || !restart.by.isMe) ? (
     <Follow chat={chat} restart={restart} onClose={onClose} />
   ) : (
     <RestartSheet chat={chat} onClose={onClose} />
