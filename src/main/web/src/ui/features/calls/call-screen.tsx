@@ -119,7 +119,7 @@ function Controls({ session }: { session: CallSession }): JSX.Element {
         )}
         <CallButton
           icon="video"
-          label={t('call.camera')}
+          label={t('camera')}
           pressed={video === 'camera'}
           onClick={() => void media.setCamera(video !== 'camera')}
         />
@@ -141,7 +141,7 @@ function DeviceSheet({ media, onClose }: { media: MediaControls; onClose: () => 
     <Sheet title={t('call.devices')} onClose={onClose}>
       {(['microphone', 'camera'] as const).map(source => {
         const devices = media.devices.value.filter(one => one.source === source);
-        const kind = t(`call.${source}`);
+        const kind = t(source);
         return (
           devices.length > 0 && (
             <Card label={kind}>

@@ -72,7 +72,7 @@ function CallBar({ session }: { session: CallSession }): JSX.Element {
       <button ref={button} type="button" onClick={showCall}>
         <span class="visually-hidden">{t('call.return')}</span>
         {video === 'off' && <Icon name="phone" />}
-        {video === 'camera' && <Icon name="video" label={t('call.camera')} />}
+        {video === 'camera' && <Icon name="video" label={t('camera')} />}
         {video === 'screen' && <Icon name="laptop" />}
         <bdi class="name truncated">{video === 'screen' ? t('call.sharing') : titleOf(session.chat.value)}</bdi>
         <small class="truncated">

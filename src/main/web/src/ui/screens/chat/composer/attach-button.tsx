@@ -24,7 +24,7 @@ export function AttachButton({ disabled, onFiles, onSend }: Props): JSX.Element 
     else input.removeAttribute('capture');
     input.click();
   };
-  const camera: MenuItem = { icon: 'camera', label: t('call.camera'), select: () => choose('image/*', true) };
+  const camera: MenuItem = { icon: 'camera', label: t('camera'), select: () => choose('image/*', true) };
   const showMenu = (anchor: Element): void =>
     openMenu({
       title: t('attach'),

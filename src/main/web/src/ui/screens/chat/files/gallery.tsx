@@ -27,7 +27,7 @@ export function GalleryCard({ chat, onOpen }: { chat: Chat; onOpen: (row: HTMLEl
   return (
     <Card>
       <Row icon="image" label={t('gallery')} arrow onClick={event => onOpen(event.currentTarget)} />
-      {items.length > 0 && <Tiles chat={chat} items={items.slice(0, NEWEST)} class="gallery-newest" />}
+      {items.length > 0 && <Tiles chat={chat} items={items.slice(0, NEWEST)} class="small-tiles" />}
     </Card>
   );
 }

@@ -89,7 +89,7 @@ function Copy({ chat, message, only }: Omit<Props, 'onClose'>): JSX.Element | nu
     <>
       <Quote author={undefined} heading={heading} text={text} />
       {photos.length > 0 && (
-        <ul class="gallery-newest">
+        <ul class="small-tiles">
           {photos.map(photo => (
             <li key={photo.index}>
               <div class="tile">
