@@ -9,8 +9,9 @@ get_ready() {
   chapter "Prepare for recovery"
   eventually on server 'find /var/backups/parley -name root.key | grep .'
   follow server "$(block disaster-recovery 'Prepare for recovery')"
-  shows 'root key was saved'
+  shows 'Root key:.*Node key:.*Healthy'
   sed -n '/^Root key:/,/^Keep this text/p' "$work/screen" | grep '^ \|:$' >"$work/keys.txt"
+  doctor_says 'The root key was saved' --json >/dev/null || fail "doctor does not know that the keys were saved"
 
   enter server 'parley backup'
   check server '! find "$(ls -d /var/backups/parley/* | tail -n 1)" -name root.key | grep .'
