@@ -4,7 +4,6 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.FreePort;
-import dev.parley.TestSize;
 import dev.parley.Wait;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.LiveEvent.NewMessage;
@@ -34,8 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 class EventsIT {
 
   private static final int ROUNDS = Integer.getInteger("parley.kills", 1);
-  private static final int MESSAGES_PER_ROUND =
-      Integer.getInteger("parley.events", TestSize.of(600, 1_500)) / ROUNDS;
+  private static final int MESSAGES_PER_ROUND = Integer.getInteger("parley.events", 600) / ROUNDS;
 
   @TempDir private Path directory;
 

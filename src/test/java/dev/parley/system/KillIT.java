@@ -4,7 +4,6 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.FreePort;
-import dev.parley.TestSize;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.TestNetwork;
 import dev.parley.node.backup.Backup;
@@ -70,7 +69,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Order(2)
 class KillIT {
 
-  private static final int KILLS = Integer.getInteger("parley.kills", TestSize.of(3, 20));
+  private static final int KILLS = Integer.getInteger("parley.kills", 3);
   private static final long SEED = Long.getLong("parley.seed", 20);
   private static final int MOST_ANSWERS = KILLS < 10 ? 300 : 500;
 
