@@ -2,7 +2,6 @@ package dev.parley.node.http.events;
 
 import dev.parley.node.http.authentication.Handlers;
 import dev.parley.node.http.request.Endpoint;
-import dev.parley.node.http.request.ErrorCode;
 import dev.parley.node.http.request.HttpError;
 import dev.parley.node.http.server.HttpCall;
 import dev.parley.node.http.server.HttpExchange;
@@ -34,7 +33,7 @@ public final class StreamProbe {
   private void open(HttpCall call) {
     if (open >= MAX_OPEN) {
       // Not OVERLOADED, with which any stranger could raise a warning.
-      throw HttpError.because(ErrorCode.RATE_LIMITED, "too many probes are open: try again");
+      throw HttpError.tooManyStreams("for probes");
     }
     ServerSentEvents.putHeaders(call.response());
     if (HttpMethod.HEAD.equals(call.request().method())) {
