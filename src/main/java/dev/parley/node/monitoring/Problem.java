@@ -172,8 +172,7 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
     PEERS_DIFFER(
         Level.WARNING,
         "No peer is in sync",
-        "Compare with a peer to see what differs. If it stays so, the connection or the disk of one"
-            + " of the two is too slow.",
+        "If it stays so, the connection or the disk of this node or of its peers is too slow.",
         "run/troubleshooting#replication-lag"),
     PEERS_SILENT(
         Level.WARNING,

@@ -20,8 +20,6 @@ public sealed interface PeerCommand {
 
   enum Refused {
     INVALID,
-    /** No such peer. */
-    UNKNOWN,
     /** The peer is configured in the settings, so no command can change it. */
     IN_SETTINGS,
     /** Another command of this kind is running, or the list of peers is full. */

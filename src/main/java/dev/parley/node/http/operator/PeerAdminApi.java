@@ -85,7 +85,6 @@ public final class PeerAdminApi {
   private static ErrorCode code(Refused refused) {
     return switch (refused) {
       case INVALID -> ErrorCode.VALIDATION;
-      case UNKNOWN -> ErrorCode.NOT_FOUND;
       case IN_SETTINGS -> ErrorCode.IN_SETTINGS;
       case BUSY -> ErrorCode.OVERLOADED;
       case PEER_FAILED -> ErrorCode.PEER_FAILED;

@@ -99,7 +99,9 @@ public final class StorageApi {
         .filter(rosterStatus -> rosterStatus.toString().equals(name))
         .findFirst()
         .orElseThrow(
-            () -> HttpError.invalid("standing", "must be admin, member, node, former or stranger"));
+            () ->
+                HttpError.invalid(
+                    "standing", "must be admin, member, waiting, node, former or stranger"));
   }
 
   private void answer(AuthenticatedCall call, Query.LargestAuthors asked) {
