@@ -141,7 +141,7 @@ function DeviceSheet({ media, onClose }: { media: MediaControls; onClose: () => 
     <Sheet title={t('call.devices')} onClose={onClose}>
       {(['microphone', 'camera'] as const).map(source => {
         const devices = media.devices.value.filter(one => one.source === source);
-        const kind = t(source);
+        const kind = t(source === 'camera' ? 'camera' : 'call.microphone');
         return (
           devices.length > 0 && (
             <Card label={kind}>
