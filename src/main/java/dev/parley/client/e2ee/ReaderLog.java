@@ -113,14 +113,6 @@ final class ReaderLog {
     return taken.values().stream().sorted(Comparator.comparing(NewReader::learned)).toList();
   }
 
-  private Bytes read(Hash chat) {
-    try {
-      return disk.readers(chat).read();
-    } catch (StorageException e) {
-      return Bytes.EMPTY;
-    }
-  }
-
   private void change(Hash chat, Consumer<Map<Address, Row>> edit) {
     try {
       disk.readers(chat)
