@@ -28,6 +28,8 @@ export const focusLog = (): void => document.querySelector<HTMLElement>('.log')?
 
 export const focusSearch = (): void => document.getElementById('search')?.focus();
 
+export const focusListHeading = (): void => document.querySelector<HTMLElement>('.list h1')?.focus();
+
 export function focusLastMessage(): void {
   [...document.querySelectorAll<HTMLElement>('.log .message')].at(-1)?.focus();
 }

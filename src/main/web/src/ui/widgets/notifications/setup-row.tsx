@@ -1,5 +1,5 @@
 import { useComputed } from '@preact/signals';
-import type { JSX, TargetedMouseEvent } from 'preact';
+import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { pageBase } from '../../../base-url';
 import { ownRegistration } from '../../../engine/browser/offline';
@@ -10,6 +10,7 @@ import { showToast } from '../../components/toast';
 import { useParley } from '../../shared/context';
 import { describeProblem } from '../../shared/descriptions';
 import { problemOf } from '../../shared/errors';
+import { focusListHeading } from '../../shared/focus';
 import { install, needsHomeScreen } from '../../shared/install';
 import { lazy } from '../../shared/lazy';
 import { isOutside } from '../../shared/membership';
@@ -84,8 +85,8 @@ function useLostSubscription(push: string | undefined, isBusy: boolean): boolean
 function InstallOffer(): JSX.Element | null {
   const parley = useParley();
   if (!install.value || parley.settings.value.installDismissed || !navigator.userAgent.includes('Android')) return null;
-  const dismiss = ({ currentTarget }: TargetedMouseEvent<HTMLElement>): void => {
-    currentTarget.closest('.list')!.querySelector('h1')!.focus();
+  const dismiss = (): void => {
+    focusListHeading();
     parley.change({ installDismissed: true });
   };
   return (
