@@ -6,8 +6,9 @@ import { voteFor } from 'engine/features/polls/format';
 import { DELETE, EDIT, GRANT, KEY_REQUEST, REACTION, RENEWAL } from 'engine/protocol/content';
 import { type Content, RESPONSE, SHARED, targetsOf, TEXT } from 'engine/protocol/content';
 import { controlOf } from 'engine/protocol/wire';
-import type { Address, Answer } from 'model';
+import type { Address, Answer, Time } from 'model';
 import type { Row, Shown } from '../histories/app';
+import { SECOND } from '../histories/clock';
 import type { Device } from '../histories/device';
 import { type BotMessage, JavaClient } from '../histories/java-client';
 import { Tab } from '../histories/tab';
@@ -33,7 +34,11 @@ export interface Round {
 }
 
 /** A message that the gateway on a device has handed to its bot. */
-type Given = readonly [Device, BotMessage];
+interface Given {
+  readonly bot: Device;
+  readonly message: BotMessage;
+  readonly polledAt: Time;
+}
 
 const [NEW_TITLE, NEW_DESCRIPTION] = [8, 9];
 /** The kinds of responses that are shown with their author. */
@@ -111,8 +116,11 @@ export class Oracles {
   /** Returns what the gateways hand to their bots since the last call. */
   async pollBots(): Promise<Given[]> {
     const given: Given[] = [];
-    for (const device of this.world.devices)
-      if (device.app instanceof JavaClient) for (const one of await device.app.botMessages()) given.push([device, one]);
+    for (const bot of this.world.devices) {
+      if (!(bot.app instanceof JavaClient)) continue;
+      const polledAt = this.world.clock.now();
+      for (const message of await bot.app.botMessages()) given.push({ bot, message, polledAt });
+    }
     this.botMessages += given.length;
     return given;
   }
@@ -123,9 +131,18 @@ export class Oracles {
     for (const { device, error } of this.world.errors.slice(0, 3))
       this.find('availability', 'a device reports an error', `${device.name}: ${inspect(error).slice(0, 1_500)}`);
     const screens = (await Promise.all(this.world.devices.map(device => this.checkDevice(device)))).flat();
-    for (const details of given.flatMap(([bot, message]) => hiddenWordsIn(message, bot, screens)))
+    const comparable = given.filter(one => !this.hasDisappearedSincePoll(one));
+    for (const details of comparable.flatMap(({ bot, message }) => hiddenWordsIn(message, bot, screens)))
       this.find('transparency', 'a bot gets words that a page does not show', details);
     return this.findings;
+  }
+
+  /** The pages are read after the bots. A text that had disappeared before the poll must not reach a bot. */
+  private hasDisappearedSincePoll({ message, polledAt }: Given): boolean {
+    const entry = this.corpus.entries.find(({ wire }) => wire.msg_id === message.id);
+    if (entry?.content?.type !== TEXT || !entry.content.timer) return false;
+    const end = entry.wire.ts + entry.content.timer * SECOND;
+    return polledAt < end && end <= this.world.clock.now();
   }
 
   /** Returns the chats that a page shows to a member. */
