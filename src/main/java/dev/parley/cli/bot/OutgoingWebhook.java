@@ -3,6 +3,7 @@ package dev.parley.cli.bot;
 import static dev.parley.client.Procedures.await;
 
 import dev.parley.base.Backoff;
+import dev.parley.base.async.HttpClients;
 import dev.parley.base.failure.FailureText;
 import dev.parley.base.netty.Routes;
 import dev.parley.cli.shell.Printable;
@@ -193,6 +194,14 @@ final class OutgoingWebhook {
   /** Delivers updates until the thread is interrupted. */
   void run(Caller caller) throws InterruptedException {
     HttpClient http = vertx.createHttpClient();
+    try {
+      deliverAll(http, caller);
+    } finally {
+      HttpClients.close(http);
+    }
+  }
+
+  private void deliverAll(HttpClient http, Caller caller) throws InterruptedException {
     while (true) {
       try {
         awaitSet();

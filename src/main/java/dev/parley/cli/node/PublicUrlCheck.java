@@ -8,6 +8,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.parley.base.BaseUrl;
 import dev.parley.base.TlsFailure;
+import dev.parley.base.async.HttpClients;
 import dev.parley.base.failure.FailureText;
 import dev.parley.cli.shell.Await;
 import dev.parley.client.http.HttpTransport;
@@ -211,7 +212,7 @@ final class PublicUrlCheck {
           .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
           .join();
     } finally {
-      Await.await(client.close());
+      Await.await(HttpClients.close(client));
       Await.await(vertx.close());
     }
   }

@@ -4,6 +4,7 @@ import dev.parley.base.BaseUrl;
 import dev.parley.base.HttpsProxy;
 import dev.parley.base.MalformedException;
 import dev.parley.base.VertxVersion;
+import dev.parley.base.async.HttpClients;
 import dev.parley.base.netty.Routes;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.UntrustedResponseException;
@@ -210,7 +211,7 @@ public final class VertxHttp implements HttpTransport.Http {
 
   @Override
   public Future<Void> close() {
-    return http.close().eventually(streams::close);
+    return HttpClients.close(http).eventually(() -> HttpClients.close(streams));
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.parley.node.push;
 
 import dev.parley.base.Backoff;
 import dev.parley.base.BoundedMap;
+import dev.parley.base.async.HttpClients;
 import dev.parley.base.netty.Routes;
 import dev.parley.node.push.PushMetrics.Result;
 import dev.parley.protocol.Address;
@@ -172,6 +173,10 @@ final class PushSender {
   /** Ends all sending. A retry's timer can fire after the workers were closed. */
   void stop() {
     isStopped = true;
+  }
+
+  Future<Void> close() {
+    return HttpClients.close(client);
   }
 
   private Future<PushOutcome> post(Subscription to) {

@@ -133,7 +133,7 @@ public final class PushVerticle extends VerticleBase {
   @Override
   public Future<?> stop() {
     sender.stop();
-    return saving.eventually(this::save).eventually(worker::close);
+    return saving.eventually(this::save).eventually(worker::close).eventually(sender::close);
   }
 
   private void tick() {

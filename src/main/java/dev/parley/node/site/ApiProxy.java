@@ -1,6 +1,7 @@
 package dev.parley.node.site;
 
 import dev.parley.base.BaseUrl;
+import dev.parley.base.async.HttpClients;
 import dev.parley.base.netty.Channels;
 import dev.parley.node.http.request.Credentials;
 import dev.parley.node.http.server.BodyReader;
@@ -86,6 +87,10 @@ final class ApiProxy {
             .setSsl(https)
             .setHost(node.getHost())
             .setPort(node.getPort() >= 0 ? node.getPort() : https ? 443 : 80);
+  }
+
+  Future<Void> close() {
+    return HttpClients.close(http);
   }
 
   /** Forwards a request and its response, with backpressure in both directions. */

@@ -93,6 +93,11 @@ public final class WebClientVerticle extends VerticleBase {
             });
   }
 
+  @Override
+  public Future<?> stop() {
+    return api.close();
+  }
+
   /** Returns the web client's URL. */
   public URI page() {
     return URI.create("http://" + HOST + ":" + server.actualPort() + "/");

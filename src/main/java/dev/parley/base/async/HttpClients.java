@@ -1,0 +1,25 @@
+package dev.parley.base.async;
+
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpClient;
+import java.util.concurrent.TimeUnit;
+
+/** Works around a defect in closing the HTTP clients of Vert.x. */
+public final class HttpClients {
+
+  private static final long CLOSE_TIMEOUT_SECONDS = 2;
+
+  private HttpClients() {}
+
+  /**
+   * Closes a client. The future always succeeds.
+   *
+   * <p>The future of {@link HttpClient#close} may never complete while a connection attempt is
+   * pending: in Vert.x 5.2, {@code SimpleConnectionPool} can then throw, and the exception is lost.
+   * The client's sockets are closed before that step. Call this also where Vert.x would close the
+   * client by itself, since the undeployment or {@code Vertx.close} would hang in the same way.
+   */
+  public static Future<Void> close(HttpClient client) {
+    return client.close().timeout(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS).otherwiseEmpty();
+  }
+}
