@@ -5,7 +5,7 @@ import type { ServerResponse } from 'node:http';
 import { openDB } from 'idb';
 import { aborted } from 'engine/base/abort';
 import { HOUR } from 'engine/base/time';
-import { receiveInBackground } from 'engine/worker-replica';
+import { receiveInBackground, sendInBackground } from 'engine/worker-replica';
 import type { Chat, ChatId, Parley } from 'model';
 import { TestEnvironment } from './environment';
 import { Node } from './nodes.mjs';
@@ -209,6 +209,26 @@ test('the worker takes the lock from a suspended tab', async context => {
   await Promise.all([push([his, ben]), assert.rejects(suspended, { name: 'AbortError' })]);
 
   assert.deepEqual(await openOffline(his.id), { unread: 1, last: 'The boat leaks' });
+});
+
+test('the text is stored although the worker is sending the outbox, which it then resumes', async context => {
+  const { ada, ben, his, env, proxy, push, streams, refuse } = await scene(context);
+  const hers = await dialog(ada, ben);
+  refuse(url => url.includes('/messages'));
+  await hers.send({ text: 'Until noon' });
+  await closeTabs(ada);
+  await until(() => streams.size === 0, 'the end of the tab’s stream');
+  const sending = sendInBackground({ env, name: databaseOf(ada), base: new URL(proxy.url) }, never());
+  await until(() => streams.size === 1, 'the worker’s stream');
+  for (const stream of streams) stream.write = () => true;
+  await say(his, 'The boat leaks');
+
+  await push([his, ben]);
+
+  assert.match(await storedIn(ada), /The boat leaks/);
+  refuse(() => false);
+  assert.deepEqual(await sending, { pending: [], failed: [] });
+  await until(() => texts(his).includes('Until noon'), 'the text of the outbox');
 });
 
 test('the worker erases a text that has disappeared, and replaces the key of its row', async context => {

@@ -6,7 +6,7 @@ import type { ChatId } from '../model';
 import { aborted, childController } from './base/abort';
 import { allIdle } from './base/activity';
 import { type Environment, sleep, within } from './base/environment';
-import { reportIfUnexpected, tolerate } from './base/errors';
+import { isAbort, reportIfUnexpected, tolerate } from './base/errors';
 import { DeviceMap } from './features/devices/device-map';
 import { Eraser } from './features/eraser';
 import { apiFor, Replica } from './replica';
@@ -100,7 +100,7 @@ class Leader {
     private readonly end: AbortController,
   ) {
     tabs.subscribe(({ ask, ping, vault }) => {
-      // A tab sends `ask` just before it requests the lock.
+      // Whoever wants the lock sends `ask` just before requesting it.
       if (ask) this.term?.abort();
       if (ping && this.term?.signal.aborted === false) tabs.broadcast({ pong: true });
       if (vault) end.abort();
@@ -116,16 +116,29 @@ class Leader {
     return this.tabs.leadIfVacant(() => this.lead(job));
   }
 
-  /** Also takes the lock from a tab that does not answer: Safari lets a suspended tab keep it. */
+  /**
+   * Leads unless a running tab does. The worker's own `Sender` yields the lock as it does for a tab, since it may end
+   * before it has caught up. A tab that does not answer loses the lock: Safari lets a suspended tab keep it.
+   */
   async leadUnlessAnswered(job: Job): Promise<void> {
     if (await this.leadIfVacant(job)) return;
-    const pong = new Promise<true>(resolve => this.tabs.subscribe(notice => notice.pong && resolve(true)));
+    const answered = new Promise<true>(resolve =>
+      this.tabs.subscribe(({ pong, ask }) => (pong ?? ask) && resolve(true)),
+    );
     // The tab's stream may have died without an error.
-    this.tabs.broadcast({ ping: true, resumed: { wasInterrupted: true } });
-    if ((await within(this.context.env, PING_TIMEOUT_MS, pong)) || this.ended.aborted) return;
-    const lock = new AbortController();
+    this.tabs.broadcast({ ask: true, ping: true, resumed: { wasInterrupted: true } });
+    const [candidacy, lock] = [new AbortController(), new AbortController()];
     lock.signal.addEventListener('abort', () => this.term?.abort());
-    await this.tabs.lead(lock, true);
+    try {
+      // Waiting in the lock's queue also keeps the `Sender` from taking it back.
+      const granted = this.tabs.lead(candidacy);
+      const isAnswered = await within(this.context.env, PING_TIMEOUT_MS, Promise.race([answered, granted]));
+      if (isAnswered || this.ended.aborted) return;
+      // The holder is a suspended tab, or the candidacy itself.
+      await this.tabs.lead(lock, true);
+    } finally {
+      candidacy.abort();
+    }
     await this.lead(job).finally(() => lock.abort());
   }
 
@@ -173,7 +186,8 @@ class Sender {
   async run(): Promise<Outcome> {
     const { ended } = this.leader;
     while (!ended.aborted && (await this.pending()).length > 0) {
-      await this.leader.leadIfVacant(replica => replica.send());
+      // The lock is stolen if the term takes too long to end.
+      await this.leader.leadIfVacant(replica => replica.send()).catch(e => isAbort(e) || Promise.reject(e));
       await sleep(this.env, POLL_MS, ended);
     }
     return { pending: chatsOf(await this.pending()), failed: chatsOf(await this.failed()) };

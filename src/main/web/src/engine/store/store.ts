@@ -58,7 +58,10 @@ export type WriteNotice = {
   /** A visible tab has announced the new messages. */
   readonly seen: true;
   readonly status: Status;
-  /** Asks other tabs for the status and for the key of the encrypted database; they answer with `status` and `key`. */
+  /**
+   * Asks other tabs for the status and for the key of the encrypted database; they answer with `status` and `key`. A
+   * service worker that leads releases the lock.
+   */
   readonly ask: true;
   readonly key: Uint8Array;
   readonly vault: Uint8Array | null;
