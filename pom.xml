@@ -691,7 +691,10 @@
         <plugins>
           <plugin>
             <artifactId>maven-failsafe-plugin</artifactId>
-            <configuration><includes><include>**/*Test.java</include><include>**/*IT.java</include></includes></configuration>
+            <configuration>
+              <includes><include>**/*Test.java</include><include>**/*IT.java</include></includes>
+              <systemPropertyVariables><parley.gate>true</parley.gate></systemPropertyVariables>
+            </configuration>
           </plugin>
         </plugins>
       </build>

@@ -7,6 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.TestExecutionListener;
@@ -25,6 +27,7 @@ public final class ProgressReport implements TestExecutionListener {
 
   private static final int PROGRESS_INTERVAL = 20;
   private static final int SLOWEST_SHOWN = 10;
+  private static final int PLACES_SHOWN = 3;
 
   private final Map<TestIdentifier, Long> startNanos = new HashMap<>();
   private final Map<String, Double> secondsByClass = new HashMap<>();
@@ -50,11 +53,7 @@ public final class ProgressReport implements TestExecutionListener {
     String status = result.getStatus() == TestExecutionResult.Status.FAILED ? "FAILED" : "SKIPPED";
     result
         .getThrowable()
-        .map(cause -> cause.toString().replaceAll("\\s+", " "))
-        .ifPresent(
-            cause ->
-                CONSOLE.println(
-                    String.format(Locale.ROOT, "%s %s: %.1000s", status, name(test), cause)));
+        .ifPresent(cause -> CONSOLE.println(status + " " + name(test) + ": " + summary(cause)));
 
     long nanos = System.nanoTime() - startNanos.remove(test);
     if (isTopLevelClass(test)) {
@@ -79,6 +78,19 @@ public final class ProgressReport implements TestExecutionListener {
                       Locale.ROOT, "Slowest: %6.1f s  %s", entry.getValue(), entry.getKey()))
           .forEach(CONSOLE::println);
     }
+  }
+
+  /** Returns the message on one line, with the innermost places in Parley and its tests. */
+  private static String summary(Throwable failure) {
+    String places =
+        Stream.of(failure.getStackTrace())
+            .filter(frame -> frame.getClassName().startsWith("dev.parley."))
+            .filter(frame -> !frame.getClassName().equals(Wait.class.getName()))
+            .limit(PLACES_SHOWN)
+            .map(frame -> " at " + frame.getFileName() + ":" + frame.getLineNumber())
+            .collect(Collectors.joining(","));
+    String message = failure.toString().replaceAll("\\s+", " ");
+    return String.format(Locale.ROOT, "%.1000s%s", message, places);
   }
 
   private static boolean isTopLevelClass(TestIdentifier test) {

@@ -8,16 +8,25 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionEvaluationListener;
 import org.awaitility.core.ConditionFactory;
+import org.awaitility.core.EvaluatedCondition;
+import org.awaitility.core.TimeoutEvent;
 
-/** The one way in which tests wait in real time. Simulations advance their virtual time instead. */
+/**
+ * The one way in which tests wait in real time. Simulations advance their virtual time instead. A
+ * timeout prints a {@link ThreadDump} at once, before the test's cleanup ends those threads.
+ */
 public final class Wait {
 
   /** Generous, since ten seconds can pass on a busy machine. */
   public static final Duration LIMIT = Duration.ofMinutes(1);
 
-  /** For bulk work, such as writing until a disk is full. */
-  public static final Duration LONG = Duration.ofMinutes(5);
+  /** Whether this is the gate, in which no wait may exceed {@link #LIMIT}. */
+  static final boolean IS_GATE = Boolean.getBoolean("parley.gate");
+
+  /** For bulk work, such as writing until a disk is full, and for fixtures that such tests use. */
+  public static final Duration LONG = IS_GATE ? LIMIT : Duration.ofMinutes(5);
 
   private Wait() {}
 
@@ -25,6 +34,7 @@ public final class Wait {
   public static ConditionFactory await() {
     return Awaitility.await()
         .atMost(LIMIT)
+        .conditionEvaluationListener(new TimeoutListener())
         .pollDelay(Duration.ZERO)
         .pollInterval((polls, last) -> Duration.ofMillis(Math.min(100, 10L * polls)))
         // Otherwise a wait fails for an exception in any thread, also in one of another test class.
@@ -50,6 +60,7 @@ public final class Wait {
     } catch (ExecutionException e) {
       throw new CompletionException(e.getCause());
     } catch (TimeoutException e) {
+      printThreads();
       throw new AssertionError("no result after " + limit.toSeconds() + " s", e);
     } catch (InterruptedException e) {
       throw interrupted(e);
@@ -70,11 +81,28 @@ public final class Wait {
     try {
       T next = queue.poll(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
       if (next == null) {
+        printThreads();
         throw new AssertionError("nothing arrived in " + LIMIT.toSeconds() + " s");
       }
       return next;
     } catch (InterruptedException e) {
       throw interrupted(e);
+    }
+  }
+
+  private static void printThreads() {
+    ProgressReport.CONSOLE.println(
+        "\nA wait has timed out in " + ThreadDump.of(Thread.currentThread()));
+  }
+
+  private static final class TimeoutListener implements ConditionEvaluationListener<Object> {
+
+    @Override
+    public void conditionEvaluated(EvaluatedCondition<Object> condition) {}
+
+    @Override
+    public void onTimeout(TimeoutEvent event) {
+      printThreads();
     }
   }
 

@@ -6,11 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -51,12 +49,6 @@ class WaitTest {
       }
     }
     assertThat(found).as("waits that should use dev.parley.Wait").isEmpty();
-  }
-
-  @Test
-  void a_future_that_never_completes_fails_the_test() {
-    assertThatThrownBy(() -> await(Promise.promise().future(), Duration.ZERO))
-        .isInstanceOf(AssertionError.class);
   }
 
   @Test

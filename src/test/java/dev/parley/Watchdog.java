@@ -3,13 +3,11 @@ package dev.parley;
 import static dev.parley.ProgressReport.CONSOLE;
 
 import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadInfo;
 import java.util.HashMap;
-import java.util.Locale;
+import java.util.List;
 import java.util.Map;
 import java.util.Timer;
 import java.util.TimerTask;
-import java.util.stream.Stream;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
@@ -20,6 +18,9 @@ import org.junit.platform.launcher.TestPlan;
  * -Dparley.timeout=MINUTES}. So the other test classes finish before a hanging test is reported,
  * with a thread dump. JUnit's own timeout only interrupts, which stops neither a loop nor a
  * deadlock, and it leaves out constructors.
+ *
+ * <p>In the gate it also ends the JVM when a test has blocked for a minute in a call without a
+ * timeout, such as a read from a socket.
  */
 public final class Watchdog implements TestExecutionListener {
 
@@ -27,7 +28,7 @@ public final class Watchdog implements TestExecutionListener {
   private final long timeoutNanos = (long) (Double.parseDouble(minutes) * 60e9);
 
   /** The running tests and classes. */
-  private final Map<TestIdentifier, Thread> running = new HashMap<>();
+  private final Map<TestIdentifier, TestThread> running = new HashMap<>();
 
   private TestPlan plan;
   private Timer timer;
@@ -55,7 +56,7 @@ public final class Watchdog implements TestExecutionListener {
 
   @Override
   public synchronized void executionStarted(TestIdentifier test) {
-    running.put(test, Thread.currentThread());
+    running.put(test, new TestThread());
     lastProgressNanos = System.nanoTime();
   }
 
@@ -66,41 +67,46 @@ public final class Watchdog implements TestExecutionListener {
   }
 
   private synchronized void check() {
-    if (System.nanoTime() - lastProgressNanos < timeoutNanos) {
-      return;
+    List<TestIdentifier> innermost =
+        running.keySet().stream()
+            .filter(test -> plan.getChildren(test).stream().noneMatch(running::containsKey))
+            .toList();
+    if (System.nanoTime() - lastProgressNanos > timeoutNanos) {
+      halt(innermost, "timeout after " + minutes + " minutes (-Dparley.timeout)");
     }
-    dumpThreads();
-    running.keySet().stream()
-        .filter(test -> plan.getChildren(test).stream().noneMatch(running::containsKey))
-        .forEach(this::reportTimeout);
+    List<TestIdentifier> blocked =
+        innermost.stream().filter(test -> running.get(test).isBlockedTooLong()).toList();
+    if (Wait.IS_GATE && !blocked.isEmpty()) {
+      halt(blocked, "it has blocked in one call for a minute");
+    }
+  }
+
+  private void halt(List<TestIdentifier> stuck, String reason) {
+    for (TestIdentifier test : stuck) {
+      CONSOLE.println("\nFAILED " + ProgressReport.name(test) + ": " + reason);
+      CONSOLE.println(ThreadDump.of(running.get(test).thread));
+    }
     ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
     Runtime.getRuntime().halt(1);
   }
 
-  private void dumpThreads() {
-    for (ThreadInfo thread : ManagementFactory.getThreadMXBean().dumpAllThreads(false, false)) {
-      String owner =
-          thread.getLockOwnerName() == null ? "" : ", waits for " + thread.getLockOwnerName();
-      CONSOLE.printf(
-          Locale.ROOT, "%n\"%s\" %s%s%n", thread.getThreadName(), thread.getThreadState(), owner);
-      print(thread.getStackTrace());
+  /** The thread of a test. It counts as blocked while it uses no CPU time. */
+  private static final class TestThread {
+
+    /** A {@link Wait} gets the time to fail by itself, which does not end the other tests. */
+    private static final long MAX_BLOCKED_NANOS = Wait.LIMIT.plusSeconds(5).toNanos();
+
+    final Thread thread = Thread.currentThread();
+    private long cpuNanos;
+    private long lastRanNanos = System.nanoTime();
+
+    boolean isBlockedTooLong() {
+      long used = ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.getId());
+      if (used != cpuNanos) {
+        cpuNanos = used;
+        lastRanNanos = System.nanoTime();
+      }
+      return System.nanoTime() - lastRanNanos > MAX_BLOCKED_NANOS;
     }
-  }
-
-  private void reportTimeout(TestIdentifier test) {
-    Thread stuck = running.get(test);
-    CONSOLE.printf(
-        Locale.ROOT,
-        "%nFAILED %s: timeout after %s minutes (-Dparley.timeout), in \"%s\"%n",
-        ProgressReport.name(test),
-        minutes,
-        stuck.getName());
-    print(stuck.getStackTrace());
-  }
-
-  private void print(StackTraceElement[] stack) {
-    Stream.of(stack)
-        .filter(frame -> !frame.getClassName().startsWith("org.junit."))
-        .forEach(frame -> CONSOLE.println("\tat " + frame));
   }
 }

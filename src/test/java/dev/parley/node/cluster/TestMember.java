@@ -3,6 +3,7 @@ package dev.parley.node.cluster;
 import static dev.parley.Wait.await;
 
 import dev.parley.FreePort;
+import dev.parley.Wait;
 import dev.parley.base.HostPort;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -24,7 +25,7 @@ public record TestMember(Vertx vertx, int port, int busPort) implements AutoClos
   public static final ClusterSecret SECRET = ClusterSecret.of(new byte[32]);
 
   /** On a busy machine, two parts of a cluster need several attempts to merge. */
-  public static final Duration PATIENCE = Duration.ofMinutes(3);
+  public static final Duration PATIENCE = Wait.LONG;
 
   /** A member that looks for the others at these ports. */
   public static TestMember join(ClusterSecret secret, int... others) {
