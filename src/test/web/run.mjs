@@ -14,10 +14,13 @@ import { prepareClasses, prepareScripts, REPORTS, TESTS } from './runner/build.m
 import { startNodeServer } from './runner/node-server.mjs';
 import { runFile, seconds } from './runner/test-process.mjs';
 import { LISTED, tierOf } from './runner/tiers.mjs';
+import { WAIT_MS } from './wait.mjs';
 
 const USAGE = 'usage: node src/test/web/run.mjs [--tier=TIER] [--timeout=MINUTES] [--jobs=N] [FILE or FOLDER]…';
 const SUFFIX = /\.test\.(ts|mjs)$/;
 const SLOWEST_SHOWN = 10;
+/** Ends the gate's waits that have no timeout. The others get the time to fail by themselves, with a better message. */
+const STALL_MS = WAIT_MS + 5_000;
 
 /** The longest files start first, so that no core is idle at the end. */
 const FOLDERS = ['browser/devices', 'browser', 'engine', 'browser/interface', 'runner'];
@@ -85,7 +88,8 @@ const nodeServer = withNodes.length > 0 ? await startNodeServer(prepareClasses({
 const results = [];
 async function work() {
   for (let file; (file = queue.shift());) {
-    results.push(await runFile(file, timeoutMs, nodeServer));
+    const stallMs = tierOf(file.name) === 'gate' ? STALL_MS : undefined;
+    results.push(await runFile({ ...file, stallMs }, timeoutMs, nodeServer));
     console.log(`Progress: ${results.length} of ${files.length} web test files`);
   }
 }

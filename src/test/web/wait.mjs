@@ -1,6 +1,11 @@
 // How the web tests wait. They never sleep.
+import { channel } from 'node:diagnostics_channel';
+
 export const WAIT_MS = 60_000;
 const POLL_MS = 50;
+
+/** Tells the runner of each step that begins or ends, so that it can detect a wait without a timeout. */
+export const progress = channel('progress');
 
 let watch = check => void check();
 
@@ -18,6 +23,7 @@ export const watchSignals = effect => void (watch = effect);
 export async function until(condition, what, patienceMs = WAIT_MS) {
   // Created here, so that its stack shows the test.
   const tooLate = new Error(`never came: ${what}`);
+  progress.publish(what);
   let deadline, polling, stopWatching;
   try {
     return await new Promise((resolve, reject) => {
@@ -45,6 +51,7 @@ export async function until(condition, what, patienceMs = WAIT_MS) {
     clearTimeout(deadline);
     clearInterval(polling);
     stopWatching?.();
+    progress.publish(what);
   }
 }
 

@@ -1,11 +1,11 @@
 // A Chromium for tests, and pages whose errors are failures.
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { afterEach } from 'node:test';
 import { chromium } from 'playwright-core';
 import { program } from '../runner/programs.mjs';
 import { stopHooks } from '../runner/stop-hooks.mjs';
 import { withSourceLines } from '../source-lines.mjs';
-import { WAIT_MS } from '../wait.mjs';
+import { progress, WAIT_MS } from '../wait.mjs';
 
 /** The commands for pictures and benchmarks have no such directory. */
 const REPORTS = process.env.TEST_REPORTS;
@@ -49,17 +49,54 @@ const TRACE_DOM = Boolean(process.env.PARLEY_TRACE_DOM);
 const contexts = new Set();
 let saving;
 
-/** Saves a screenshot of each open page and the trace of each context, once. Whatever cannot be saved is left out. */
-function saveReports() {
-  const pages = [...contexts].flatMap(context => context.pages());
-  saving ??= Promise.allSettled([
-    ...pages.map((page, i) => page.screenshot({ path: join(REPORTS, `page-${i + 1}.png`), timeout: 5_000 })),
-    ...[...contexts].map((context, i) => context.tracing.stop({ path: join(REPORTS, `trace-${i + 1}.zip`) })),
-  ]);
-  return saving;
+const PAGE_REPORT_MS = 5_000;
+const MAX_PAGE_TEXT = 2_000;
+
+/** The calls of Playwright that have not ended. */
+const steps = new Set();
+
+const describeStep = ({ apiName, frames }) =>
+  [apiName, ...frames.slice(0, 3).map(({ file, line }) => `${basename(file)}:${line}`)].join(' at ');
+
+/** Playwright has no public API for this. Its own test runner uses the same listener. */
+function watchSteps() {
+  chromium._instrumentation.addListener({
+    onApiCallBegin(step) {
+      steps.add(step);
+      progress.publish(describeStep(step));
+    },
+    onApiCallEnd(step) {
+      if (steps.delete(step)) progress.publish(describeStep(step));
+    },
+  });
 }
 
+async function printText(page, i) {
+  const text = await page
+    .locator('body')
+    .innerText({ timeout: PAGE_REPORT_MS })
+    .catch(() => '(the page does not respond)');
+  console.log(`Page ${i + 1}, ${page.url()}: ${text.replace(/\s*\n\s*/g, ' | ').slice(0, MAX_PAGE_TEXT)}`);
+}
+
+/**
+ * Prints the unfinished steps and the text of each open page. Saves a screenshot of each page and the trace of each
+ * context. Whatever cannot be saved is left out.
+ */
+function report() {
+  for (const step of steps) console.log(`Unfinished step: ${describeStep(step)}`);
+  const pages = [...contexts].flatMap(context => context.pages());
+  return Promise.allSettled([
+    ...pages.map(printText),
+    ...pages.map((page, i) => page.screenshot({ path: join(REPORTS, `page-${i + 1}.png`), timeout: PAGE_REPORT_MS })),
+    ...[...contexts].map((context, i) => context.tracing.stop({ path: join(REPORTS, `trace-${i + 1}.zip`) })),
+  ]);
+}
+
+const saveReports = () => (saving ??= report());
+
 if (REPORTS) {
+  watchSteps();
   afterEach(({ passed }) => (passed ? saving : saveReports()));
   process.on('uncaughtExceptionMonitor', () => void saveReports());
   stopHooks.push(saveReports);

@@ -2,7 +2,7 @@
 import { mock } from 'node:test';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Cancel } from 'engine/base/environment';
-import { WAIT_MS } from '../wait.mjs';
+import { progress, WAIT_MS } from '../wait.mjs';
 import type { Jvm } from './jvm';
 
 export const SECOND = 1_000;
@@ -61,6 +61,7 @@ export class Clock {
 
   /** Resolves when no device has a request, a transaction or other work running, or when `isEnough`. */
   async quiet(isEnough = () => false): Promise<void> {
+    progress.publish('idle devices');
     const deadline = performance.now() + WAIT_MS;
     for (let before = -1; before !== this.begun && !isEnough();) {
       if (performance.now() > deadline) throw new Error('the devices never come to rest');

@@ -1,6 +1,7 @@
 // The main module of a test file's process. Its argument is that file.
 import { beforeEach } from 'node:test';
 import { pathToFileURL } from 'node:url';
+import { progress } from '../wait.mjs';
 import { send, sendFailure } from './reporter.mjs';
 import { stopHooks } from './stop-hooks.mjs';
 
@@ -10,7 +11,19 @@ beforeEach(async ({ name }) => {
   // The process ends after the last known test, which would leave out those behind a top-level `await`.
   await loaded;
   send({ type: 'start', test: name });
+  progress.publish('the start of the test');
 });
+
+const stallMs = Number(process.env.TEST_STALL_MS);
+if (stallMs > 0) {
+  let lastStep = 'the start of the file';
+  const fail = () => sendFailure(new Error(`no progress for ${stallMs / 1000} s; the last step was: ${lastStep}`));
+  const timer = setTimeout(fail, stallMs).unref();
+  progress.subscribe(step => {
+    lastStep = step;
+    timer.refresh();
+  });
+}
 
 // Node.js would report these only at the end, unless the running test has caused them.
 process.on('uncaughtExceptionMonitor', error => sendFailure(error));

@@ -8,8 +8,10 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { REPORTS } from './build.mjs';
 
-/** The time that a process gets to save its traces after SIGTERM, or to print its stack after SIGINT. */
-const GRACE_MS = { SIGTERM: 30_000, SIGINT: 3_000 };
+/** The time that a process gets to report its pages and to save its traces. */
+export const REPORT_MS = 30_000;
+/** The time that it then gets to print its stack. */
+const STACK_MS = 3_000;
 
 const ARGUMENTS = [
   '--enable-source-maps',
@@ -37,8 +39,11 @@ function killGroup(child) {
 
 export const seconds = ms => `${(ms / 1000).toFixed(1)} s`;
 
-/** Prints what happens, and stops at the first failure: later tests often build on earlier ones. */
-export async function runFile({ name, script }, timeoutMs, nodeServer) {
+/**
+ * Prints what happens, and stops at the first failure: later tests often build on earlier ones. With `stallMs`, the file
+ * also fails if it reports no `progress` for that long.
+ */
+export async function runFile({ name, script, stallMs }, timeoutMs, nodeServer) {
   const print = text => console.log(text.replace(/^/gm, `[${name}] `));
   const reports = join(REPORTS, name);
   rmSync(reports, { recursive: true, force: true });
@@ -52,6 +57,7 @@ export async function runFile({ name, script }, timeoutMs, nodeServer) {
       TMPDIR: temporary,
       TEST_REPORTS: reports,
       TEST_NODE_ERRORS: nodeErrors,
+      TEST_STALL_MS: stallMs,
     },
     stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
     detached: true,
@@ -68,19 +74,21 @@ export async function runFile({ name, script }, timeoutMs, nodeServer) {
     print(`✖ ${place}\n${details}`);
   }
 
-  function stop(signal) {
-    child.kill(signal);
+  function stop() {
+    child.kill('SIGTERM');
+    // An endless loop never gets to handle SIGTERM.
+    setTimeout(() => child.kill('SIGINT'), REPORT_MS).unref();
     setTimeout(() => {
       child.kill('SIGKILL');
       // A process that has left the group may keep the pipes open.
       child.stdio.forEach(pipe => pipe?.destroy());
-    }, GRACE_MS[signal]).unref();
+    }, REPORT_MS + STACK_MS).unref();
   }
 
   const timer = setTimeout(() => {
-    fail(`timeout after ${seconds(timeoutMs)} (--timeout); the runner interrupts the process`);
+    fail(`timeout after ${seconds(timeoutMs)} (--timeout)`);
     nodeServer?.dumpThreads();
-    stop('SIGINT');
+    stop();
   }, timeoutMs);
 
   const handlers = {
@@ -102,7 +110,7 @@ export async function runFile({ name, script }, timeoutMs, nodeServer) {
     fail: ({ test = place, details }) => {
       place = test;
       fail(details);
-      stop('SIGTERM');
+      stop();
     },
   };
   for (const output of [child.stdout, child.stderr]) createInterface(output).on('line', print);

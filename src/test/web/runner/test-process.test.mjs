@@ -5,13 +5,16 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { REPORTS } from './build.mjs';
-import { runFile } from './test-process.mjs';
+import { REPORT_MS, runFile } from './test-process.mjs';
 
 const TIMEOUT_MS = 60_000;
 const from = path => JSON.stringify(new URL(path, import.meta.url));
 
-/** Runs a file that leaves a channel open, as an engine does. Its time is over when it prints "stuck". */
-async function run({ mock }, code) {
+/**
+ * Runs a file that leaves a channel open, as an engine does. Its time is over when it prints "stuck". With "spinning",
+ * the time for its report is over too.
+ */
+async function run({ mock }, code, stallMs) {
   const script = join(tmpdir(), 'sample.mjs');
   writeFileSync(
     script,
@@ -21,9 +24,10 @@ async function run({ mock }, code) {
   mock.timers.enable({ apis: ['setTimeout'] });
   mock.method(console, 'log', line => {
     lines.push(line);
-    if (line.endsWith('] stuck')) setImmediate(() => mock.timers.tick(TIMEOUT_MS));
+    if (/] (stuck|spinning)$/.test(line)) setImmediate(() => mock.timers.tick(TIMEOUT_MS));
+    if (line.endsWith('] spinning')) setImmediate(() => mock.timers.tick(REPORT_MS));
   });
-  return { ...(await runFile({ name: 'runner/sample', script }, TIMEOUT_MS)), output: lines.join('\n') };
+  return { ...(await runFile({ name: 'runner/sample', script, stallMs }, TIMEOUT_MS)), output: lines.join('\n') };
 }
 
 test('all passed tests are counted', async context => {
@@ -33,7 +37,7 @@ test('all passed tests are counted', async context => {
 
 test('an endless loop is named with its stack', async context => {
   // The interrupt may come while it prints, and the frames of `console.log` would fill the stack.
-  const spin = `function spin() { writeSync(1, 'stuck\\n'); for (;;); }`;
+  const spin = `function spin() { writeSync(1, 'spinning\\n'); for (;;); }`;
   const { failure, output } = await run(
     context,
     `import { writeSync } from 'node:fs'; describe('s', () => test('a', ${spin}));`,
@@ -64,6 +68,28 @@ const FAILURES = {
 
 for (const [name, [code, expected]] of Object.entries(FAILURES))
   test(`${name} fails the file`, async context => assert.match((await run(context, code)).failure, expected));
+
+test('a wait without a timeout fails when the file has made no progress for too long', async context => {
+  const code = `import { until } from ${from('../wait.mjs')};
+    test('a', async () => { await until(() => true, 'the reply'); await ${FOR_EVER}; });`;
+  assert.match((await run(context, code, 5_000)).failure, /^a: .*no progress .* the last step was: the reply/);
+});
+
+test('a browser test that hangs shows its step and the text of its page', async context => {
+  const { failure, output, skipped } = await run(
+    context,
+    `import { launch, open } from ${from('../browser/browser.mjs')};
+    test('a', async () => {
+      const page = await open(await launch(), 'data:text/html,<h1>Harbour</h1><p>No chats');
+      page.on('console', () => console.log('stuck'));
+      await page.evaluate(() => (console.log('waiting'), ${FOR_EVER}));
+    });`,
+  );
+  if (skipped) return context.skip();
+  assert.match(failure, /^a: timeout/);
+  assert.match(output, /Unfinished step: page.evaluate at sample.mjs:\d/);
+  assert.match(output, /Page 1, .*: Harbour \| No chats/);
+});
 
 test('an exception in any tab of a browser fails the file', async context => {
   const { failure, skipped } = await run(
