@@ -144,10 +144,12 @@ export const joinCall = page =>
 
 export const hasConnections = (page, count) => expect.poll(() => statistics(page)).toHaveLength(count);
 
-/** Delays a page's messages until the returned function is called. */
-export async function holdMessages(page) {
+/** Delays a page's requests until the returned function is called. */
+export async function holdRequests(page, pattern) {
   let release;
   const released = new Promise(resolve => (release = resolve));
-  await page.route('**/messages', route => released.then(() => route.continue()));
+  await page.route(pattern, route => released.then(() => route.continue()));
   return release;
 }
+
+export const holdMessages = page => holdRequests(page, '**/messages');

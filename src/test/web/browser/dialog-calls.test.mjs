@@ -10,6 +10,7 @@ import {
   hasConnections,
   hasHungUp,
   holdMessages,
+  holdRequests,
   joinCall,
   joinClub,
   observed,
@@ -373,10 +374,14 @@ test('a message request does not ring', async () => {
   const cem = await observed(await openPage(browser, url));
   await start(cem, 'Cem');
   const stranger = await openPage(browser, await copyInviteLink(cem));
+  // She calls before her new key has reached the node.
+  const release = await holdRequests(stranger, '**/identity');
   await start(stranger, 'Stranger');
   const wasSilent = await watchSilence(cem);
 
   await press(stranger, 'Voice call');
+  await stranger.getByRole('button', { name: 'End', exact: true }).waitFor();
+  release();
 
   await stranger.getByText('It rings once they’ve accepted your message request.').waitFor();
   await openRequest(cem, 'Voice call');

@@ -124,10 +124,10 @@ export class MeshSession implements CallSession {
     const { request } = this;
     if (!isSecureContext) return this.finish({ reason: 'insecure' });
     if (!globalThis.RTCPeerConnection || !navigator.mediaDevices) return this.finish({ reason: 'unsupported' });
-    if (!announcedSecret(session)) throw new Refusal({ code: 'keys_unknown' });
     const captured = within(env, PROMPT_MS, this.media.start(request.withVideo));
     await api.signingTime();
     const { peer_id: node } = await api.node();
+    await this.requireOwnKey();
     if ('call' in request) return this.join(request.call, captured);
 
     const [iceServers] = await Promise.all([this.fetchIceServers(node), captured]);
@@ -145,6 +145,20 @@ export class MeshSession implements CallSession {
     this.joined.value = { handle, joinedAt: invitation.time };
     this.iceServers.value = iceServers;
     if (this.end.signal.aborted) this.announce('left');
+  }
+
+  /** A new account publishes its key in the background, so its user may call before that is done. */
+  private async requireOwnKey(): Promise<void> {
+    const { session } = this.context;
+    const { madeHere, identityTs } = session.store.tables.account.peekRequired('me');
+    if (madeHere && identityTs === 0) {
+      const announced = new Promise<void>(resolve => {
+        const stop = effect(() => void (announcedSecret(session) && resolve()));
+        this.end.signal.addEventListener('abort', stop);
+      });
+      await within(session.env, CONNECT_MS, announced);
+    }
+    if (!announcedSecret(session)) throw new Refusal({ code: 'keys_unknown' });
   }
 
   private async join(invited: Call, captured?: Promise<void>): Promise<void> {
