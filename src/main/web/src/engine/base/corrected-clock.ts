@@ -7,7 +7,7 @@ import { Refusal, type Time } from '../../model';
 import { HOUR } from './time';
 
 /** The largest correction, enough for a missed change to daylight saving time. It bounds what a dishonest node can do. */
-const MAX_CORRECTION_MS = 2 * HOUR;
+export const MAX_CORRECTION_MS = 2 * HOUR;
 /** The largest skew at which nodes still accept the device's own time, with a margin for the request's transit. */
 const MAX_AGREEING_SKEW_MS = 20_000;
 /** The resolution of the Date header. */

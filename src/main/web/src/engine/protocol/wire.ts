@@ -4,6 +4,7 @@
  */
 import type { Address, ChatId, MessageId } from '../../model';
 import { Malformed, unbase64 } from '../base/bytes';
+import { MAX_CORRECTION_MS } from '../base/corrected-clock';
 import { MINUTE } from '../base/time';
 import { MAX_HEADS, type Op } from './group';
 import {
@@ -162,10 +163,13 @@ export function checkedContent(op: Op, chat: ChatId): Uint8Array {
 }
 
 /** Throws {@link Malformed} unless the user published this identity, in the past. */
+export const isAhead = ({ ts }: { readonly ts: number }, now: number): boolean => ts > now + MINUTE;
+
+/** Accepts an identity that was signed with a clock that was fast. `supersedes` of `people.ts` decides if it is used. */
 export function checkIdentity(identity: WireIdentity, now: number): void {
   require(isAddress(identity.address) && isBase64(identity.blob), 'fields');
   checkSignature(identity, identity.address, 'identity', identityContent(unbase64(identity.blob)));
-  require(identity.ts <= now + MINUTE, 'an identity of the future');
+  require(identity.ts <= now + MAX_CORRECTION_MS + MINUTE, 'an identity of the future');
 }
 
 export interface WireSignal extends Omit<WireRecord, 'hlc'> {

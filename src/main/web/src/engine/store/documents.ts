@@ -215,6 +215,14 @@ export interface StoredNetwork {
   readonly joinedAt?: Time | undefined;
   /** The retired keys, each with the time after which this device ignores its records. */
   readonly retired?: { readonly [key: Address]: Time | undefined } | undefined;
+  /** The facts with which the summaries of all chats were last derived. */
+  readonly derivedWith?: ComparableFacts | undefined;
+}
+
+/** What the summaries of chats depend on beside their own records, in a form that shows a change. */
+export interface ComparableFacts {
+  readonly standings: string;
+  readonly strangers: { readonly [group: ChatId]: string | undefined };
 }
 
 /** Whom the verified roster has admitted, so that the rules of a chat need not load and resolve its ops. */
@@ -361,8 +369,10 @@ export interface Person {
   readonly address: Address;
   /** The identity's blob, in base64. */
   readonly blob: string;
-  /** The signed time of the identity; an older identity never replaces it. */
+  /** The signed time of the identity. An older identity replaces it only while it is provisional. */
   readonly ts: Time;
+  /** Whether that time was in the future when the identity was last fetched. */
+  readonly wasAhead?: true | undefined;
   /** When the identity was last requested from the node. */
   readonly asked: Time;
   /** When this device saw that the person has replaced their public key. */

@@ -3,6 +3,7 @@ import { computed, type ReadonlySignal } from '@preact/signals';
 import type { Address, Person, Time } from '../../model';
 import { equal, Malformed, unbase64 } from '../base/bytes';
 import { Cache } from '../base/cache';
+import { MAX_CORRECTION_MS } from '../base/corrected-clock';
 import { chunks } from '../base/lists';
 import { keepValid } from '../base/pace';
 import { computedFor } from '../base/signals';
@@ -11,7 +12,7 @@ import { type Identity, isBot, keyOf, nameOf, parseIdentity, pictureOf } from '.
 import { isMisleading } from '../protocol/names';
 import { pictureUrl } from '../protocol/profile-picture';
 import { identityDigest, isNewerIdentity } from '../protocol/records';
-import { checkIdentity, isBase64, type WireIdentity } from '../protocol/wire';
+import { checkIdentity, isAhead, isBase64, type WireIdentity } from '../protocol/wire';
 import type { Person as Known } from '../store/documents';
 import { isBlocked } from '../store/persons';
 import { NameMarks, withNameHistory } from './name-marks';
@@ -33,10 +34,27 @@ const UNKNOWN: Omit<Known, 'address'> = { blob: '', ts: 0, asked: 0 };
 
 export const newPerson = (address: Address): Known => ({ ...UNKNOWN, address });
 
+type Version = Pick<WireIdentity, 'blob' | 'ts'>;
+
+/** Whether the known identity is from a fast clock, so that its successor may be dated before it. */
+const isProvisional = (known: Omit<Known, 'address'>, now: Time): boolean => known.wasAhead ?? isAhead(known, now);
+
+/** An identity of the future is better than none. But it neither replaces a sound one, nor blocks its successor. */
+function supersedes(identity: Version, known: Omit<Known, 'address'>, now: Time): boolean {
+  const isNewer = isNewerIdentity(identity, known);
+  if (isAhead(identity, now)) return isNewer && (known.ts === 0 || isProvisional(known, now));
+  const maySucceed = identity.ts < known.ts && identity.ts >= known.ts - MAX_CORRECTION_MS;
+  return isNewer || (maySucceed && isProvisional(known, now));
+}
+
 /** Updates a person with a fetched and verified identity, or with its absence. */
-export function withIdentity(old: Known, identity: Pick<WireIdentity, 'blob' | 'ts'> | undefined, now: Time): Known {
+export function withIdentity(old: Known, identity: Version | undefined, now: Time): Known {
   const asked = now;
-  if (!identity || !isNewerIdentity(identity, old)) return { ...old, asked };
+  const wasAhead = (identity && isAhead(identity, now)) || undefined;
+  if (!identity) return { ...old, asked };
+  if (identity.ts === old.ts && identity.blob === old.blob) return { ...old, asked, wasAhead };
+  // An identity of the future that is not used yet must be fetched again.
+  if (!supersedes(identity, old, now)) return wasAhead ? old : { ...old, asked };
   const parsed = parseIdentity(unbase64(identity.blob));
   const formerKey = keyOf(identityOf(old));
   const isKeyReplaced = formerKey && !equal(formerKey, keyOf(parsed) ?? new Uint8Array());
@@ -44,6 +62,7 @@ export function withIdentity(old: Known, identity: Pick<WireIdentity, 'blob' | '
     ...withNameHistory(old, nameOf(identityOf(old)), nameOf(parsed), identity.ts, now),
     blob: identity.blob,
     ts: identity.ts,
+    wasAhead,
     asked,
     ...(isKeyReplaced && { keyChanged: now }),
   };
@@ -175,7 +194,7 @@ export class People {
     return isBlocked(this.session, address);
   }
 
-  /** Stores an identity from a node, if its user signed it and no newer one is known. */
+  /** Stores an identity from a node, if its user signed it and it supersedes the known one. */
   async learn(identity: WireIdentity): Promise<void> {
     checkIdentity(identity, this.session.env.now());
     await this.change(identity.address, old => withIdentity(old, identity, this.session.env.now()));
@@ -188,7 +207,7 @@ export class People {
   async learnAll(identities: readonly WireIdentity[], areFresh = false): Promise<void> {
     const { person } = this.session.store.tables;
     const incoming = identities.filter(
-      one => isBase64(one.blob) && isNewerIdentity(one, person.at(one.address).peek() ?? UNKNOWN),
+      one => isBase64(one.blob) && supersedes(one, person.at(one.address).peek() ?? UNKNOWN, this.session.env.now()),
     );
     const valid = await keepValid(this.session.env, incoming, one => checkIdentity(one, this.session.env.now()));
     // Sort by time, so that the newest version of an identity is stored last.
@@ -260,11 +279,11 @@ export class People {
   private async fetchNewer(addresses: readonly Address[]): Promise<WireIdentity[]> {
     const { person } = this.session.store.tables;
     const asked = addresses.map(address => person.at(address).peek() ?? { ...UNKNOWN, address });
+    // The node would leave out the successor of a provisional identity, which may look older.
+    const isSettled = (one: Known): boolean => one.ts > 0 && !isProvisional(one, this.session.env.now());
     const body = {
-      addresses: asked.filter(({ ts }) => !ts).map(({ address }) => address),
-      known: asked
-        .filter(({ ts }) => ts)
-        .map(one => ({ address: one.address, ts: one.ts, digest: identityDigest(one) })),
+      addresses: asked.filter(one => !isSettled(one)).map(({ address }) => address),
+      known: asked.filter(isSettled).map(one => ({ address: one.address, ts: one.ts, digest: identityDigest(one) })),
     };
     const { identities: all } = await this.session.api.post<{ identities: WireIdentity[] }>('/identities', body);
     if (!all.every(({ address }) => addresses.includes(address))) throw new Malformed('the identity of somebody else');

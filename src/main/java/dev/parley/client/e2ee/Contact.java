@@ -42,6 +42,9 @@ record Contact(
   /** The tolerated clock skew for identities signed in the future. */
   private static final long AHEAD_MS = Duration.ofMinutes(1).toMillis();
 
+  /** How far ahead the clock of a node can date its users' identities. */
+  private static final long MAX_ERROR_MS = Duration.ofHours(2).toMillis();
+
   /** Returns the digest of a public key. The key itself is too large to store for every contact. */
   static Hash digestOf(Bytes publicKey) {
     return new ByteWriter().bytes(publicKey).hash();
@@ -92,11 +95,30 @@ record Contact(
     return identity.version().compareTo(version()) < 0 && ts <= nowMs + AHEAD_MS;
   }
 
+  /** Whether the identity is from a fast clock, so that its successor may be dated before it. */
+  boolean isProvisional(long nowMs) {
+    return ts > Math.min(checkedMs, nowMs) + AHEAD_MS;
+  }
+
   Contact learn(Identity identity, long nowMs) {
-    boolean counts =
-        identity.version().compareTo(version()) > 0
-            && identity.signed().originTs() <= nowMs + AHEAD_MS;
-    return counts ? learn(identity.blob(), identity.signed().originTs()) : this;
+    return isSupersededBy(identity, nowMs)
+        ? learn(identity.blob(), identity.signed().originTs())
+        : this;
+  }
+
+  /**
+   * An identity of the future is better than none. But it neither replaces a sound one, nor blocks
+   * its successor.
+   */
+  private boolean isSupersededBy(Identity identity, long nowMs) {
+    long signedMs = identity.signed().originTs();
+    boolean isNewer = identity.version().compareTo(version()) > 0;
+    if (signedMs > nowMs + AHEAD_MS) {
+      return isNewer
+          && signedMs <= nowMs + MAX_ERROR_MS + AHEAD_MS
+          && (ts == 0 || isProvisional(nowMs));
+    }
+    return isNewer || signedMs < ts && signedMs >= ts - MAX_ERROR_MS && isProvisional(nowMs);
   }
 
   Contact learn(Bytes newBlob, long newTs) {

@@ -199,10 +199,15 @@ final class Contacts {
     return profiles;
   }
 
-  private static Map<Address, Identity.Version> versions(DeviceState state, List<Address> users) {
+  /** Omits provisional identities, since the node would leave out a successor that looks older. */
+  private Map<Address, Identity.Version> versions(DeviceState state, List<Address> users) {
     Map<Address, Identity.Version> known = new TreeMap<>();
-    users.forEach(user -> known.put(user, state.contact(user).version()));
-    known.values().removeIf(version -> version.ts() == 0);
+    for (Address user : users) {
+      Contact contact = state.contact(user);
+      if (contact.ts() != 0 && !contact.isProvisional(client.nowMs())) {
+        known.put(user, contact.version());
+      }
+    }
     return known;
   }
 

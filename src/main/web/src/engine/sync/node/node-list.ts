@@ -12,7 +12,16 @@ import { MAX_OPS, resolve, withoutFlood } from '../../protocol/rules/resolve';
 import type { Session } from '../session';
 import { addressOfPoint } from '../../protocol/signing';
 import type { KnownNode, NodeList } from '../../store/documents';
-import { checkIdentity, checkOp, isPeerId, opOf, require, type WireIdentity, type WireOp } from '../../protocol/wire';
+import {
+  checkIdentity,
+  isAhead,
+  checkOp,
+  isPeerId,
+  opOf,
+  require,
+  type WireIdentity,
+  type WireOp,
+} from '../../protocol/wire';
 import { jsonOf, type NodeInfo, Unreachable } from './api';
 
 /** The maximum number of failover candidates, which are all probed in parallel. */
@@ -139,6 +148,7 @@ export async function verifiedNodes(
     .catch(tolerate(session.env));
   const signed = await keepValid(session.env, identities ?? [], identity => {
     checkIdentity(identity, session.env.now());
+    require(!isAhead(identity, session.env.now()), 'an identity of the present');
     // A node that claimed another's peer id could collect signatures, and replay them there.
     require(addressOfPeer(identity.origin) === identity.address, 'its own peer id');
   });

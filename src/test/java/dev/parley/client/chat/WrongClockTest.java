@@ -15,6 +15,7 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -74,6 +75,32 @@ class WrongClockTest {
     chatters.clock.advance(Duration.ofMinutes(5));
     await(ada.chat.groups().remove(chat, ben.address));
     assertThat(ada.reads(group)).map(ChatMessage::text).containsExactly("last words");
+  }
+
+  @Test
+  void a_member_whose_only_identity_is_from_the_wrong_clock_gets_the_key() {
+    chatters.clock.advance(Duration.ofMinutes(5));
+    User cem = chatters.user();
+    chatters.clock.advance(Duration.ofMinutes(-5));
+    Recipient board = ada.createsGroup(cem);
+
+    ada.says(board, "welcome");
+
+    assertThat(cem.reads(board)).map(ChatMessage::text).containsExactly("welcome");
+  }
+
+  @Test
+  void an_identity_from_the_wrong_clock_does_not_block_its_successor() {
+    chatters.clock.advance(Duration.ofMinutes(5));
+    User cem = chatters.user();
+    await(cem.chat.encrypted().setName("Cen"));
+    chatters.clock.advance(Duration.ofMinutes(-5));
+    assertThat(await(ada.chat.names(List.of(cem.address)))).containsValue("Cen");
+
+    await(cem.chat.encrypted().setName("Cem"));
+    chatters.clock.advance(Duration.ofDays(8));
+
+    assertThat(await(ada.chat.names(List.of(cem.address)))).containsValue("Cem");
   }
 
   @Test
