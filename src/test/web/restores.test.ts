@@ -3,13 +3,14 @@ import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { effect } from '@preact/signals';
+import * as accountActions from './histories/account-actions';
 import { isSent, nameIn } from './histories/app';
 import { MINUTE, SECOND } from './histories/clock';
 import * as userActions from './histories/user-actions';
 import type { Device } from './histories/device';
 import { GuaranteeViolation, endRound, runOracle, runOracleAfterRestart } from './histories/oracle';
 import { type Cast, newDevice, say, shown, story, storyOfBoth } from './histories/story';
-import type { Tab } from './histories/tab';
+import { pageOf, type Tab } from './histories/tab';
 import { viewOf } from './histories/view';
 import { badGateway, type Filter, killBeforeResponse, loseResponse, MESSAGE } from './histories/wire';
 import { until } from './wait.mjs';
@@ -528,4 +529,20 @@ story('a text goes to another node before its request to a hanging one has timed
 
   await until(() => reached.some(line => MESSAGE.test(line)), 'the text at the other node');
   assert.equal(hadTimedOut, false);
+});
+
+story('an applicant asks again, with her name, if the node has lost her request', 1, async ({ world, a, ada }) => {
+  await world.servers.backUp(a);
+  await accountActions.apply(world, 'Fay', a);
+  await world.settle();
+  const fay = pageOf(world.devices.at(-1)!);
+
+  await world.servers.restore(a);
+  await world.settle(MINUTE);
+
+  assert.equal(fay.joining.request.value?.state, 'waiting');
+  assert.deepEqual(
+    pageOf(ada).colleagues.waiting.value.map(({ name }) => name),
+    ['Fay'],
+  );
 });

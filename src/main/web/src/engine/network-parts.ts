@@ -3,6 +3,7 @@ import { computed, signal } from '@preact/signals';
 import type { Access, Parley } from '../model';
 import { activeUser, tolerate } from './base/errors';
 import type { Device } from './device';
+import { lostRequestsIn } from './features/network/lost-joins';
 import { codeIn, type PendingLink } from './features/network/pending-link';
 
 const ASK_AGAIN_MS = 3_000;
@@ -62,7 +63,8 @@ export function networkParts(device: Device, link: PendingLink): NetworkParts {
         // Another device of the user may have sent the join request.
         const isOpen = asked !== undefined || (refusal?.waiting && device.store.tables.chat.ids.value.length === 0);
         if (!isOpen) return undefined;
-        const state = refusal ? (refusal.waiting ? 'waiting' : 'declined') : roster ? 'approved' : 'waiting';
+        const isPending = refusal && (refusal.waiting || lostRequestsIn(stored.get('current'), refusal).length > 0);
+        const state = refusal ? (isPending ? 'waiting' : 'declined') : roster ? 'approved' : 'waiting';
         return { network: asked ?? '', state };
       }),
       readCode: codeIn,

@@ -199,6 +199,12 @@ export class User extends Replica {
     else if (isStorageFailure(e) && !this.end.signal.aborted) this.stores.value = false;
   }
 
+  /** A node that has lost an applicant's request has lost her name too. */
+  private rejoined(): void {
+    this.sync.admitted();
+    if (!this.network.roster) this.session.background(this.identity.introduceAgain());
+  }
+
   private answerTabs(): void {
     const { tabs } = this.session.store;
     tabs.subscribe(({ status, ask, check, connect, prepare }) => {
@@ -225,7 +231,7 @@ export class User extends Replica {
         status,
         computed(() => this.room.isFull.value || list.isBusy.value),
       ),
-      watchLostJoins(session, status, groups, () => this.sync.admitted()),
+      watchLostJoins(session, status, groups, () => this.rejoined()),
       watchReadPositions(session, board.isLive, chats),
       watchPush(session, board.isLive),
       this.files.lead(this.messages, this.isAccepted),

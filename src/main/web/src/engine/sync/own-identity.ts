@@ -103,7 +103,11 @@ export class OwnIdentity {
 
   /** Publishes the first identity of a user who awaits approval, and who cannot read any identity until then. */
   async introduce(): Promise<void> {
-    if (this.isNew) await this.publish(NO_IDENTITY).catch(e => isWaiting(e) || Promise.reject(e));
+    if (this.isNew) await this.introduceAgain();
+  }
+
+  async introduceAgain(): Promise<void> {
+    await this.publish(identityOf(this.known) ?? NO_IDENTITY).catch(e => isWaiting(e) || Promise.reject(e));
   }
 
   /** Publishes the first key, unless another one may exist that the node hides. */

@@ -1,10 +1,11 @@
-/** Notices that the node has lost a join of the user. */
+/** Notices that the node has lost a join of the user, or her request to join. */
 import { computed, effect, type ReadonlySignal } from '@preact/signals';
-import type { ChatId } from '../../../model';
+import type { ChatId, Problem } from '../../../model';
 import { tolerate } from '../../base/errors';
 import { computedList } from '../../base/signals';
 import { MINUTE } from '../../base/time';
 import { retryWhileDue } from '../../base/retry';
+import type { StoredNetwork } from '../../store/documents';
 import type { Status } from '../../store/status';
 import { withoutRole } from '../../sync/chats';
 import type { Groups } from '../../sync/groups';
@@ -16,9 +17,17 @@ import type { Session } from '../../sync/session';
 const INITIAL_BACKOFF_MS = 2_000;
 const MAX_BACKOFF_MS = 10 * MINUTE;
 
+type NotInvited = Extract<Problem, { code: 'not_invited' }>;
+
+/** Returns the network that the user has asked to join, if its node knows neither that request nor a decision. */
+export function lostRequestsIn(stored: StoredNetwork | undefined, { waiting, removed }: NotInvited): ChatId[] {
+  const { asked, roster, joinedBy = {} } = stored ?? {};
+  return asked === undefined || roster || waiting || removed ? [] : Object.keys(joinedBy).filter(id => joinedBy[id]);
+}
+
 /**
  * Tries to rejoin with backoff. Returns a stop function.
- * @param admitted called when the user is a member of the network again
+ * @param admitted called when the node has the user's join of the network again
  */
 export function watchLostJoins(
   session: Session,
@@ -29,8 +38,9 @@ export function watchLostJoins(
   const { chat, network } = session.store.tables;
   const refusal = computed(() => status.value.problems.find(problem => problem.code === 'not_invited'));
   const lost = computedList(() => {
-    const { roster } = network.get('current') ?? {};
-    if (refusal.value) return refusal.value.lost && roster ? [roster.id] : [];
+    const stored = network.get('current');
+    if (refusal.value && !stored?.roster) return lostRequestsIn(stored, refusal.value);
+    if (refusal.value) return refusal.value.lost && stored?.roster ? [stored.roster.id] : [];
     // A node that is catching up may still get the join.
     if (status.value.state !== 'live' || status.value.catchingUp) return [];
     return chat.ids.value.filter(id => chat.getRequired(id).joinLost);
@@ -59,9 +69,10 @@ export function watchLostJoins(
     ),
     // Forget the invite link after a removal, so that the user does not rejoin if a restored node loses that removal.
     effect(() => {
-      const { roster, joinedBy = {} } = network.get('current') ?? {};
+      const { roster, asked, joinedBy = {} } = network.get('current') ?? {};
+      const isNetwork = (id: ChatId): boolean => (roster ? id === roster.id : asked !== undefined);
       const isOut = (id: ChatId): boolean =>
-        id === roster?.id ? refusal.value?.removed === true : chat.get(id) !== undefined && !chat.getRequired(id).role;
+        isNetwork(id) ? refusal.value?.removed === true : chat.get(id) !== undefined && !chat.getRequired(id).role;
       for (const id of Object.keys(joinedBy).filter(id => joinedBy[id] && isOut(id)))
         session.background(forgetLink(session, id));
     }),
