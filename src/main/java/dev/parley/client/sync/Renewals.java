@@ -41,6 +41,9 @@ final class Renewals {
 
   private static final int RECORD_BYTES = 512;
 
+  /** How much later than its renewal a record may be dated. */
+  private static final long MAX_AHEAD_MS = 60_000;
+
   private Renewals() {}
 
   /**
@@ -106,12 +109,17 @@ final class Renewals {
         .toList();
   }
 
-  /** Parses the record in a renewal. Its JSON is arbitrary, since no node has checked it. */
+  /**
+   * Parses the record in a renewal. Its JSON and its date are arbitrary, since no node has checked
+   * them.
+   */
   private static Optional<Message> recordIn(Message renewal) {
     try {
       return Optional.of(renewal)
           .filter(one -> one.type() == TYPE)
-          .map(one -> ResponseReader.message(new JsonObject(one.text()), one.chat(), false));
+          .map(one -> ResponseReader.message(new JsonObject(one.text()), one.chat(), false))
+          .filter(
+              record -> record.signed().originTs() <= renewal.signed().originTs() + MAX_AHEAD_MS);
     } catch (RuntimeException junk) {
       return Optional.empty();
     }

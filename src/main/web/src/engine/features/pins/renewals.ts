@@ -2,6 +2,7 @@
 import type { Address, MessageId, Time } from '../../../model';
 import { fromJson, hex, unhex } from '../../base/bytes';
 import { keepValid } from '../../base/pace';
+import { MINUTE } from '../../base/time';
 import { EDIT, NOT_FOR_READING, RENEWAL } from '../../protocol/content';
 import { isBefore, isCursor } from '../../protocol/cursors';
 import { pathOf } from '../../protocol/records';
@@ -77,6 +78,8 @@ export class Renewals {
         require(!renewal.until, 'a lasting renewal');
         const record = this.verified(fromJson(renewal.text));
         checkMessage(renewal, self);
+        // A node has checked only the renewal's date.
+        require(record.ts <= renewal.ts + MINUTE, 'a record of the past');
         copies.push({ record, posted: renewal.ts });
       });
       yield* copies;

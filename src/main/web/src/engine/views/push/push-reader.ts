@@ -7,7 +7,7 @@ import { Activity } from '../../base/activity';
 import { unhex } from '../../base/bytes';
 import { type Environment, within } from '../../base/environment';
 import { reportIfUnexpected, required, tolerate } from '../../base/errors';
-import { DAY } from '../../base/time';
+import { DAY, MINUTE } from '../../base/time';
 import { subscribe, uploadStoredMutes } from '../../features/push/subscription';
 import { targetsOf, TEXT } from '../../protocol/content';
 import { type ChatFacts, mayWrite } from '../../protocol/conversation/chat-facts';
@@ -298,7 +298,9 @@ export class PushReader {
     const stored = await find(fetched.id);
     const message = stored && !stored.closed ? stored : fetched;
     await this.admitIfListed(message.author);
-    if (!isUnread(chat, message, facts) || !counts('notification', message, facts)) return undefined;
+    // A position never goes back, so one from a fast clock would silence the chat until its time.
+    const read = timeOf(chat.position) > session.env.now() + MINUTE ? { ...chat, position: '0' } : chat;
+    if (!isUnread(read, message, facts) || !counts('notification', message, facts)) return undefined;
 
     require(mayWrite(facts, message.author, message.hlc), 'a member');
     const view = shownOf(chat, message, facts, session.env.now(), all.map(postedOf));

@@ -35,6 +35,7 @@ import dev.parley.protocol.records.Message;
 import dev.parley.protocol.records.SigningString;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -234,14 +235,18 @@ class BadRecordTest {
   }
 
   private Message signedByAlice(String text) {
+    return signedByAlice(text, Duration.ZERO);
+  }
+
+  private Message signedByAlice(String text, Duration ahead) {
     ParleyClientImpl plain = alice.chat.encrypted().plain();
     RequestSigner signer =
         new RequestSigner(alice.key, SigningString.PLAIN, await(plain.node()).peerId());
+    long signedMs = plain.nowMs() + ahead.toMillis();
     return signer
         .record(
-            plain.nowMs(),
-            signed -> Message.group(chat, ChatKind.GROUP, 0, text, Bytes.EMPTY, signed))
-        .withHlc(Hlc.of(plain.nowMs(), 0));
+            signedMs, signed -> Message.group(chat, ChatKind.GROUP, 0, text, Bytes.EMPTY, signed))
+        .withHlc(Hlc.of(signedMs, 0));
   }
 
   private void renew(Message text, JsonObject json) {
@@ -260,6 +265,16 @@ class BadRecordTest {
     bob.chat.reader().sync.fetchRenewals(chat, text.key());
 
     assertThat(bob.finds("pinned")).containsExactly("pinned");
+  }
+
+  @Test
+  void a_renewal_brings_no_text_from_the_future() {
+    Message text = signedByAlice("pinned", Duration.ofMinutes(30));
+    renew(text, RecordJson.message(text));
+
+    bob.chat.reader().sync.fetchRenewals(chat, text.key());
+
+    assertThat(bob.finds("pinned")).isEmpty();
   }
 
   @Test
