@@ -5,6 +5,7 @@ import { required } from '../base/errors';
 import { MAX_HEADS, type Op } from '../protocol/group';
 import { hlcAt, opContent, type OpFields, opId } from '../protocol/records';
 import type { Signature } from '../protocol/signing';
+import { addressIn, Term } from '../protocol/terms';
 import { isHash, isHlcFor, type WireOp } from '../protocol/wire';
 import { Groups } from './groups';
 import { type Api, ApiError, hasCode, type OpResult, Unreachable } from './node/api';
@@ -28,8 +29,10 @@ export type Change = Omit<OpFields, 'prev'>;
 export type SignedOp = OpFields & Signature & { readonly ts: number };
 
 interface SignOptions {
-  /** Whether an add demotes an admin or retires a key. Like a removal, it is then signed with the device's own time. */
+  /** Whether an add demotes an admin, or is a successor's join. Like a removal, it is then signed with the device's own time. */
   readonly endsRole?: boolean | undefined;
+  /** Whether the user turns a link off. It ends by ancestry, so the op's date hides nothing, and any clock will do. */
+  readonly turnsLinkOff?: boolean | undefined;
   /** An op id that the new ops should stay below, since the lower id is senior at equal depth. Best-effort. */
   readonly idBelow?: string | undefined;
 }
@@ -70,13 +73,15 @@ export async function sendAndStoreOps(
   if (known.length > 0) await new Groups(session).arrived(chat, sent);
 }
 
-export async function signOp(
-  api: Api,
-  chat: ChatId,
-  op: OpFields,
-  { endsRole, idBelow }: SignOptions = {},
-): Promise<Signing> {
-  const now = await (endsRole || op.op === 'remove' || op.op === 'purge' ? api.ownSigningTime() : api.signingTime());
+/** Whether a node must not date an op, since that date decides which records are hidden or erased. */
+function needsOwnTime(op: OpFields, { endsRole = false, turnsLinkOff }: SignOptions): boolean {
+  if (op.op === 'remove') return !turnsLinkOff;
+  return endsRole || op.op === 'purge' || addressIn(op, Term.replaces) !== undefined;
+}
+
+export async function signOp(api: Api, chat: ChatId, op: OpFields, options: SignOptions = {}): Promise<Signing> {
+  const { idBelow } = options;
+  const now = await (needsOwnTime(op, options) ? api.ownSigningTime() : api.signingTime());
   const { peer_id: node } = await api.node();
   const content = opContent(chat, op);
   const times = idBelow ? Array.from({ length: MAX_ID_TRIALS }, (_, earlier) => now - earlier) : [];

@@ -44,6 +44,14 @@ public record Change(
     return new Change(OpType.REMOVE, target, role, "", Terms.NONE, true);
   }
 
+  /**
+   * Creates the removal of a link that the user turns off. A link ends by ancestry, so the op's
+   * date hides nothing, and any clock will do.
+   */
+  public static Change turnOff(Address link) {
+    return new Change(OpType.REMOVE, link, Role.INVITATION, "", Terms.NONE, false);
+  }
+
   public static Change title(String title) {
     return new Change(OpType.SET_TITLE, null, Role.MEMBER, title, Terms.NONE, false);
   }
@@ -68,8 +76,9 @@ public record Change(
     return new Change(type, target, role, title, newTerms, needsOwnTime);
   }
 
+  /** Creates the add of a link. One that replaces a key dates its retirement. */
   public static Change invite(Address link, Terms terms) {
-    return new Change(OpType.ADD, link, Role.INVITATION, "", terms, false);
+    return new Change(OpType.ADD, link, Role.INVITATION, "", terms, terms.has(Term.REPLACES));
   }
 
   public static Change configure(Terms terms) {

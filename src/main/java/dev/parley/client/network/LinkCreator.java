@@ -150,7 +150,7 @@ final class LinkCreator {
       add(network.id(), made, Terms.NONE.with(Term.GROUP, group));
     } catch (RuntimeException e) {
       // Rolls back the group's part of the link, since the link is never returned to the user.
-      Change revocation = Change.remove(address(made), Role.INVITATION);
+      Change revocation = Change.turnOff(address(made));
       await(client.groups().sender().send(group, revocation).otherwiseEmpty());
       throw e;
     }

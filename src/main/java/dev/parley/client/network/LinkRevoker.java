@@ -72,17 +72,14 @@ final class LinkRevoker {
     Hash chat = link.chat();
     if (removeInvitees) {
       ChatKind kind = await(client.groups().members(chat, 1, null)).kind();
-      await(sender.sendAfter(chat, kind, prev(link, lists.ownAdds(chat)), removal(link), true));
+      Change removal = Change.remove(link.address(), Role.INVITATION);
+      await(sender.sendAfter(chat, kind, prev(link, lists.ownAdds(chat)), removal, true));
     } else {
-      await(sender.send(chat, removal(link)));
+      await(sender.send(chat, Change.turnOff(link.address())));
     }
   }
 
   private static List<Hash> prev(Link link, List<Hash> ownAdds) {
     return Stream.concat(Stream.of(link.add()), ownAdds.stream()).limit(Limits.PREV_OPS).toList();
-  }
-
-  private static Change removal(Link link) {
-    return Change.remove(link.address(), Role.INVITATION);
   }
 }

@@ -100,6 +100,8 @@ final class Removal {
   }
 
   private void revokeOwnLinks() {
+    // The removal that follows needs a correct clock, so nothing is done without one.
+    await(client.requests().requireOwnTime());
     ownLinks().forEach(link -> revoker.revoke(link, false));
   }
 

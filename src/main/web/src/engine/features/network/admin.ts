@@ -384,6 +384,8 @@ export class AdminActions implements Admin {
   }
 
   private async revokeAll(links: Invitation[], confirmed: boolean | undefined): Promise<void> {
+    // The removal that follows needs a correct clock, so nothing is done without one.
+    await this.session.api.ownSigningTime();
     const actions = new LinkActions(this.parts);
     for (const link of await actions.showAll(links)) await actions.revoke(link, confirmed);
   }

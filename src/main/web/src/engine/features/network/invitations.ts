@@ -116,7 +116,11 @@ export const terminateLink = (
   groupRef: GroupRef,
   link: Address,
   confirmed?: boolean,
-): Promise<void> => changeAsAdmin(session, groupRef, [removal(link)], withJoinConfirmation(session, confirmed));
+): Promise<void> =>
+  changeAsAdmin(session, groupRef, [removal(link)], {
+    ...withJoinConfirmation(session, confirmed),
+    turnsLinkOff: true,
+  });
 
 /** Terminates an invite link with an op that descends from none of its joins, which makes them unauthorized. */
 export async function revokeLinkAndJoins(

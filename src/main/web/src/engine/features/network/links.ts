@@ -292,6 +292,8 @@ export class LinkActions implements Omit<Links, 'revoke'> {
         ...(roster?.role === 'admin' ? [{ id: roster.id, kind: 'network' } as const] : []),
       ];
       if (places.length === 0) throw new Refusal({ code: 'not_admin' });
+      // Removals need a correct clock, and a link that is off no longer offers them.
+      if (removeInvitees) await session.api.ownSigningTime();
       for (const place of places) {
         const invitation = (await invitationsOf(session, place.id)).find(({ address }) => address === link.id);
         if (!invitation) continue;
