@@ -4,7 +4,7 @@
  * - Resumed, or online again: iOS ends connections without an error, so the event stream and stalled requests start anew.
  * - Frozen: the tab resigns as the leader, since it would keep the others from sending.
  * - Leader unresponsive: Safari suspends a tab without an event, and lets it keep its locks. A visible tab takes over.
- * - Lock regained: the service worker may have stored messages meanwhile. If its broadcasts are lost, the tab reloads.
+ * - Lock gained: the service worker may have stored messages meanwhile. If its broadcasts are lost, the tab reloads.
  * - Database lost: `DatabaseConnection` reopens it. If that fails, the tab resigns and reloads, and keeps its drafts.
  */
 import { aborted, childController } from './base/abort';
@@ -37,7 +37,6 @@ export class Supervisor {
   /** Ends this tab's wait for the leader lock, or its term as the leader. */
   private candidacy: AbortController | undefined;
   private missedPings = 0;
-  private hasLed = false;
 
   constructor(
     private readonly session: Session,
@@ -80,8 +79,7 @@ export class Supervisor {
     if (signal.aborted) return;
     this.leads = true;
     signal.addEventListener('abort', () => (this.leads = false));
-    if (this.hasLed && (await this.hasMissedBroadcasts())) return this.reloadNow();
-    this.hasLed = true;
+    if (await this.hasMissedBroadcasts()) return this.reloadNow();
     if (!signal.aborted) await this.leader.lead(signal);
   }
 
