@@ -34,7 +34,7 @@ async function receivesOffer(one: Parley, id: ChatId, next: ChatId): Promise<voi
   await until(() => texts(chat).includes('moved') && rowOf(one, next), 'the offer and its group');
 }
 
-test('a member’s offer counts only once no admin is left', async () => {
+test('a member’s offer counts only if it is made when no admin is left', async () => {
   const { coach, mia, ben, id } = await team();
   const next = await ben.groups.recreate(id, []);
   await receivesOffer(mia, id, next);
@@ -43,9 +43,14 @@ test('a member’s offer counts only once no admin is left', async () => {
   assert.equal(rowOf(mia, id)!.restart, undefined);
   await eventually(async () => assert.deepEqual(await upcomingOf(mia), [id, next].sort()));
 
+  await openGroup(ben, id);
   await (await admin.admin()).remove(addressOf(coach));
+  await until(() => [mia, ben].every(one => one.opened.value!.withoutAdmin.value), 'that no admin is left');
+  assert.equal(rowOf(mia, id)!.restart, undefined);
 
-  await until(() => rowOf(mia, id)?.restart?.to === next, 'that the offer counts');
+  const later = await ben.groups.recreate(id, []);
+
+  await until(() => rowOf(mia, id)?.restart?.to === later, 'that the later offer counts');
 });
 
 test('an admin’s offer counts, and the old events are out of Upcoming and closed for good', async () => {
@@ -109,6 +114,21 @@ test('a demoted admin does not revive his offer by leaving', async () => {
 
   await until(() => members.value.length === 2, 'his leave');
   assert.equal(rowOf(mia, id)!.restart, undefined);
+});
+
+test('the last admin’s offer still counts after his leave, but not if he had been demoted', async () => {
+  const { coach, mia, ben, id } = await team();
+  await coach.groups.setRole(id, addressOf(ben), 'admin');
+  await until(() => rowOf(ben, id)?.role === 'admin', 'the role');
+  await receivesOffer(mia, id, await ben.groups.recreate(id, []));
+  await coach.groups.setRole(id, addressOf(ben), 'member');
+  const next = await coach.groups.recreate(id, []);
+  await until(() => rowOf(mia, id)?.restart?.to === next, 'the offer');
+
+  await coach.groups.leave(id);
+
+  await until(() => mia.opened.value!.withoutAdmin.value, 'that no admin is left');
+  assert.equal(rowOf(mia, id)!.restart?.to, next);
 });
 
 test('a lost admin is awaited, and can then be made an admin of the new group', async () => {

@@ -3,9 +3,11 @@ import { after, test } from 'node:test';
 import { isDeepStrictEqual } from 'node:util';
 import { RECEIPT_INTERVAL_MS } from 'engine/sync/chats';
 import { Api } from 'engine/sync/node/api';
+import { sendOps } from 'engine/sync/op-sender';
 import { keySigner } from 'engine/protocol/signing';
 import type { Chat, Parley } from 'model';
 import { env } from './environment';
+import { apiOf } from './private-network';
 import { startProxy } from './proxy';
 import {
   addressOf,
@@ -309,4 +311,24 @@ test('a key is found behind a full page of later messages', async () => {
     [...device.conversations.value, ...device.requests.value].find(chat => chat.id === id)?.last?.content;
   await until(() => preview()?.type === 'text', 'the preview');
   await eventually(() => assert.deepEqual(preview(), { type: 'text', text: 'last' }));
+});
+
+test('a second add of a member is not shown as a demotion', async () => {
+  const [ada, ben] = [await person('Ada'), await person('Ben')];
+  const target = addressOf(ben);
+  const id = await ada.groups.create('group', 'Crew', [target]);
+  const chat = await openGroup(ben, id);
+  const api = await apiOf(ada, localNode);
+
+  for (const role of ['member', 'admin', 'member', 'member'] as const) {
+    const { heads } = await api.get<{ heads: string[] }>(`/groups/${id}/ops`);
+    await sendOps(api, id, [{ op: 'add', target, role, kind: 'group' }], heads);
+  }
+  await ada.groups.rename(id, 'Done');
+
+  await until(() => texts(chat).includes('title'), 'the last op');
+  assert.deepEqual(
+    chat.messages.value.flatMap(({ content }) => (content.type === 'member' ? content.change : [])),
+    ['created', 'added', 'made_admin', 'made_member'],
+  );
 });

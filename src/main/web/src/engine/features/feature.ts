@@ -1,6 +1,15 @@
 /** The engine's API for the feature modules in the registry. */
 import type { ReadonlySignal } from '@preact/signals';
-import type { ChatId, Conversation, Message as ShownMessage, MessageId, Quote, Time, UserFeatures } from '../../model';
+import type {
+  Address,
+  ChatId,
+  Conversation,
+  Message as ShownMessage,
+  MessageId,
+  Quote,
+  Time,
+  UserFeatures,
+} from '../../model';
 import type { Response, Text } from '../protocol/content';
 import type { MessageView } from '../protocol/conversation/message-view';
 import type { Message, Outgoing } from '../store/documents';
@@ -84,5 +93,10 @@ export interface Forwarded extends Pick<Text, 'text' | 'extensions'> {
 /** Returns the current state of a feature's text for forwarding; undefined for any other text. */
 export type Forwarder = (view: MessageView, now: Time) => Promise<Forwarded | undefined>;
 
-/** Copies what a feature has in a group to the group that replaces it. */
-export type GroupCopier = (features: UserFeatures, from: ChatId, to: ChatId) => Promise<void>;
+/** Copies what a feature has in a group to the group that replaces it, except what the people `leftOut` have written. */
+export type GroupCopier = (
+  features: UserFeatures,
+  from: ChatId,
+  to: ChatId,
+  leftOut: readonly Address[],
+) => Promise<void>;

@@ -2,7 +2,7 @@
 import type { Address, Role } from '../../model';
 import { required } from '../base/errors';
 import type { Pin } from './group-info';
-import type { OpFields, OpRole } from './records';
+import { isLimited, type OpFields, type OpRole } from './records';
 
 export interface Op extends OpFields {
   readonly op_id: string;
@@ -132,6 +132,17 @@ export function removedAt(state: GroupState, user: Address): bigint {
   const isDemotion = ({ role, until }: Membership): boolean =>
     role === 'admin' && until !== undefined && asMember.has(until);
   return own.filter(one => !isDemotion(one)).reduce((latest, { until = 0n }) => (until > latest ? until : latest), 0n);
+}
+
+/** The leave that has ended a key's last membership; undefined if it is a member, or an admin has removed it. */
+export function lastLeave(state: GroupState, ops: readonly Op[], user: Address): Op | undefined {
+  const since = membershipsOf(state, user).at(-1)?.from;
+  if (since === undefined || roleOf(state, user)) return undefined;
+  const ends = ops.filter(
+    op => op.op === 'remove' && op.target === user && !isLimited(op.role) && BigInt(op.hlc) >= since,
+  );
+  const isRemoved = ends.some(({ author, op_id }) => author !== user && state.authorized.has(op_id));
+  return isRemoved ? undefined : ends.find(({ author }) => author === user);
 }
 
 /** Returns the add by which a current member entered after their last removal, ignoring later role changes. */

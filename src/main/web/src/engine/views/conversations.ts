@@ -6,11 +6,12 @@ import { computedFor } from '../base/signals';
 import { DAY } from '../base/time';
 import type { Deletions } from '../features/deletions';
 import type { Files } from '../features/files/files';
-import { lastLeave, vacanciesIn } from '../features/succession/groups';
+import { vacanciesIn } from '../features/succession/groups';
 import type { Successors } from '../features/succession/successors';
 import type { Typing } from '../features/typing';
 import { TIMER } from '../protocol/content';
-import { type GroupState, membersOf, type Op, roleOf } from '../protocol/group';
+import { isValidOffer } from '../protocol/conversation/offers';
+import { type GroupState, membersOf, type Op } from '../protocol/group';
 import { keyOf } from '../protocol/identity';
 import { compareHlc, timeOf } from '../protocol/records';
 import { resolved } from '../protocol/rules/resolve';
@@ -24,9 +25,9 @@ import {
   unreadMentions,
   unreadOf,
 } from '../store/chat-state';
-import type { Move } from '../store/chat/summary';
-import { hasAdminLeft, hasDeparted } from '../store/departures';
+import { hasAdminLeft, hasDeparted, lastAdminDeparture } from '../store/departures';
 import type { Chat, Outgoing } from '../store/documents';
+import { factsOf } from '../store/messages/facts';
 import { timerOf } from '../store/messages/outgoing';
 import { MAX_UNREAD } from '../store/messages/summary';
 import { isOwn } from '../store/persons';
@@ -254,28 +255,20 @@ export class Conversations {
   }
 
   /** Returns the offer of a new group that the user has followed or made, or else the earliest one that counts. */
-  private restartOf({ id, moves, followed }: Chat): Restart | undefined {
+  private restartOf(chat: Chat): Restart | undefined {
+    const { id, moves, followed } = chat;
     const ops = moves && this.loadOps(id);
-    const state = ops && resolved(ops);
-    if (!state) return undefined;
-    const hasAdmin = hasAdminLeft(this.session.store, state, admin => !this.people.at(admin).value.outside);
-    const isAuthorized = ({ author, hlc }: Move): boolean => {
-      const role = roleOf(state, author, BigInt(hlc));
-      return hasAdmin ? role === 'admin' : role !== undefined;
-    };
-    // Whoever has been removed or demoted could backdate an offer, and then leave.
-    const isCurrent = ({ author, to }: Move): boolean => {
-      const role = roleOf(state, author);
-      const isInOffice = role
-        ? role === 'admin' || !hasAdmin
-        : !hasAdmin && lastLeave(state, ops, author) !== undefined;
-      return isInOffice && !this.people.at(author).value.outside && this.chats.get(to)?.addedBy === author;
-    };
+    const group = ops && resolved(ops);
+    if (!group) return undefined;
+    const { store } = this.session;
+    const isInNetwork = (key: Address): boolean => !this.people.at(key).value.outside;
+    const withoutAdminSince = hasAdminLeft(store, group, isInNetwork) ? undefined : lastAdminDeparture(store, group);
+    const facts = { ...factsOf(this.session, chat, group), group, ops, withoutAdminSince, isInNetwork };
     const joined = moves.filter(({ to }) => to !== id && this.chats.get(to)?.role);
     const move =
       joined.find(({ to }) => to === followed) ??
       joined.find(({ author }) => author === this.session.self) ??
-      joined.find(one => isAuthorized(one) && isCurrent(one));
+      joined.find(one => this.chats.get(one.to)?.addedBy === one.author && isValidOffer(one, facts));
     return move && { by: this.people.at(move.author).value, to: move.to };
   }
 

@@ -2,13 +2,14 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { Address, Chat, ChatId, Content, Member, Message, Person, Problem, Replacement, Time } from '../../model';
 import { required } from '../base/errors';
-import { hasLeftForSuccessor, lastLeave, vacanciesIn } from '../features/succession/groups';
+import { hasLeftForSuccessor, vacanciesIn } from '../features/succession/groups';
 import type { Successors } from '../features/succession/successors';
 import { timerIn } from '../protocol/conversation/chat-timer';
 import {
   type GroupState,
   hasEffect,
   isByNode,
+  lastLeave,
   membershipsOf,
   memberSince,
   membersOf,
@@ -352,7 +353,8 @@ export class GroupView {
     // The leave that follows gets the notice.
     if (op.op === 'add' && this.successors.lockedKeyNaming(op.target) === op.author) return [];
     // Hide a duplicate join: a device rejoins when its join is lost, and the first join may be re-uploaded later.
-    if (wasMember && op.role === 'member' && this.linkCreatorOf(op)) return [];
+    // Two admins may also add the same person at once, which demotes nobody.
+    if (op.op === 'add' && wasMember && op.role === 'member' && !isDemotion(state, op)) return [];
     const [seconds, isOn] = [timerIn(op), historyIn(op)];
     const settings: Content[] = [];
     // For a new group, only enabled settings get a notice.
@@ -436,6 +438,9 @@ export class GroupView {
     return { type: 'member', change: role === 'admin' ? 'made_admin' : 'made_member', ...whom };
   }
 }
+
+const isDemotion = (state: GroupState, { op_id, target }: Op): boolean =>
+  membershipsOf(state, target).some(({ role, endedBy }) => role === 'admin' && endedBy?.op_id === op_id);
 
 /** The member who has asked the node for a listed group. The first group of a network has none. */
 const founderOf = ({ create }: GroupState): Address | undefined => addressIn(create, Term.inviter);

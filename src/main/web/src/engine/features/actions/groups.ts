@@ -221,7 +221,7 @@ export class GroupActions implements Model {
       history: state.history ? historyTerm(true) : undefined,
     };
     const next = await this.found(state.create.kind, state.title, members, terms, state.description);
-    for (const copy of GROUP_COPIERS) await copy(this.present.features, chat, next);
+    for (const copy of GROUP_COPIERS) await copy(this.present.features, chat, next, without);
     await session.store.tables.chat.change(chat, old => old && { ...old, ...archiving(old), followed: next });
     // Non-admins cannot post a notice in the old channel. Its members find the new one in their chat lists.
     if (state.create.kind === 'channel' && !state.admins.includes(session.self)) return next;

@@ -90,8 +90,11 @@ export interface Events {
   change(view: EventView, changes: readonly EventChange[], notice: string): Promise<void>;
   /** Sends `text` privately to each remindable person. */
   remind(view: EventView, occurrence: Occurrence, text: string): Promise<void>;
-  /** Posts a group's unfinished events, without their answers, in the group that replaces it. */
-  copyAll(from: ChatId, to: ChatId): Promise<void>;
+  /**
+   * Posts a group's unfinished events, without their answers, in the group that replaces it. The copies are signed by the
+   * user, so those of the people `leftOut` are skipped.
+   */
+  copyAll(from: ChatId, to: ChatId, leftOut: readonly Address[]): Promise<void>;
   /** The event as an iCalendar file. */
   calendarFile(view: EventView): Blob;
 }

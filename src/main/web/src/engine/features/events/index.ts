@@ -1,9 +1,8 @@
 /** The entry points of the events. Their implementation is loaded only where there is an event. */
 import { computed, type ReadonlySignal } from '@preact/signals';
-import type { ChatId, UserFeatures } from '../../../model';
 import { TEXT } from '../../protocol/content';
 import type { Store } from '../../store/store';
-import type { Forwarder, UserContext } from '../feature';
+import type { Forwarder, GroupCopier, UserContext } from '../feature';
 import type { Events } from './api';
 import { currentEventOf } from './format';
 
@@ -24,6 +23,6 @@ export const forwardEvent: Forwarder = async ({ content, responses = [] }, now) 
   return event && (await import('./forward')).forwardedCopyOf(event, responses, now);
 };
 
-export async function copyEvents(features: UserFeatures, from: ChatId, to: ChatId): Promise<void> {
-  if (features.hasEvents.peek()) await (await features.events()).copyAll(from, to);
-}
+export const copyEvents: GroupCopier = async (features, from, to, leftOut) => {
+  if (features.hasEvents.peek()) await (await features.events()).copyAll(from, to, leftOut);
+};

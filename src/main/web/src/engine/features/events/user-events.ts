@@ -202,12 +202,14 @@ export class UserEvents implements Events {
     for (const { chat } of this.stored.byId.peek().values()) await this.context.messages.loadFacts(chat);
   }
 
-  async copyAll(from: ChatId, to: ChatId): Promise<void> {
-    const { env } = this.context.session;
+  async copyAll(from: ChatId, to: ChatId, leftOut: readonly Address[]): Promise<void> {
+    const { env, store } = this.context.session;
+    const skipped = new Set(leftOut.flatMap(key => store.personMap.peek().keysOf(key)));
     await this.load([from]);
     const { timer } = this.context.conversationOf(to);
     const entries = this.unfinishedAmong(this.stored.inChat(from)).flatMap(message => {
       const { event, occurrences = [] } = this.storedView(message.id).peek() ?? {};
+      if (skipped.has(message.author)) return [];
       if (!event || message.until || !occurrences.some(one => isOpen(one, env.now()))) return [];
       const { responses, ...text } = copyOf(event, occurrences, env.now());
       const copy = newOutgoing(env, to, { type: TEXT, ...text, forwarded: true, timer });

@@ -2,6 +2,7 @@
 import { type Address, type ChatId, Refusal } from '../../../model';
 import type { ListedGroup } from '../../../network';
 import { reportIfUnexpected } from '../../base/errors';
+import { lastLeave } from '../../protocol/group';
 import { clean } from '../../protocol/names';
 import { resolved } from '../../protocol/rules/resolve';
 import { isAddress, isHash, require } from '../../protocol/wire';
@@ -11,7 +12,6 @@ import { isDailyLimit, isTemporary } from '../../sync/node/problems';
 import { postOps } from '../../sync/op-sender';
 import type { Session } from '../../sync/session';
 import { acceptChat, type AcceptParts } from '../actions/accept';
-import { lastLeave } from '../succession/groups';
 
 export const MAX_GROUPS_FOR_EVERYONE = 16;
 const PAGE = 100;

@@ -3,7 +3,7 @@ import type { ReadonlySignal } from '@preact/signals';
 import { type ChatId, type Conversation, Refusal } from '../../../model';
 import type { Added, LostDevice, Replacement } from '../../../succession';
 import { activeUser } from '../../base/errors';
-import { type GroupState, roleOf } from '../../protocol/group';
+import { type GroupState, lastLeave, roleOf } from '../../protocol/group';
 import { GroupWriter } from '../../sync/group-writer';
 import type { Change } from '../../sync/op-sender';
 import type { OwnIdentity } from '../../sync/own-identity';
@@ -12,7 +12,7 @@ import type { Host } from '../host';
 import { explained } from '../network/invitations';
 import { addedByFormerKeys, type AddedParts } from './added';
 import { acceptSuccessor } from './dialogs';
-import { lastLeave, vacanciesIn } from './groups';
+import { vacanciesIn } from './groups';
 import { lockOut, type LockOutParts } from './lock-out';
 
 interface LostDeviceParts extends LockOutParts, AddedParts {

@@ -2,8 +2,8 @@
 import type { Address, Role } from '../../../model';
 import { required } from '../../base/errors';
 import { DAY } from '../../base/time';
-import { type GroupState, membershipsOf, type Op, roleOf } from '../../protocol/group';
-import { isLimited, timeOf } from '../../protocol/records';
+import { type GroupState, lastLeave, membershipsOf, type Op, roleOf } from '../../protocol/group';
+import { timeOf } from '../../protocol/records';
 import type { Successors } from './successors';
 
 /** A key that left a group at most this long before leaving the network is assumed to have left for its successor. */
@@ -16,17 +16,6 @@ export interface Vacancy {
   readonly role: Role;
   /** The confirming network admin. Absent if a key of the chain has replaced itself. */
   readonly confirmedBy: Address | undefined;
-}
-
-/** The leave that has ended a key's last membership; undefined if it is a member, or an admin has removed it. */
-export function lastLeave(state: GroupState, ops: readonly Op[], user: Address): Op | undefined {
-  const since = membershipsOf(state, user).at(-1)?.from;
-  if (since === undefined || roleOf(state, user)) return undefined;
-  const ends = ops.filter(
-    op => op.op === 'remove' && op.target === user && !isLimited(op.role) && BigInt(op.hlc) >= since,
-  );
-  const isRemoved = ends.some(({ author, op_id }) => author !== user && state.authorized.has(op_id));
-  return isRemoved ? undefined : ends.find(({ author }) => author === user);
 }
 
 /** Whether an op is the leave by which a key has made way for its successor in a lock-out. */

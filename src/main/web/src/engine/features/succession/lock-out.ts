@@ -7,7 +7,7 @@ import { type Address, type ChatId, Refusal } from '../../../model';
 import { hex, unhex } from '../../base/bytes';
 import { type Environment, sleep, within } from '../../base/environment';
 import { reportIfUnexpected, required, tolerate } from '../../base/errors';
-import { roleOf } from '../../protocol/group';
+import { lastLeave, roleOf } from '../../protocol/group';
 import { compareHlc } from '../../protocol/records';
 import { resolved } from '../../protocol/rules/resolve';
 import { keySigner } from '../../protocol/signing';
@@ -29,7 +29,7 @@ import { explained } from '../network/invitations';
 import { sendLeave } from '../network/leave';
 import { consentOf } from '../network/offer';
 import { useNewKey } from './carry-over';
-import { HANDOVER_MS, lastLeave } from './groups';
+import { HANDOVER_MS } from './groups';
 import { addNextInRank, replaceOwnKey } from './own-successor';
 
 export { useNewKey };
