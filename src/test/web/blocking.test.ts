@@ -1,13 +1,17 @@
 import assert from 'node:assert/strict';
 import { after, describe, test } from 'node:test';
 import { signal } from '@preact/signals';
+import { Messages } from 'engine/store/messages/messages';
 import type { Arrival } from 'model';
 import {
   addressOf,
   afterLongAbsence,
+  browser,
   closeAll,
   closeTabs,
+  databaseOf,
   dialog,
+  localNode,
   openGroup,
   person,
   previewIn,
@@ -15,7 +19,7 @@ import {
   say,
   texts,
 } from './people';
-import { eventually, until } from './wait.mjs';
+import { eventually, idle, until } from './wait.mjs';
 
 after(closeAll);
 
@@ -119,4 +123,22 @@ describe('a blocked user', () => {
     await eventually(() => assert.equal(ada.opened.value!.conversation.value.title, 'Call me'));
     await eventually(() => assert.equal(ada.blocked.value[0]!.name, 'Ben'));
   });
+});
+
+test('a block that was interrupted before it had reached the list is completed at the next start', async context => {
+  const [ada, ben] = [await person('Ada'), await person('Ben')];
+  const id = await ada.groups.create('group', 'Crew', [addressOf(ben)]);
+  await say(await openGroup(ada, id), 'Hello');
+  await say(await openGroup(ben, id), 'Buy now');
+  await until(() => previewIn(ada, id) === 'Buy now', 'his text');
+  await idle(ada);
+  const rederive = context.mock.method(Messages.prototype, 'rederive', () => new Promise<void>(() => undefined));
+  void ada.people.block(addressOf(ben));
+  await until(() => rederive.mock.callCount() > 0, 'the stored block');
+  await closeTabs(ada);
+  rederive.mock.restore();
+
+  const again = await browser(localNode, databaseOf(ada));
+
+  await until(() => previewIn(again, id) === 'Hello' && rowOf(again, id)?.unread === 0, 'the list without his text');
 });

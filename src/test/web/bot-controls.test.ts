@@ -81,7 +81,7 @@ test('a chat keeps the newest reply keyboard of each author, so that nobody remo
   const facts = plainFacts(ada, { peer: bot });
 
   const after = await db.withRows(number, async rows => {
-    const update = new Update(rows, chat, facts, 4, 1_000);
+    const update = new Update(env, rows, chat, facts, 4, 1_000);
     await update.add(texts);
     await update.finish();
     return update.chat;

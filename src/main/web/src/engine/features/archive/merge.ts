@@ -148,7 +148,7 @@ export class Merge {
     const rows = new Rows(this.write, number);
     const [before, now] = [await rows.chat(), this.store.env.now()];
     const facts = factsOf({ self: this.self, store: this.store }, before, await this.stateOf(id));
-    const update = new Update(rows, before, facts, now, WAITING_MS);
+    const update = new Update(this.store.env, rows, before, facts, now, WAITING_MS);
     await update.add(messages);
     for (const message of messages) if (message.erased) await update.erase(message.id, message.erased);
     update.rederive();

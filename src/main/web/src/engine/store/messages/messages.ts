@@ -13,7 +13,7 @@ import { resolved } from '../../protocol/rules/resolve';
 import { isCleared, isLate } from '../chat-state';
 import { syncedAt } from '../coverage';
 import { changeDocument, type Found } from '../database';
-import type { Chat, Message, SignedCopy } from '../documents';
+import type { Chat, ComparableFacts, Message, SignedCopy } from '../documents';
 import { type Listing, updateInventory } from '../inventory';
 import { blockedPeople, wasOwn } from '../persons';
 import { retentionDays } from '../retention';
@@ -39,6 +39,9 @@ interface Context {
   readonly env: Environment;
   readonly store: Store;
 }
+
+/** Those of a device that knows of no block, no key change and no stranger. */
+const NO_FACTS: ComparableFacts = { standings: JSON.stringify([[], [], [], {}]), strangers: {} };
 
 export class Messages {
   private readonly peerOf = computedFor(id => this.session.store.tables.chat.get(id)?.peer);
@@ -135,15 +138,27 @@ export class Messages {
     });
   }
 
-  /** Runs something that may block, retire, succeed or admit keys, and then derives the affected chats again. */
+  /**
+   * Runs something that may block, retire, succeed or admit keys, and then derives the affected chats again. It also
+   * completes an earlier call that was interrupted.
+   */
   async changeFacts<T>(change: () => Promise<T>): Promise<T> {
-    const { tables } = this.session.store;
-    const [standings, strangers] = [this.standings(), this.strangersByGroup()];
+    const { chat, network } = this.session.store.tables;
+    const before = this.comparableFacts();
     const result = await change();
-    const [isForAll, strangersNow] = [this.standings() !== standings, this.strangersByGroup()];
-    for (const { id, oldest } of tables.chat.peekAll())
-      if (oldest && (isForAll || strangers.get(id) !== strangersNow.get(id))) await this.rederive(id);
+    const now = this.comparableFacts();
+    const { derivedWith = NO_FACTS } = network.at('current').peek() ?? {};
+    const differsIn = (id: ChatId, old: ComparableFacts): boolean =>
+      old.standings !== now.standings || old.strangers[id] !== now.strangers[id];
+    for (const { id, oldest } of chat.peekAll())
+      if (oldest && (differsIn(id, before) || differsIn(id, derivedWith))) await this.rederive(id);
+    if (JSON.stringify(derivedWith) !== JSON.stringify(now))
+      await network.change('current', old => ({ ...old, derivedWith: now }));
     return result;
+  }
+
+  private comparableFacts(): ComparableFacts {
+    return { standings: this.standings(), strangers: this.strangersByGroup() };
   }
 
   /** The facts that can concern any chat, in a comparable form. */
@@ -152,20 +167,27 @@ export class Messages {
     return untracked(() => {
       const people = store.personMap.value;
       return JSON.stringify([
-        blockedPeople(this.session),
-        store.tables.person.peekAll().flatMap(person => (wasOwn(person) ? person.address : [])),
-        people.replaced.map(key => people.chain(key)).filter(chain => chain.length > 1),
+        blockedPeople(this.session).sort(),
+        store.tables.person
+          .peekAll()
+          .flatMap(person => (wasOwn(person) ? person.address : []))
+          .sort(),
+        [...people.replaced]
+          .sort()
+          .map(key => people.chain(key))
+          .filter(chain => chain.length > 1),
         store.retiredKeys.value,
       ]);
     });
   }
 
   /** The members of each listed group whom the roster lacks. A join of the network should not touch the other groups. */
-  private strangersByGroup(): Map<ChatId, string> {
+  private strangersByGroup(): ComparableFacts['strangers'] {
     const { store } = this.session;
     const strangersIn = (id: ChatId): string =>
       (store.tables.members.at(id).peek() ?? []).filter(key => store.isStranger(key).peek()).join();
-    return new Map(store.tables.chat.peekAll().flatMap(({ id, listed }) => (listed ? [[id, strangersIn(id)]] : [])));
+    const ids = store.tables.chat.peekAll().flatMap(({ id, listed }) => (listed ? id : []));
+    return Object.fromEntries(ids.sort().flatMap(id => (strangersIn(id) ? [[id, strangersIn(id)]] : [])));
   }
 
   private async update(id: ChatId, work: (update: Update) => Promise<void>): Promise<Written | undefined> {
@@ -176,7 +198,15 @@ export class Messages {
     const { written, chat } = await store.db.withRows(number, async rows => {
       const old = await rows.chat();
       const retentionMs = (retentionDays(store) + 1) * DAY;
-      const update = new Update(rows, old, facts, store.env.clock.confirmedNow(), retentionMs, syncedAt(store));
+      const update = new Update(
+        store.env,
+        rows,
+        old,
+        facts,
+        store.env.clock.confirmedNow(),
+        retentionMs,
+        syncedAt(store),
+      );
       await work(update);
       const written = await update.finish();
       if (update.chat !== old) await rows.putChat(update.chat);

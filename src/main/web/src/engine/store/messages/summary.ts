@@ -1,10 +1,12 @@
 /**
  * Derives what the document of a chat says about its messages: the preview, the latest reaction, the unread count,
  * mentions, reply keyboards, timers and moves. It adds what is new, and reads the stored messages again when that cannot
- * tell the result.
+ * tell the result. A message whose content cannot be derived is left out, so that it does not fail the transaction.
  */
 import type { MessageId, Time } from '../../../model';
+import type { Environment } from '../../base/environment';
 import { required } from '../../base/errors';
+import { deriveIsolated } from '../../base/isolation';
 import { contentIn, REACTION, TEXT, TIMER } from '../../protocol/content';
 import type { ChatFacts } from '../../protocol/conversation/chat-facts';
 import { latestTimer } from '../../protocol/conversation/chat-timer';
@@ -15,6 +17,7 @@ import { orderAfter, orderOf } from '../../protocol/cursors';
 import { isAmendable } from '../../protocol/extensions';
 import { compareHlc, timeOf } from '../../protocol/records';
 import { accepts, backInList, isBeforeJoining, isOfShownType, isUnread, unreadAfter } from '../chat-state';
+import type { Preview } from '../chat/summary';
 import type { Chat, Message } from '../documents';
 import type { Rows } from '../rows';
 import { hasRow, offeredBy, shownOf } from './shown';
@@ -52,6 +55,7 @@ export class Summary {
     private chat: Chat,
     private readonly facts: ChatFacts,
     private readonly now: Time,
+    private readonly env: Environment,
   ) {}
 
   /** @param isStale whether something has changed that concerns the other messages too */
@@ -154,14 +158,25 @@ export class Summary {
     const { last } = this.chat;
     const latest = [...new Map(saved.map(({ after }) => [after.id, after])).values()];
     const hasMoved = latest.some(one => one.id === last?.id && (one.hlc !== last.hlc || !this.hasRow(one)));
-    const fits = (one: Message): boolean => shownOf(this.chat, one, this.facts, this.now) !== undefined;
-    if (isStale || hasMoved) return this.preview(await this.rows.newest(fits));
+    if (isStale || hasMoved) return this.previewNewest();
     const newer = latest.filter(one => (!last || orderOf(one) >= orderOf(last)) && this.hasRow(one));
-    if (newer.length > 0) this.preview(newer.reduce((a, b) => (orderOf(a) > orderOf(b) ? a : b)));
+    if (newer.length === 0) return;
+    const newest = newer.reduce((a, b) => (orderOf(a) > orderOf(b) ? a : b));
+    const preview = deriveIsolated(this.env, () => this.previewOf(newest));
+    return preview ? this.setPreview(preview) : this.previewNewest();
   }
 
-  private preview(message: Message | undefined): void {
-    const last = message && previewOf(message, this.viewOf(message));
+  private async previewNewest(): Promise<void> {
+    const shownPreview = (one: Message) => this.shownOf(one) && deriveIsolated(this.env, () => this.previewOf(one));
+    const newest = await this.rows.newest(one => shownPreview(one) !== undefined);
+    this.setPreview(newest && shownPreview(newest));
+  }
+
+  private previewOf(message: Message): Preview {
+    return previewOf(message, viewOf(message, this.facts, this.now));
+  }
+
+  private setPreview(last: Preview | undefined): void {
     if (JSON.stringify(last) !== JSON.stringify(this.chat.last))
       this.change({ last, time: last ? timeOf(last.hlc) : this.chat.time });
   }
@@ -173,7 +188,7 @@ export class Summary {
   private async chooseReaction(): Promise<void> {
     const texts = (await this.rows.recent(RECENT)).filter(one => this.mayHaveReactions(one));
     const reaction = texts
-      .flatMap(text => shownOf(this.chat, text, this.facts, this.now)?.reactions.reactors ?? [])
+      .flatMap(text => this.shownOf(text)?.reactions.reactors ?? [])
       .filter(({ user, hlc }) => !this.facts.isMine(user) && compareHlc(hlc, this.chat.last?.hlc ?? '0') > 0)
       .map(({ user, hlc, emoji }) => ({ author: user, hlc, emoji }))
       .sort((a, b) => compareHlc(a.hlc, b.hlc))
@@ -181,8 +196,8 @@ export class Summary {
     if (JSON.stringify(reaction) !== JSON.stringify(this.chat.reaction)) this.change({ reaction });
   }
 
-  private viewOf(message: Message): MessageView {
-    return viewOf(message, this.facts, this.now);
+  private shownOf(message: Message): MessageView | undefined {
+    return deriveIsolated(this.env, () => shownOf(this.chat, message, this.facts, this.now));
   }
 
   /** Whether an unread message mentions the user, or replies to one of her messages. */
@@ -190,7 +205,9 @@ export class Summary {
     const find = async (id: MessageId) => this.rows.get((await this.rows.waiting(id)).storedAs ?? id);
     // Only a text with items or an edit can address the user.
     const mayAddress = message.control !== '' || message.changes !== undefined;
-    return mayAddress && this.isUnread(message) && addressesUser(view ?? this.viewOf(message), this.facts, find);
+    if (!mayAddress || !this.isUnread(message)) return false;
+    const derived = view ?? deriveIsolated(this.env, () => viewOf(message, this.facts, this.now));
+    return derived !== undefined && addressesUser(derived, this.facts, find);
   }
 
   /** Adds a new mention. Returns false if the mentions must be found again. */
@@ -214,7 +231,9 @@ export class Summary {
     if (known?.id !== after.id && !(setsKeyboard && compareHlc(after.hlc, known?.hlc ?? '0') > 0)) return;
     const text = setsKeyboard
       ? after
-      : await this.rows.newest(one => one.author === after.author && hasReplyKeyboard(one));
+      : await this.rows.newest(
+          one => one.author === after.author && deriveIsolated(this.env, () => hasReplyKeyboard(one)) === true,
+        );
     const own = text ? [{ id: text.id, hlc: text.hlc, author: text.author }] : [];
     this.change({ replyKeyboards: newestOf([...replyKeyboards.filter(one => one !== known), ...own]) });
   }

@@ -1,5 +1,6 @@
 /** One transaction on the messages of a chat: it applies changes, erases, and keeps the chat's document in step. */
 import type { MessageId, Time } from '../../../model';
+import type { Environment } from '../../base/environment';
 import { required } from '../../base/errors';
 import { append } from '../../base/lists';
 import { DAY } from '../../base/time';
@@ -87,6 +88,7 @@ export class Update {
    * @param syncedAt when this device last had all messages of the node; 0 if that is unknown
    */
   constructor(
+    private readonly env: Environment,
     readonly rows: Rows,
     public chat: Chat,
     private readonly facts: ChatFacts,
@@ -399,7 +401,7 @@ export class Update {
   /** Updates the chat's document in memory, and returns a summary of the writes. */
   async finish(): Promise<Written> {
     const isStale = this.isStale || unreadAfter(this.chat) !== this.unreadAfter;
-    this.chat = await new Summary(this.rows, this.chat, this.facts, this.now).after(this.saved, isStale);
+    this.chat = await new Summary(this.rows, this.chat, this.facts, this.now, this.env).after(this.saved, isStale);
     const changed = this.saved.filter(({ after }) => !this.added.has(after));
     const due = this.saved.reduce((first, { due = Infinity }) => Math.min(first, due), Infinity);
     return {
