@@ -212,6 +212,19 @@ test('deleting asks first, says what the server keeps, and leaves a line in the 
     await page.locator('.chat-row', { hasText: 'Deleted by you' }).waitFor();
   }));
 
+test('an admin’s delete warns that later members could recover the copy, if the group shares its history', () =>
+  visit('', {}, async page => {
+    const shareHistory = history =>
+      page.evaluate(history => window.parley.describe(window.chatNamed('Harbour crew'), { history }), history);
+    await shareHistory(true);
+    await steps(chat('Harbour crew'), messageMenu('moved it to Thursday'), choose('Delete…'))(page);
+    await see('could recover that copy')(page);
+
+    await shareHistory(false);
+
+    await expect(page.getByText('could recover that copy')).toHaveCount(0);
+  }));
+
 test('a message is forwarded to the chosen chats, and only those where the user can write are offered', () =>
   visit('', {}, async page => {
     await steps(chat('Harbour crew'), messageMenu('Wind from'), choose('Forward'))(page);

@@ -206,6 +206,19 @@ test('only the most urgent notice is shown above the chats, and the next one fol
     await expect(shown).toContainText('Notifications are off');
   }));
 
+test('the warning about a removed server comes before the reminders', () =>
+  visit('', {}, async page => {
+    await page.evaluate(() => {
+      const { me, update, connection } = window.parley;
+      me.value = { ...me.value, copyDue: 'answered' };
+      update.value = () => {};
+      const elsewhere = { home: 'https://a.example/', url: 'https://b.example/', isHomeRemoved: true };
+      connection.value = { ...connection.value, elsewhere };
+    });
+
+    await expect(page.locator('.list .strip:visible')).toContainText('could take over your account');
+  }));
+
 test('a reaction to the user’s message takes the place of the preview', () =>
   visit('', {}, async page => {
     await page.evaluate(() => {

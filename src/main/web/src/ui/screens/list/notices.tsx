@@ -52,7 +52,8 @@ export function ConnectionAnnouncer(): JSX.Element {
 
 /**
  * The notices above the chats, the most urgent first. The style sheet shows only the first, so each must be one element.
- * Those that the user cannot dismiss or wait out come last, unless they keep Parley from working.
+ * Those that the user cannot dismiss or wait out come last, unless they keep Parley from working or the
+ * account is at risk.
  */
 export function Notices(): JSX.Element {
   const parley = useParley();
@@ -85,6 +86,7 @@ export function Notices(): JSX.Element {
           {describeProblem(problem)}
         </Strip>
       ))}
+      {elsewhere?.isHomeRemoved && <ElsewhereStrip of={elsewhere} />}
       <ConnectionStrip />
       <LockOutStrip />
       <FetchProgress />
@@ -108,7 +110,7 @@ export function Notices(): JSX.Element {
           {t('strip.words')}
         </Strip>
       )}
-      {elsewhere && <ElsewhereStrip of={elsewhere} />}
+      {elsewhere?.isHomeRemoved === false && <ElsewhereStrip of={elsewhere} />}
       <QuotaStrip />
       <SetupRow />
     </div>

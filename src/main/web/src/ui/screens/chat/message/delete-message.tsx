@@ -48,6 +48,7 @@ export function DeleteMessage(props: Props): JSX.Element {
       onClose={onClose}
     >
       {preview}
+      {!reachesServer && chat.conversation.value.history && <p class="centered">{t('deleteMessage.history')}</p>}
       {!own && <p class="centered">{t('deleteMessage.asAdmin', { name: nameOf(author) })}</p>}
     </Confirm>
   );
