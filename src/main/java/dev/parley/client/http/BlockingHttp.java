@@ -44,14 +44,17 @@ public final class BlockingHttp implements HttpTransport.Http {
   @Override
   public Future<Response> send(
       URI node, String method, String path, Map<String, String> headers, byte @Nullable [] body) {
-    return compute(
-        () -> exchange(node, method, path, headers, body, HttpTransport.MAX_RESPONSE_BYTES));
+    return compute(() -> exchange(node, method, path, headers, body, boundsOf(node, path)));
   }
 
   @Override
   public Future<Response> transfer(
       URI node, String method, String path, Map<String, String> headers, byte @Nullable [] body) {
-    return compute(() -> exchange(node, method, path, headers, body, Pieces.PIECE_BYTES));
+    Duration whole = Timeouts.transfer(options);
+    // The response to an upload comes only when the system's buffers have been sent.
+    Duration idle = body == null ? Timeouts.perNode(options) : whole;
+    Bounds bounds = new Bounds(whole, idle, Pieces.PIECE_BYTES);
+    return compute(() -> exchange(node, method, path, headers, body, bounds));
   }
 
   @Override
@@ -66,16 +69,16 @@ public final class BlockingHttp implements HttpTransport.Http {
       String path,
       Map<String, String> headers,
       byte @Nullable [] body,
-      int maxBytes)
+      Bounds bounds)
       throws IOException {
-    long deadline = System.nanoTime() + Timeouts.perNode(options).toNanos();
+    long deadline = System.nanoTime() + bounds.whole.toNanos();
     HttpURLConnection request = connection(BaseUrl.resolve(node, path));
     if (request instanceof HttpsURLConnection https) {
       https.setSSLSocketFactory(sockets());
     }
     request.setInstanceFollowRedirects(false);
     request.setConnectTimeout((int) options.connectTimeout().toMillis());
-    request.setReadTimeout((int) readTimeoutMs(node, path));
+    request.setReadTimeout((int) bounds.idle.toMillis());
     request.setRequestMethod(method);
     request.setRequestProperty("Accept", "application/json");
     headers.forEach(request::setRequestProperty);
@@ -88,7 +91,7 @@ public final class BlockingHttp implements HttpTransport.Http {
     }
     int status = request.getResponseCode();
     try (InputStream in = status < 400 ? request.getInputStream() : request.getErrorStream()) {
-      byte[] answer = in == null ? new byte[0] : read(in, deadline, maxBytes);
+      byte[] answer = in == null ? new byte[0] : read(in, deadline, bounds.maxBytes);
       return new Response(
           status,
           HttpTransport.dateIn(request::getHeaderField),
@@ -97,15 +100,17 @@ public final class BlockingHttp implements HttpTransport.Http {
     }
   }
 
-  /**
-   * Returns the read timeout. It is shorter for the cheap first request of a command, to detect a
-   * hanging node early.
-   */
-  private long readTimeoutMs(URI node, String path) {
+  /** The timeouts of a whole exchange and of each read, and the size limit of its response. */
+  private record Bounds(Duration whole, Duration idle, int maxBytes) {}
+
+  /** The cheap first request of a command has a shorter timeout, to detect a hanging node early. */
+  private Bounds boundsOf(URI node, String path) {
     boolean isProbe =
         path.equals("/node") && node.equals(nodes.given().get(0)) && nodes.hasSeveral();
-    long wholeMs = Timeouts.perNode(options).toMillis();
-    return isProbe ? Math.min(wholeMs, Timeouts.unresponsive(options).toMillis()) : wholeMs;
+    Duration whole = Timeouts.perNode(options);
+    Duration early = Timeouts.unresponsive(options);
+    Duration idle = isProbe && early.compareTo(whole) < 0 ? early : whole;
+    return new Bounds(whole, idle, HttpTransport.MAX_RESPONSE_BYTES);
   }
 
   /** The JDK reuses a connection only with the same factory. Plain HTTP need not load TLS. */

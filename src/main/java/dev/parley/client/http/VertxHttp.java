@@ -32,6 +32,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -81,30 +82,54 @@ public final class VertxHttp implements HttpTransport.Http {
   @Override
   public Future<Response> send(
       URI node, String method, String path, Map<String, String> headers, byte @Nullable [] body) {
+    long timeoutMs = Timeouts.perNode(options).toMillis();
     return exchange(
-        http, node, target(node, method, path), headers, body, HttpTransport.MAX_RESPONSE_BYTES);
+        request(http, node, target(node, method, path)),
+        timeoutMs,
+        request ->
+            send(hangs.watch(node, request), headers, body)
+                .compose(answer -> collect(answer, HttpTransport.MAX_RESPONSE_BYTES)));
   }
 
+  /** A transfer is exempt from hang detection, since it may legitimately be slow. */
   @Override
   public Future<Response> transfer(
       URI node, String method, String path, Map<String, String> headers, byte @Nullable [] body) {
-    return exchange(streams, node, target(node, method, path), headers, body, Pieces.PIECE_BYTES);
+    long timeoutMs = Timeouts.transfer(options).toMillis();
+    long idleMs = Timeouts.perNode(options).toMillis();
+    // The progress of an upload cannot be seen, since the system's buffers take all of it at once.
+    RequestOptions target =
+        target(node, method, path).setIdleTimeout(body == null ? idleMs : timeoutMs);
+    return exchange(
+        request(streams, node, target),
+        timeoutMs,
+        request -> send(request, headers, body).compose(answer -> collectPiece(answer, idleMs)));
   }
 
-  private Future<Response> exchange(
-      HttpClient client,
-      URI node,
-      RequestOptions target,
-      Map<String, String> headers,
-      byte @Nullable [] body,
-      int maxBytes) {
-    long timeout = Timeouts.perNode(options).toMillis();
-    return request(client, node, target.setIdleTimeout(timeout))
-        // File transfers are exempt from hang detection, since they may legitimately be slow.
-        .map(request -> client == http ? hangs.watch(node, request) : request)
-        .compose(
-            request -> send(request, headers, body).compose(answer -> collect(answer, maxBytes)))
-        .timeout(timeout, TimeUnit.MILLISECONDS);
+  /** Resets a request that times out, so that it does not compete with its retry. */
+  private static Future<Response> exchange(
+      Future<HttpClientRequest> connected,
+      long timeoutMs,
+      Function<HttpClientRequest, Future<Response>> send) {
+    return connected
+        .compose(send)
+        .timeout(timeoutMs, TimeUnit.MILLISECONDS)
+        .onFailure(failure -> connected.onSuccess(HttpClientRequest::reset));
+  }
+
+  /** Fails when the bytes stop coming. The idle timeout of Vert.x ends with the headers. */
+  private Future<Response> collectPiece(HttpClientResponse response, long idleMs) {
+    AtomicBoolean hasAdvanced = new AtomicBoolean();
+    long timer =
+        vertx.setPeriodic(
+            idleMs,
+            tick -> {
+              if (!hasAdvanced.getAndSet(false)) {
+                response.request().reset(0, new TimeoutException("the response has stalled"));
+              }
+            });
+    return collect(response, Pieces.PIECE_BYTES, () -> hasAdvanced.set(true))
+        .onComplete(done -> vertx.cancelTimer(timer));
   }
 
   @Override
@@ -175,11 +200,17 @@ public final class VertxHttp implements HttpTransport.Http {
   }
 
   static Future<Response> collect(HttpClientResponse response, int maxBytes) {
+    return collect(response, maxBytes, () -> {});
+  }
+
+  private static Future<Response> collect(
+      HttpClientResponse response, int maxBytes, Runnable onChunk) {
     Promise<Response> answer = Promise.promise();
     Buffer body = Buffer.buffer();
     response.exceptionHandler(answer::tryFail);
     response.handler(
         chunk -> {
+          onChunk.run();
           if (body.length() + chunk.length() > maxBytes) {
             answer.tryFail(new UntrustedResponseException("it exceeds the size limit"));
             response.request().reset();
