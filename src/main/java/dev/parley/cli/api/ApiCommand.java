@@ -74,7 +74,8 @@ public final class ApiCommand extends Command implements Callable<Integer> {
     super(
         "Sign and send any request of the HTTP API, and print the response.",
         "A request that writes a record gets the signature of that record, and each op without `sig` gets `ts` and `sig`.",
-        "Nothing is encrypted. For event streams and the bytes of files, use --headers with curl.");
+        "Nothing is encrypted. For event streams and the bytes of files, use --headers with curl.",
+        "It signs with this machine's clock, and does not correct that as the chat commands do.");
   }
 
   @Override
@@ -224,7 +225,11 @@ public final class ApiCommand extends Command implements Callable<Integer> {
     text.lines().map(Printable::jsonLine).forEach(out()::println);
     out().flush();
     if (response.status() / 100 != 2) {
-      throw new Failure("the node has responded with status " + response.status());
+      String hint =
+          text.contains("\"stale_timestamp\"")
+              ? ": its clock and this machine's differ by more than 30 seconds; set the one that is wrong"
+              : "";
+      throw new Failure("the node has responded with status " + response.status() + hint);
     }
   }
 }

@@ -17,6 +17,8 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -52,11 +54,15 @@ class ApiCommandTest {
   }
 
   private static Result api(String... words) {
+    return api(node, words);
+  }
+
+  private static Result api(ClientTestNode at, String... words) {
     Stream<String> options =
         Stream.of(
             "api",
             "--node",
-            node.url().toString(),
+            at.url().toString(),
             "--key",
             directory.resolve("ada.json").toString());
     return new InProcessCli()
@@ -185,6 +191,14 @@ class ApiCommandTest {
     assertThat(printed).doesNotContain("\u009b", "\u202e");
     assertThat(new JsonObject(printed).getJsonArray("messages").getJsonObject(0).getString("text"))
         .isEqualTo(text);
+  }
+
+  @Test
+  void a_wrong_clock_is_explained_and_not_corrected() {
+    InstantSource fast = InstantSource.offset(InstantSource.system(), Duration.ofMinutes(5));
+    try (ClientTestNode other = ClientTestNode.at(directory.resolve("fast"), fast)) {
+      assertThat(api(other, "GET", "/conversations").err()).contains("401", "clock");
+    }
   }
 
   @Test
