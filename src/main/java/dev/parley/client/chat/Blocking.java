@@ -32,9 +32,9 @@ record Blocking(Address self, Set<Address> users, SharedSettings settings) {
     return chat instanceof Recipient.Peer peer && hides(peer.address());
   }
 
+  /** In a group, the conversation rules decide which messages of a blocked user count. */
   boolean hides(Recipient chat, Message message) {
-    return hides(chat, message.author())
-        || settings.isDeleted(chat, message.hlc(), message.author());
+    return hidesDialog(chat) || settings.isDeleted(chat, message.hlc(), message.author());
   }
 
   boolean hides(Recipient chat, Address author) {

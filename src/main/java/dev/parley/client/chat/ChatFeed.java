@@ -260,9 +260,7 @@ final class ChatFeed {
 
   private boolean isHidden(LiveEvent event, Blocking blocking) {
     if (event instanceof NewMessageImpl it) {
-      EphemeralMessages ephemeral = client.ephemeral();
-      return isHidden(it.chat(), it.message().author(), blocking)
-          || ephemeral.isSubscribed(it.message()) && !ephemeral.isByReader(it.chat(), it.message());
+      return isHidden(it, blocking);
     } else if (event instanceof LiveEvent.ReadPosition it) {
       return isHidden(it.chat(), it.reader(), blocking);
     } else if (event instanceof LiveEvent.Typing it) {
@@ -276,6 +274,20 @@ final class ChatFeed {
       return blocking.hides(it.op()) || isHiddenGroup(group, it.op().author(), blocking);
     }
     return event instanceof NewIdentityImpl it && blocking.hides(it.identity().author());
+  }
+
+  /**
+   * A blocked user's message in a group is stored, and the conversation rules decide whether it
+   * counts: an admin's delete does. Ephemeral messages do not pass through those rules.
+   */
+  private boolean isHidden(NewMessageImpl arrived, Blocking blocking) {
+    Recipient chat = arrived.chat();
+    Message message = arrived.message();
+    EphemeralMessages ephemeral = client.ephemeral();
+    if (ephemeral.isSubscribed(message)) {
+      return isHidden(chat, message.author(), blocking) || !ephemeral.isByReader(chat, message);
+    }
+    return blocking.hidesDialog(chat) || isHiddenGroup(chat, message.author(), blocking);
   }
 
   private boolean isHidden(LiveEvent.Typing typing, Blocking blocking) {

@@ -89,7 +89,7 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
     Action action =
         switch (op.type()) {
           case CREATE -> Action.CREATED;
-          case ADD -> added(op, before);
+          case ADD -> added(op, before, state);
           case REMOVE -> op.isLeave() ? Action.LEFT : Action.REMOVED;
           case SET_TITLE -> retitled(op, state, ops);
           case CONFIGURE -> configured(op);
@@ -129,11 +129,18 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
         .orElse(Action.RENAMED);
   }
 
-  private static Action added(MemberOp op, @Nullable Role before) {
+  /** Classifies an add. Two admins may add the same person at once, which demotes nobody. */
+  private static @Nullable Action added(MemberOp op, @Nullable Role before, GroupState state) {
     if (before == null) {
       return Action.ADDED;
+    } else if (op.role() == Role.ADMIN) {
+      return Action.MADE_ADMIN;
     }
-    return op.role() == Role.ADMIN ? Action.MADE_ADMIN : Action.MADE_MEMBER;
+    boolean demotes =
+        state.membership(op.target()).grants().stream()
+            .filter(add -> add.role() == Role.ADMIN)
+            .anyMatch(add -> op.key().equals(state.revokers().get(add.seniority().op())));
+    return demotes ? Action.MADE_MEMBER : null;
   }
 
   /** The users whose names {@link #describe} needs. */

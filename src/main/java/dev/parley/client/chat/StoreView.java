@@ -112,6 +112,8 @@ final class StoreView {
         && facts(chat).counts(posted)
         && isMeantForUser(chat, message.read())
         && !posted.hasDisappeared(nowMs)
+        // An edit is hidden with its text.
+        && !(posted.content() instanceof Content.Edit && blocking.hides(posted.author()))
         && !blocking.hides(chat, message.read().message());
   }
 

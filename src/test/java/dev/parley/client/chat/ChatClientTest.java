@@ -12,7 +12,9 @@ import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.ChatUsers.Events;
 import dev.parley.client.chat.ChatUsers.User;
+import dev.parley.client.content.Content;
 import dev.parley.client.content.Draft;
+import dev.parley.client.content.Markup;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.client.files.FileUpload;
 import dev.parley.protocol.Address;
@@ -21,6 +23,7 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
 import io.vertx.core.streams.ReadStream;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -208,6 +211,46 @@ class ChatClientTest {
         .matches(read -> read.text().equals("no") && !read.quote().isKnown());
     assertThat(page.readPosition()).isGreaterThan(page.all().get(0).hlc());
     assertThat(alice.inbox()).singleElement().matches(line -> line.last().text().equals("no"));
+  }
+
+  @Test
+  void the_delete_of_a_blocked_admin_is_an_event_but_his_texts_and_edits_are_not()
+      throws InterruptedException {
+    Recipient crew = bob.createsGroup(alice, carol);
+    Hash text = carol.says(crew, "the code is 4711");
+    alice.says(crew, "I stay");
+    alice.reads(crew);
+    await(alice.chat.block(bob.address));
+    Events events = new Events(alice.chat);
+
+    await(bob.chat.edit(crew, bob.says(crew, "buy now"), "buy more", Markup.NONE));
+    await(bob.chat.delete(crew, List.of(text)));
+    carol.says(crew, "the end");
+
+    List<Content> received = new ArrayList<>();
+    while (received.stream().noneMatch(Content.Text.class::isInstance)) {
+      ChatEvent event = events.next();
+      if (event instanceof ChatEvent.Received it) {
+        received.add(it.message().content());
+      } else if (event instanceof ChatEvent.Changed it) {
+        received.add(it.change().content());
+      }
+    }
+    assertThat(received).map(Content::type).containsExactly(Content.Type.DELETE, Content.Type.TEXT);
+  }
+
+  @Test
+  void a_second_add_of_a_member_is_no_demotion() {
+    Hash crew = alice.createsGroup(bob).chat(alice.address);
+
+    for (Role role : List.of(Role.MEMBER, Role.ADMIN, Role.MEMBER, Role.MEMBER)) {
+      await(alice.chat.groups().add(crew, bob.address, role));
+    }
+
+    assertThat(GroupUpdates.seenBy(alice.chat, crew))
+        .map(GroupUpdate::action)
+        .map(Enum::name)
+        .containsExactly("CREATED", "ADDED", "MADE_ADMIN", "MADE_MEMBER");
   }
 
   @Test
