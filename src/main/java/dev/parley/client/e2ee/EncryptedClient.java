@@ -275,6 +275,7 @@ public final class EncryptedClient {
     if (user.equals(client.address())) {
       exchange.requester.reconcile(group);
     } else {
+      reader.readHistoryKeys(group);
       exchange.sharer.shareWith(group, user);
     }
   }

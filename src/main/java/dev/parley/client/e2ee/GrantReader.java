@@ -90,6 +90,23 @@ final class GrantReader {
     return locks.run(audience.chat(), () -> read(with, audience, wanted, pages));
   }
 
+  /** Reads all grants, and returns the chat's keyring. */
+  Keyring findAll(Recipient with, Audience audience) {
+    return locks.run(audience.chat(), () -> readAll(with, audience));
+  }
+
+  private Keyring readAll(Recipient with, Audience audience) {
+    Keyring ring = keyrings.reload(audience.chat());
+    Search search = search(audience.chat());
+    if (search != null) {
+      addNewest(search);
+      for (int left = MANY_PAGES; left > 0 && !search.unread.isEmpty(); left--) {
+        ring = store(audience, search, nextPage(with, search));
+      }
+    }
+    return ring;
+  }
+
   private Keyring read(Recipient with, Audience audience, Collection<Hash> wanted, int pages) {
     Keyring ring = keyrings.reload(audience.chat());
     Search search = hasAll(ring, wanted) ? null : search(audience.chat());

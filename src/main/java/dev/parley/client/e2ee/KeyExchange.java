@@ -36,7 +36,7 @@ final class KeyExchange {
   private final ParleyClientImpl client;
   private final Device device;
   private final Audiences audiences;
-  private final GrantReader grants;
+  final GrantReader grants;
 
   /** The sequence number of the event stream's current connection, from 1; 0 while disconnected. */
   private volatile long connection;

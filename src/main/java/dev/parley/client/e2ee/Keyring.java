@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -189,6 +190,19 @@ final class Keyring {
           }
         });
     return found;
+  }
+
+  /**
+   * Returns the earliest time, from {@code fromMs} on, at which somebody may have encrypted with a
+   * shared key that has no known writer. Only a key with a writer is passed on.
+   */
+  OptionalLong nextUnknownUse(long fromMs) {
+    return keys.values().stream()
+        .filter(stored -> stored.key.isShared() && stored.writers.isEmpty())
+        .mapToLong(stored -> stored.key.createdMs())
+        .filter(createdMs -> createdMs + MAX_AGE_MS >= fromMs)
+        .map(createdMs -> Math.max(fromMs, createdMs - MAX_AHEAD_MS))
+        .min();
   }
 
   boolean mayShare(StoredKey stored, Address user, long newSecretMs, Audience audience) {

@@ -13,12 +13,14 @@ import dev.parley.client.SkippedMessages;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Draft;
 import dev.parley.client.content.Drafts;
+import dev.parley.client.http.Results.MessagePageImpl;
 import dev.parley.client.http.Results.RejectedImpl;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.clock.Hlc;
 import dev.parley.protocol.records.Message;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +34,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class MessageReader {
 
-  private static final int NEWEST_PAGE = 50;
+  private static final int PAGE = 50;
+  private static final int MAX_HISTORY_PAGES = 1_000;
   private static final long WAITING_MS = Duration.ofDays(7).toMillis();
 
   private final ParleyClientImpl client;
@@ -61,8 +64,33 @@ final class MessageReader {
   /** Reads a chat's newest page for its keys and its key requests. */
   void readNewest(Recipient with) {
     skipped.runBatch(
-        await(client.recordPage(with, MessageFilter.latest(NEWEST_PAGE))).records(),
+        await(client.recordPage(with, MessageFilter.latest(PAGE))).records(),
         some -> read(with, some));
+  }
+
+  /**
+   * Fetches all keys of a group's history, and reads a message of each, so that they may be passed
+   * on. It skips the periods whose keys are known to be in use.
+   */
+  void readHistoryKeys(Recipient group) {
+    Audience audience = audiences.forReading(group);
+    OptionalLong fromMs = exchange.grants.findAll(group, audience).nextUnknownUse(0);
+    String cursor = null;
+    for (int pages = 0; pages < MAX_HISTORY_PAGES && fromMs.isPresent(); pages++) {
+      MessageFilter filter =
+          MessageFilter.since(cursor, PAGE).withTimeRange(fromMs.getAsLong(), Long.MAX_VALUE);
+      MessagePageImpl page = await(client.recordPage(group, filter));
+      skipped.runBatch(page.records(), some -> read(group, some));
+      if (page.next() == null) {
+        return;
+      }
+      cursor = page.next();
+      long reachedMs =
+          page.records().stream()
+              .mapToLong(record -> Hlc.physicalMs(record.hlc()))
+              .reduce(fromMs.getAsLong(), Math::max);
+      fromMs = exchange.keyrings.get(audience.chat()).nextUnknownUse(reachedMs);
+    }
   }
 
   /** Authorizes and decrypts records. Only authorized messages affect the key exchange. */

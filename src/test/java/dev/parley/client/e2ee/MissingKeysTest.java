@@ -245,6 +245,20 @@ class MissingKeysTest {
   }
 
   @Test
+  void whoever_adds_a_member_passes_on_the_keys_of_pages_that_the_device_has_never_read() {
+    Hash group = ada.createsGroup(true, ben);
+    for (String month : List.of("May", "June", "July")) {
+      TestDevice writer = anew(ben);
+      IntStream.range(0, 55).forEach(i -> writer.send(group, month));
+      CLOCK.advance(Duration.ofDays(31));
+    }
+
+    await(anew(ada).groups().add(group, cy.address(), Role.MEMBER));
+
+    assertThat(anew(cy).texts(group)).hasSize(165).containsOnly("May", "June", "July");
+  }
+
+  @Test
   void history_comes_after_six_silent_months_a_delete_and_an_undo() {
     Hash group = ada.createsGroup(true, ben);
     TestDevice hostile = person();
