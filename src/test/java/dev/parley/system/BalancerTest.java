@@ -29,7 +29,6 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -123,7 +122,7 @@ class BalancerTest {
             .listen(0, "127.0.0.1"));
   }
 
-  /** A dial reaches the node that it wants only by chance, so this may take minutes. */
+  /** A dial reaches the node that it wants only by chance. */
   @Tag("release")
   @ParameterizedTest
   @EnumSource
@@ -137,7 +136,6 @@ class BalancerTest {
         ParleyClientImpl member =
             network.client(ClientOptions.of(network.url(node), network.member().requests().key()));
         await()
-            .atMost(Duration.ofMinutes(5))
             .ignoreExceptions()
             .until(
                 () ->

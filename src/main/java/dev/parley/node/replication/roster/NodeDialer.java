@@ -31,6 +31,12 @@ final class NodeDialer implements PeerListener {
   private static final int MAX_DIALS = 8;
   private static final Backoff BACKOFF = new Backoff(1_000, 30_000);
 
+  /**
+   * How many dials that reach another peer are repeated without backoff. A load balancer picks the
+   * wanted node only by chance.
+   */
+  private static final int MAX_MISDIRECTED = 100;
+
   /** The minimum lifetime of a connection that resets the dial backoff. */
   private static final long STABLE_MILLIS = 10_000;
 
@@ -45,6 +51,9 @@ final class NodeDialer implements PeerListener {
     /** Dials since the last stable connection, also those that succeeded. */
     private int dials;
 
+    /** Those of the dials that have reached another peer. */
+    private int misdirected;
+
     private long dialledAt;
     private @Nullable String logged;
     private @Nullable String error;
@@ -54,12 +63,13 @@ final class NodeDialer implements PeerListener {
     }
 
     private long dueAt() {
-      return dialer.dueAt(BACKOFF, dials - 1);
+      return dialer.dueAt(BACKOFF, Math.max(0, dials - Math.min(misdirected, MAX_MISDIRECTED) - 1));
     }
 
     private void reset() {
       dialer.stopWaiting();
       dials = 0;
+      misdirected = 0;
     }
   }
 
@@ -137,6 +147,9 @@ final class NodeDialer implements PeerListener {
     if (failure == null) {
       target.error = null;
       return;
+    }
+    if (failure instanceof Libp2pException known && known.answered() != null) {
+      target.misdirected++;
     }
     String why = String.valueOf(failure.getMessage());
     target.error = why;
