@@ -1,33 +1,35 @@
-/** Compares the words that the gateway hands to a bot's program with those that the pages show. */
+/** Compares the words that the gateway hands to a bot's program with those that their named author has signed. */
+import { unhex } from 'engine/base/bytes';
 import { callFormat } from 'engine/features/calls/format';
 import { currentEventOf } from 'engine/features/events/format';
+import { EDIT, type Edit, TEXT, type Text } from 'engine/protocol/content';
 import { blocksOf } from 'engine/protocol/conversation/markdown';
-import type { Shown } from '../histories/app';
-import type { Device } from '../histories/device';
+import { messageIdOf } from 'engine/protocol/records';
+import type { Address } from 'model';
 import type { BotMessage } from '../histories/java-client';
-import { isText, type TextRow } from './honest';
-import type { Room } from './ledger';
+import type { Entry } from './corpus';
 
-/** A chat on a page, after scrolling to its beginning. */
-export interface Screen {
-  readonly device: Device;
-  readonly room: Room;
-  readonly rows: readonly Shown[];
-}
+type NameOf = (address: Address) => string;
 
 /** Punctuation and Markdown's markers are no words, but the slash of a command is part of one. */
 const wordsIn = (text: string): string[] => text.match(/\/?[\p{L}\p{N}]+/gu) ?? [];
 
-/** The words of a row, as its card or its bubble has them. The order is that of `UI_FEATURES`. */
-function wordsShownBy({ content, responses }: TextRow): string[] {
-  if (callFormat.decode(content)) return [];
-  const event = currentEventOf(content, responses);
-  if (event) return wordsIn([event.title, event.place, event.description].join('\n'));
-  const lines = blocksOf(content).flatMap(({ label, runs }) => [
-    label,
-    runs.map(({ text, mention }) => (mention ? `@${mention.person?.name ?? 'all'}` : text)).join(''),
-  ]);
-  return wordsIn([...lines, ...(content.files ?? []).map(({ name }) => name)].join('\n'));
+/** The words of a bubble, in which a mention hides the characters that it covers. */
+const wordsInBubble = (version: Text | Edit, nameOf: NameOf): string[] =>
+  blocksOf(version)
+    .flatMap(({ label, runs }) => [
+      label,
+      runs.map(({ text, mention }) => (mention ? `@${mention.user ? nameOf(mention.user) : 'all'}` : text)).join(''),
+    ])
+    .flatMap(wordsIn);
+
+/** The words that the page shows for each version of a text. The order of the cards is that of `UI_FEATURES`. */
+function versionsOf(text: Text, edits: readonly Edit[], nameOf: NameOf): string[][] {
+  if (callFormat.decode(text)) return [];
+  const event = currentEventOf(text);
+  if (event) return [wordsIn([event.title, event.place, event.description].join('\n'))];
+  const files = (text.files ?? []).flatMap(({ name }) => wordsIn(name));
+  return [text, ...edits].map(version => [...wordsInBubble(version, nameOf), ...files]);
 }
 
 /** The bot knows itself by its username. A file without a name is called by its kind. */
@@ -36,21 +38,24 @@ function wordsGivenIn({ text, caption, document, username }: BotMessage, botName
   return wordsIn([text, caption, name].join('\n').replaceAll(`@${username}`, `@${botName}`));
 }
 
-/** Describes each page that does not show all the words which a bot has got. */
-export function hiddenWordsIn(message: BotMessage, bot: Device, screens: readonly Screen[]): string[] {
-  const given = wordsGivenIn(message, bot.person.name);
-  const showsThem = (row: Shown) => {
-    const shown = isText(row) && row.author.address === message.author ? wordsShownBy(row) : [];
-    return given.every(word => shown.includes(word));
-  };
-  return screens.flatMap(({ device, room, rows }) => {
-    if (room.id !== message.chatId || given.length === 0) return [];
-    const row = rows.find(({ id }) => id === message.id);
-    // As an admin she decides who is in the group at which time, and so who can read a text.
-    if (room.attackerRole === 'admin' && (!row || row.content.type === 'closed')) return [];
-    // The row of an own or a repeated text may have another id.
-    if (row ? showsThem(row) : rows.some(showsThem)) return [];
-    const shown = JSON.stringify(row?.content ?? 'no row');
-    return `${message.id.slice(0, 8)} in ${room.name} gives ${JSON.stringify(given)}, but ${device.name} has ${shown}`;
-  });
+function idsOf({ wire, content }: Entry): string[] {
+  const first = content?.type === TEXT ? content.repeats : undefined;
+  return [wire.msg_id, ...(first ? [messageIdOf(wire.author, first.ts, unhex(first.digest))] : [])];
+}
+
+/** Describes a bot's message unless all its words are visible in one version that its author has signed in that chat. */
+export function unsignedWordsIn(message: BotMessage, botName: string, all: readonly Entry[], nameOf: NameOf): string[] {
+  const given = wordsGivenIn(message, botName);
+  const signed = all.filter(({ wire }) => wire.author === message.author && wire.chat_id === message.chatId);
+  // A text that was signed again also goes by the id of its first attempt, and an edit may name any attempt.
+  const ids = signed.map(idsOf).flatMap(all => (all.includes(message.id) ? all : []));
+  const edits = signed.flatMap(({ content }) =>
+    content?.type === EDIT && ids.includes(content.target) ? content : [],
+  );
+  const texts = signed.filter(({ wire }) => ids.includes(wire.msg_id));
+  const versions = texts.flatMap(({ content }) => (content?.type === TEXT ? versionsOf(content, edits, nameOf) : []));
+  if (given.length === 0 || versions.some(visible => given.every(word => visible.includes(word)))) return [];
+  return [
+    `${message.id.slice(0, 8)} gives ${JSON.stringify(given)}, but its author has signed ${JSON.stringify(versions)}`,
+  ];
 }

@@ -6,14 +6,13 @@ import { voteFor } from 'engine/features/polls/format';
 import { DELETE, EDIT, GRANT, KEY_REQUEST, REACTION, RENEWAL } from 'engine/protocol/content';
 import { type Content, RESPONSE, SHARED, targetsOf, TEXT } from 'engine/protocol/content';
 import { controlOf } from 'engine/protocol/wire';
-import type { Address, Answer, Time } from 'model';
+import type { Address, Answer } from 'model';
 import type { Row, Shown } from '../histories/app';
-import { SECOND } from '../histories/clock';
 import type { Device } from '../histories/device';
-import { type BotMessage, JavaClient } from '../histories/java-client';
+import { JavaClient } from '../histories/java-client';
 import { Tab } from '../histories/tab';
 import type { World } from '../histories/world';
-import { hiddenWordsIn, type Screen } from './bot-oracle';
+import { unsignedWordsIn } from './bot-oracle';
 import type { Corpus, Entry } from './corpus';
 import { isText, type TextRow } from './honest';
 import { type Change, type Ledger, partsOfEvent, type Room, type Text } from './ledger';
@@ -31,13 +30,6 @@ export interface Round {
   readonly membershipChanges: number;
   /** The round's part of the corpus. */
   readonly entries: readonly Entry[];
-}
-
-/** A message that the gateway on a device has handed to its bot. */
-interface Given {
-  readonly bot: Device;
-  readonly message: BotMessage;
-  readonly polledAt: Time;
 }
 
 const [NEW_TITLE, NEW_DESCRIPTION] = [8, 9];
@@ -113,42 +105,30 @@ export class Oracles {
     this.find('authenticity', 'a device signs what its user has not written', details);
   }
 
-  /** Returns what the gateways hand to their bots since the last call. */
-  async pollBots(): Promise<Given[]> {
-    const given: Given[] = [];
-    for (const bot of this.world.devices) {
-      if (!(bot.app instanceof JavaClient)) continue;
-      const polledAt = this.world.clock.now();
-      for (const message of await bot.app.botMessages()) given.push({ bot, message, polledAt });
-    }
-    this.botMessages += given.length;
-    return given;
-  }
-
-  /** Checks all that each device shows, and that the pages show what the bots were given. */
-  async checkDevices(given: readonly Given[]): Promise<Finding[]> {
+  /** Checks what the gateways have handed to their bots since the last call. */
+  async checkBots(): Promise<Finding[]> {
     this.findings = [];
-    for (const { device, error } of this.world.errors.slice(0, 3))
-      this.find('availability', 'a device reports an error', `${device.name}: ${inspect(error).slice(0, 1_500)}`);
-    const screens = (await Promise.all(this.world.devices.map(device => this.checkDevice(device)))).flat();
-    const comparable = given.filter(one => !this.hasDisappearedSincePoll(one));
-    for (const details of comparable.flatMap(({ bot, message }) => hiddenWordsIn(message, bot, screens)))
-      this.find('transparency', 'a bot gets words that a page does not show', details);
+    for (const { app, person } of this.world.devices) {
+      const given = app instanceof JavaClient ? await app.botMessages() : [];
+      this.botMessages += given.length;
+      for (const message of given)
+        for (const details of unsignedWordsIn(message, person.name, this.corpus.entries, key => this.nameOf(key)))
+          this.find('transparency', 'a bot gets words that are not signed, or are hidden', details);
+    }
     return this.findings;
   }
 
-  /** The pages are read after the bots. A text that had disappeared before the poll must not reach a bot. */
-  private hasDisappearedSincePoll({ message, polledAt }: Given): boolean {
-    const entry = this.corpus.entries.find(({ wire }) => wire.msg_id === message.id);
-    if (entry?.content?.type !== TEXT || !entry.content.timer) return false;
-    const end = entry.wire.ts + entry.content.timer * SECOND;
-    return polledAt < end && end <= this.world.clock.now();
+  /** Checks all that each device shows. */
+  async checkDevices(): Promise<Finding[]> {
+    this.findings = [];
+    for (const { device, error } of this.world.errors.slice(0, 3))
+      this.find('availability', 'a device reports an error', `${device.name}: ${inspect(error).slice(0, 1_500)}`);
+    await Promise.all(this.world.devices.map(device => this.checkDevice(device)));
+    return this.findings;
   }
 
-  /** Returns the chats that a page shows to a member. */
-  private async checkDevice(device: Device): Promise<Screen[]> {
+  private async checkDevice(device: Device): Promise<void> {
     const { app, name } = device;
-    const screens: Screen[] = [];
     if (!device.isLive || app.problems.length > 0)
       this.find('availability', 'a device has a problem', `${name} is ${app.connection}: ${inspect(app.problems)}`);
     const events = app instanceof Tab ? await app.finish(app.parley.features.events()) : undefined;
@@ -162,9 +142,7 @@ export class Oracles {
       for (const text of due) this.checkArrival(text, messages, where);
       const views = upcoming?.value.filter(({ chat }) => chat.id === room.id);
       if (views) this.checkUpcoming(views, messages, due, room, where);
-      if (app instanceof Tab && room.members.has(device.person)) screens.push({ device, room, rows: messages });
     }
-    return screens;
   }
 
   private hostileEntriesIn(room: Room): Entry[] {

@@ -184,14 +184,14 @@ class Run {
     const { world, oracles } = this;
     await world.settle();
     await this.corpus.update();
-    const given = await oracles.pollBots();
-    let findings = await oracles.checkDevices(given);
+    const ofBots = await oracles.checkBots();
+    let findings = await oracles.checkDevices();
     if (findings.length > 0 && world.errors.length === 0) {
       await world.settle(PATIENCE_MS);
-      findings = await oracles.checkDevices(given);
+      findings = await oracles.checkDevices();
     }
     await this.corpus.update();
-    this.note([...this.checkRecords(), ...findings]);
+    this.note([...this.checkRecords(), ...ofBots, ...findings]);
   }
 
   private checkRecords(): Finding[] {
