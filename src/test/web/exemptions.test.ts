@@ -100,3 +100,15 @@ story('a group’s admin gets what was written while she waited for her replacem
 
   assert.deepEqual(shown(await runOracle(world), cem, club), [name]);
 });
+
+storyOfBoth('a text that a clock has dated before its author’s join is hidden once she leaves', 1, async cast => {
+  const { world, a, ada, ben, club } = cast;
+  await world.servers.setClockError(a, -5 * MINUTE);
+  const { name } = await say(ben, club);
+  await world.servers.setClockError(a, 0);
+  assert.deepEqual(shown(await endRound(world), ada, club), [name]);
+
+  assert.ok(await userActions.leave(ben, club));
+
+  await assertOnlyExemption(world, 'it is dated before the join of its author, who has left');
+});

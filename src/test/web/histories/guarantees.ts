@@ -16,6 +16,7 @@ export type Exemption =
   | 'it has disappeared'
   | 'it had expired before the device could fetch it'
   | 'its author was no member'
+  | 'it is dated before the join of its author, who has left'
   | 'its author was no admin'
   | 'an admin has undone it'
   | 'its author has deleted the account'
@@ -104,7 +105,14 @@ export class Guarantees {
     const isHiddenByAll = this.views.every(view => !this.members.has(view.device.person) || !view.texts.has(text.name));
     if (isHiddenByAll && !this.wasAllowed(text) && !this.members.has(text.device.person))
       return 'its author was no member';
+    if (isHiddenByAll && this.isDatedBeforeJoin(text) && !this.members.has(text.device.person))
+      return 'it is dated before the join of its author, who has left';
     return this.isPermanentlyLost(text) ? 'the nodes have lost it, and its author is out' : notCounted;
+  }
+
+  private isDatedBeforeJoin({ device, timestamps }: Text): boolean {
+    const joined = this.world.keys.firstJoin(this.room, device.person);
+    return joined !== undefined && Math.min(...timestamps) < joined;
   }
 
   /** The same for an edit, a reaction, a vote or a delete of a text. */

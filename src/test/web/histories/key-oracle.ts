@@ -7,13 +7,13 @@ import { GRANT } from 'engine/protocol/content';
 import type { ChatKey } from 'engine/protocol/e2ee/chat-key';
 import { isSealed, open, parse } from 'engine/protocol/e2ee/sealed';
 import type { Op } from 'engine/protocol/group';
-import { dialogId } from 'engine/protocol/records';
+import { dialogId, timeOf } from 'engine/protocol/records';
 import { controlOf, type WireMessage } from 'engine/protocol/wire';
-import type { Address, ChatId } from 'model';
+import type { Address, ChatId, Time } from 'model';
 import { keysIn } from '../dialogs';
 import { Access, type KeyException } from './access';
 import type { Device } from './device';
-import { type Key, keysOf, type Person, type Room } from './record';
+import { isKeyOf, type Key, keysOf, type Person, type Room } from './record';
 import type { Finding } from './verdict';
 import { jsonIn, type Request } from './wire';
 import type { World } from './world';
@@ -68,6 +68,13 @@ export class KeyOracle {
       }
       this.samplesOf(device).push(sample);
     }
+  }
+
+  /** The date of a person's first add to a group, by the ops that any device has had. */
+  firstJoin(room: Room, person: Person): Time | undefined {
+    const ops = [...this.samples.values()].flatMap(samples => samples.at(-1)!.get(room.id) ?? []);
+    const adds = ops.filter(({ op, target }) => op === 'add' && isKeyOf(person, target));
+    return adds.length > 0 ? Math.min(...adds.map(({ hlc }) => timeOf(hlc))) : undefined;
   }
 
   /** Observes a request. The caller must call the returned function unless the node refuses the request. */
