@@ -42,10 +42,14 @@ async function renewAndPin({ api, address }: Writer, id: ChatId, dates: Record<s
   await sendOps(api, id, [{ op: 'configure', target: address, role: 'member', kind: 'group', terms }], heads);
 }
 
-/** Eve pins a text of next year, and one of today, whose arrival shows that the device has read the renewals. */
+/** Eve pins texts of the future, and one of today, whose arrival shows that the device has read the renewals. */
 async function pinTextOfNextYear(eve: Writer, id: ChatId, reader: Parley): Promise<Chat> {
   const chat = await openGroup(reader, id);
-  await renewAndPin(eve, id, { 'Of next year': env.now() + 365 * DAY, 'Of today': env.now() });
+  await renewAndPin(eve, id, {
+    'Of next year': env.now() + 365 * DAY,
+    'Of the next minute': env.now() + 59_000,
+    'Of today': env.now(),
+  });
   await until(() => texts(chat).includes('Of today'), 'the sound renewal');
   await idle(reader);
   return chat;

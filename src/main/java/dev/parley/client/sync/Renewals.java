@@ -10,6 +10,7 @@ import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.client.http.ResponseReader;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.clock.Hlc;
 import dev.parley.protocol.records.Message;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
@@ -41,7 +42,7 @@ final class Renewals {
 
   private static final int RECORD_BYTES = 512;
 
-  /** How much later than its renewal a record may be dated. */
+  /** How much later than its renewal a record may be signed. */
   private static final long MAX_AHEAD_MS = 60_000;
 
   private Renewals() {}
@@ -118,10 +119,14 @@ final class Renewals {
       return Optional.of(renewal)
           .filter(one -> one.type() == TYPE)
           .map(one -> ResponseReader.message(new JsonObject(one.text()), one.chat(), false))
-          .filter(
-              record -> record.signed().originTs() <= renewal.signed().originTs() + MAX_AHEAD_MS);
+          .filter(record -> predates(record, renewal));
     } catch (RuntimeException junk) {
       return Optional.empty();
     }
+  }
+
+  private static boolean predates(Message record, Message renewal) {
+    return record.signed().originTs() <= renewal.signed().originTs() + MAX_AHEAD_MS
+        && Hlc.physicalMs(record.hlc()) <= Hlc.physicalMs(renewal.hlc());
   }
 }

@@ -5,7 +5,7 @@ import { keepValid } from '../../base/pace';
 import { MINUTE } from '../../base/time';
 import { EDIT, NOT_FOR_READING, RENEWAL } from '../../protocol/content';
 import { isBefore, isCursor } from '../../protocol/cursors';
-import { pathOf } from '../../protocol/records';
+import { pathOf, timeOf } from '../../protocol/records';
 import { checkMessage, require, signedMessageOf, type WireMessage } from '../../protocol/wire';
 import { IN_TRANSIT_MS } from '../../store/chat-state';
 import type { ChatAddress, Message } from '../../store/documents';
@@ -79,7 +79,7 @@ export class Renewals {
         const record = this.verified(fromJson(renewal.text));
         checkMessage(renewal, self);
         // A node has checked only the renewal's date.
-        require(record.ts <= renewal.ts + MINUTE, 'a record of the past');
+        require(record.ts <= renewal.ts + MINUTE && timeOf(record.hlc) <= timeOf(renewal.hlc), 'a record of the past');
         copies.push({ record, posted: renewal.ts });
       });
       yield* copies;

@@ -269,7 +269,7 @@ class BadRecordTest {
 
   @Test
   void a_renewal_brings_no_text_from_the_future() {
-    Message text = signedByAlice("pinned", Duration.ofMinutes(30));
+    Message text = signedByAlice("pinned", Duration.ofSeconds(59));
     renew(text, RecordJson.message(text));
 
     bob.chat.reader().sync.fetchRenewals(chat, text.key());
