@@ -123,9 +123,10 @@ test('after a fast server is corrected, a new text causes a notification', async
 
 test('an identity from a fast clock is used if there is no other, and does not block its successor', async () => {
   const { server, reopen, ...people } = await club('identities');
+  await closeTabs(people.ben);
   await server.setClock(5 * MINUTE);
   const fast = await newcomer('Cen', await (await reopen(people.ada)).links.forNetwork());
-  await Promise.all([idle(fast), closeTabs(people.ben)]);
+  await idle(fast);
   const address = addressOf(fast);
   await closeTabs(fast);
   await server.setClock(0);
@@ -139,6 +140,7 @@ test('an identity from a fast clock is used if there is no other, and does not b
   const cem = await browser(server.url, databaseOf(fast));
   await until(() => previewIn(cem, board) === 'Welcome', 'the text');
   await cem.account.rename('Cem');
+  await until(() => cem.me.value!.name === 'Cem', 'his own name');
   await closeTabs(cem);
   await server.setClock(10 * MINUTE);
 

@@ -28,3 +28,8 @@ test('a node cannot use one of the future to bring back an old one', () => {
   assert.equal(inUseAfter([HOUR], [-DAY]), HOUR);
   assert.equal(inUseAfter([HOUR], [HOUR, DAY], [MINUTE, DAY]), HOUR);
 });
+
+test('a node cannot make a sound identity provisional by putting its clock back', () => {
+  assert.equal(inUseAfter([0], [0, -2 * MINUTE], [-HOUR, DAY]), 0);
+  assert.equal(inUseAfter([0], [-HOUR, -HOUR]), 0);
+});

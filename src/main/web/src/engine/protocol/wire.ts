@@ -162,10 +162,9 @@ export function checkedContent(op: Op, chat: ChatId): Uint8Array {
   return content;
 }
 
-/** Throws {@link Malformed} unless the user published this identity, in the past. */
 export const isAhead = ({ ts }: { readonly ts: number }, now: number): boolean => ts > now + MINUTE;
 
-/** Accepts an identity that was signed with a clock that was fast. `supersedes` of `people.ts` decides if it is used. */
+/** Throws {@link Malformed} unless the user published this identity, in the past or by a clock that was fast. */
 export function checkIdentity(identity: WireIdentity, now: number): void {
   require(isAddress(identity.address) && isBase64(identity.blob), 'fields');
   checkSignature(identity, identity.address, 'identity', identityContent(unbase64(identity.blob)));

@@ -371,8 +371,8 @@ export interface Person {
   readonly blob: string;
   /** The signed time of the identity. An older identity replaces it only while it is provisional. */
   readonly ts: Time;
-  /** Whether that time was in the future when the identity was last fetched. */
-  readonly wasAhead?: true | undefined;
+  /** Whether that time was in the future when the identity was stored, and each time that a node has served it. */
+  readonly isProvisional?: true | undefined;
   /** When the identity was last requested from the node. */
   readonly asked: Time;
   /** When this device saw that the person has replaced their public key. */

@@ -150,8 +150,10 @@ export class OwnIdentity {
       this.replacedTs,
     );
     await this.session.api.write(write);
-    // Store the new identity locally, in case the node keeps serving an older one.
+    // Store the new identity locally, in case the node keeps serving an older one. It replaces one from a fast clock.
     const { ts, node: origin, sig, sig_version } = write;
+    if (ts < (this.known?.ts ?? 0))
+      await this.people.change(this.session.self, old => ({ ...old, isProvisional: true }));
     await this.people.learn({
       address: this.session.self,
       blob: base64(blob),

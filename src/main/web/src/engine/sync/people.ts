@@ -36,25 +36,25 @@ export const newPerson = (address: Address): Known => ({ ...UNKNOWN, address });
 
 type Version = Pick<WireIdentity, 'blob' | 'ts'>;
 
-/** Whether the known identity is from a fast clock, so that its successor may be dated before it. */
-const isProvisional = (known: Omit<Known, 'address'>, now: Time): boolean => known.wasAhead ?? isAhead(known, now);
+const isSame = (one: Version, other: Version): boolean => one.ts === other.ts && one.blob === other.blob;
 
 /** An identity of the future is better than none. But it neither replaces a sound one, nor blocks its successor. */
 function supersedes(identity: Version, known: Omit<Known, 'address'>, now: Time): boolean {
   const isNewer = isNewerIdentity(identity, known);
-  if (isAhead(identity, now)) return isNewer && (known.ts === 0 || isProvisional(known, now));
+  if (isAhead(identity, now)) return isNewer && (known.ts === 0 || known.isProvisional === true);
   const maySucceed = identity.ts < known.ts && identity.ts >= known.ts - MAX_CORRECTION_MS;
-  return isNewer || (maySucceed && isProvisional(known, now));
+  return isNewer || (maySucceed && known.isProvisional === true);
 }
 
 /** Updates a person with a fetched and verified identity, or with its absence. */
 export function withIdentity(old: Known, identity: Version | undefined, now: Time): Known {
   const asked = now;
-  const wasAhead = (identity && isAhead(identity, now)) || undefined;
   if (!identity) return { ...old, asked };
-  if (identity.ts === old.ts && identity.blob === old.blob) return { ...old, asked, wasAhead };
+  const isProvisional = isAhead(identity, now) || undefined;
+  // A node moves the corrected clock, so a sound identity never becomes provisional.
+  if (isSame(identity, old)) return { ...old, asked, isProvisional: old.isProvisional && isProvisional };
   // An identity of the future that is not used yet must be fetched again.
-  if (!supersedes(identity, old, now)) return wasAhead ? old : { ...old, asked };
+  if (!supersedes(identity, old, now)) return isProvisional ? old : { ...old, asked };
   const parsed = parseIdentity(unbase64(identity.blob));
   const formerKey = keyOf(identityOf(old));
   const isKeyReplaced = formerKey && !equal(formerKey, keyOf(parsed) ?? new Uint8Array());
@@ -62,7 +62,7 @@ export function withIdentity(old: Known, identity: Version | undefined, now: Tim
     ...withNameHistory(old, nameOf(identityOf(old)), nameOf(parsed), identity.ts, now),
     blob: identity.blob,
     ts: identity.ts,
-    wasAhead,
+    isProvisional,
     asked,
     ...(isKeyReplaced && { keyChanged: now }),
   };
@@ -206,9 +206,10 @@ export class People {
    */
   async learnAll(identities: readonly WireIdentity[], areFresh = false): Promise<void> {
     const { person } = this.session.store.tables;
-    const incoming = identities.filter(
-      one => isBase64(one.blob) && supersedes(one, person.at(one.address).peek() ?? UNKNOWN, this.session.env.now()),
-    );
+    const incoming = identities.filter(one => {
+      const known = person.at(one.address).peek() ?? UNKNOWN;
+      return isBase64(one.blob) && (known.isProvisional ?? isNewerIdentity(one, known));
+    });
     const valid = await keepValid(this.session.env, incoming, one => checkIdentity(one, this.session.env.now()));
     // Sort by time, so that the newest version of an identity is stored last.
     valid.sort((a, b) => a.ts - b.ts);
@@ -280,7 +281,7 @@ export class People {
     const { person } = this.session.store.tables;
     const asked = addresses.map(address => person.at(address).peek() ?? { ...UNKNOWN, address });
     // The node would leave out the successor of a provisional identity, which may look older.
-    const isSettled = (one: Known): boolean => one.ts > 0 && !isProvisional(one, this.session.env.now());
+    const isSettled = (one: Known): boolean => one.ts > 0 && !one.isProvisional;
     const body = {
       addresses: asked.filter(one => !isSettled(one)).map(({ address }) => address),
       known: asked.filter(isSettled).map(one => ({ address: one.address, ts: one.ts, digest: identityDigest(one) })),

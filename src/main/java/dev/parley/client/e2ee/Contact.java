@@ -95,14 +95,17 @@ record Contact(
     return identity.version().compareTo(version()) < 0 && ts <= nowMs + AHEAD_MS;
   }
 
-  /** Whether the identity is from a fast clock, so that its successor may be dated before it. */
-  boolean isProvisional(long nowMs) {
-    return ts > Math.min(checkedMs, nowMs) + AHEAD_MS;
+  /**
+   * Whether the identity was in the future when it was stored, and at each check since. Its
+   * successor may then be dated before it.
+   */
+  boolean isProvisional() {
+    return checkedMs != 0 && ts > checkedMs + AHEAD_MS;
   }
 
   Contact learn(Identity identity, long nowMs) {
     return isSupersededBy(identity, nowMs)
-        ? learn(identity.blob(), identity.signed().originTs())
+        ? learn(identity.blob(), identity.signed().originTs()).withCheckedMs(nowMs)
         : this;
   }
 
@@ -114,11 +117,9 @@ record Contact(
     long signedMs = identity.signed().originTs();
     boolean isNewer = identity.version().compareTo(version()) > 0;
     if (signedMs > nowMs + AHEAD_MS) {
-      return isNewer
-          && signedMs <= nowMs + MAX_ERROR_MS + AHEAD_MS
-          && (ts == 0 || isProvisional(nowMs));
+      return isNewer && signedMs <= nowMs + MAX_ERROR_MS + AHEAD_MS && (ts == 0 || isProvisional());
     }
-    return isNewer || signedMs < ts && signedMs >= ts - MAX_ERROR_MS && isProvisional(nowMs);
+    return isNewer || signedMs < ts && signedMs >= ts - MAX_ERROR_MS && isProvisional();
   }
 
   Contact learn(Bytes newBlob, long newTs) {
@@ -136,7 +137,16 @@ record Contact(
         isRecipient);
   }
 
+  /** A node moves the corrected clock, so a check never makes a sound identity provisional. */
   Contact checked(long nowMs) {
+    return withCheckedMs(isProvisional() ? nowMs : Math.max(nowMs, ts - AHEAD_MS));
+  }
+
+  Contact unchecked() {
+    return withCheckedMs(0);
+  }
+
+  private Contact withCheckedMs(long nowMs) {
     return new Contact(blob, digest, ts, nowMs, hasKey, keyDigest, newSecretMs, isRecipient);
   }
 

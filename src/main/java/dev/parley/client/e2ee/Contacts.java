@@ -200,11 +200,11 @@ final class Contacts {
   }
 
   /** Omits provisional identities, since the node would leave out a successor that looks older. */
-  private Map<Address, Identity.Version> versions(DeviceState state, List<Address> users) {
+  private static Map<Address, Identity.Version> versions(DeviceState state, List<Address> users) {
     Map<Address, Identity.Version> known = new TreeMap<>();
     for (Address user : users) {
       Contact contact = state.contact(user);
-      if (contact.ts() != 0 && !contact.isProvisional(client.nowMs())) {
+      if (contact.ts() != 0 && !contact.isProvisional()) {
         known.put(user, contact.version());
       }
     }

@@ -81,7 +81,7 @@ public final class SecretCopy implements DeviceStore {
           state ->
               state.secret() == null
                   ? state.withSecret(requireNonNull(copied), false)
-                  : state.withNext(requireNonNull(copied)).withOwn(state.own().checked(0)));
+                  : state.withNext(requireNonNull(copied)).withOwn(state.own().unchecked()));
     }
   }
 
