@@ -19,13 +19,14 @@ const upcomingOf = async (one: Parley) =>
   (await (await one.features.events()).upcoming()).value.map(({ event }) => event.title);
 
 /** Eve makes a harmless group, and names it in an offer that disappears after two seconds. */
-async function plantedOffer() {
+async function plantedOffer(isAdmin = false) {
   const [coach, mia, ben] = [await colleague('Coach'), await colleague('Mia'), await colleague('Ben')];
   const eve = await colleague('Eve');
   const id = await coach.groups.create('group', 'Lions', [mia, ben, eve].map(addressOf), true);
   const event = { title: 'Training', start: env.now() + DAY, minutes: 0, place: '', count: 1, zone: 'UTC' };
   await (await openGroup(coach, id)).send(eventFormat.encode(withText(event, 'soon')));
   await eventually(async () => assert.deepEqual(await upcomingOf(mia), ['Training']));
+  if (isAdmin) await coach.groups.setRole(id, addressOf(eve), 'admin');
   const hers = await eve.groups.create('group', 'Car pool', [mia, ben].map(addressOf), true);
   const chat = await openGroup(mia, id);
   const offer = { msg_type: MOVED, text: '', control: unhex(hers), until: env.now() + 2_000 };
@@ -48,6 +49,17 @@ test('the coach’s lost phone does not hand the team to an offer from the time 
   await idle(mia);
   const offered = rowOf(mia, id)!.restart?.by.name;
   assert.deepEqual({ offered, upcoming: await upcomingOf(mia) }, { offered: undefined, upcoming: ['Training'] });
+});
+
+test('nor to the offer of a junior admin who has left since', async () => {
+  const { coach, mia, eve, id, chat } = await plantedOffer(true);
+  await eve.groups.leave(id);
+  await until(() => chat.members.value.length === 3, 'her leave');
+
+  await loseAdmin(coach, chat);
+
+  await idle(mia);
+  assert.equal(rowOf(mia, id)!.restart, undefined);
 });
 
 test('the offer of a blocked member does not displace an honest one', async () => {

@@ -29,9 +29,11 @@ export function isValidOffer(offer: Offer, facts: OfferFacts): boolean {
 function isByAdminInOffice({ author, hlc }: Offer, { group, ops, withoutAdminSince }: OfferFacts): boolean {
   if (roleOf(group, author, BigInt(hlc)) !== 'admin') return false;
   if (roleOf(group, author) === 'admin') return true;
-  const leave = withoutAdminSince === undefined ? undefined : lastLeave(group, ops, author);
-  return membershipsOf(group, author).some(
-    ({ role, endedBy }) => role === 'admin' && leave && endedBy?.op_id === leave.op_id,
+  const leave = lastLeave(group, ops, author);
+  const isLastToGo = leave !== undefined && withoutAdminSince !== undefined && timeOf(leave.hlc) >= withoutAdminSince;
+  return (
+    isLastToGo &&
+    membershipsOf(group, author).some(({ role, endedBy }) => role === 'admin' && endedBy?.op_id === leave.op_id)
   );
 }
 
