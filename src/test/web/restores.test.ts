@@ -532,6 +532,8 @@ story('a text goes to another node before its request to a hanging one has timed
 });
 
 story('an applicant asks again, with her name, if the node has lost her request', 1, async ({ world, a, ada }) => {
+  await accountActions.makePoster(ada);
+  await world.settle();
   await world.servers.backUp(a);
   await accountActions.apply(world, 'Fay', a);
   await world.settle();

@@ -3,7 +3,7 @@ import { computed, signal } from '@preact/signals';
 import type { Access, Parley } from '../model';
 import { activeUser, tolerate } from './base/errors';
 import type { Device } from './device';
-import { lostRequestsIn } from './features/network/lost-joins';
+import { lostRequestsIn } from './features/network/lost-requests';
 import { codeIn, type PendingLink } from './features/network/pending-link';
 
 const ASK_AGAIN_MS = 3_000;

@@ -1,11 +1,10 @@
 /** Notices that the node has lost a join of the user, or her request to join. */
 import { computed, effect, type ReadonlySignal } from '@preact/signals';
-import type { ChatId, Problem } from '../../../model';
+import type { ChatId } from '../../../model';
 import { tolerate } from '../../base/errors';
 import { computedList } from '../../base/signals';
 import { MINUTE } from '../../base/time';
 import { retryWhileDue } from '../../base/retry';
-import type { StoredNetwork } from '../../store/documents';
 import type { Status } from '../../store/status';
 import { withoutRole } from '../../sync/chats';
 import type { Groups } from '../../sync/groups';
@@ -13,17 +12,10 @@ import { forgetLink } from '../../sync/network';
 import { hasCode } from '../../sync/node/api';
 import { isRemoval } from '../../sync/node/problems';
 import type { Session } from '../../sync/session';
+import { lostRequestsIn } from './lost-requests';
 
 const INITIAL_BACKOFF_MS = 2_000;
 const MAX_BACKOFF_MS = 10 * MINUTE;
-
-type NotInvited = Extract<Problem, { code: 'not_invited' }>;
-
-/** Returns the network that the user has asked to join, if its node knows neither that request nor a decision. */
-export function lostRequestsIn(stored: StoredNetwork | undefined, { waiting, removed }: NotInvited): ChatId[] {
-  const { asked, roster, joinedBy = {} } = stored ?? {};
-  return asked === undefined || roster || waiting || removed ? [] : Object.keys(joinedBy).filter(id => joinedBy[id]);
-}
 
 /**
  * Tries to rejoin with backoff. Returns a stop function.
@@ -45,7 +37,9 @@ export function watchLostJoins(
     if (status.value.state !== 'live' || status.value.catchingUp) return [];
     return chat.ids.value.filter(id => chat.getRequired(id).joinLost);
   });
+  const isKnownToNode = computed(() => status.value.state === 'live' || refusal.value?.waiting === true);
   let pauseMs = INITIAL_BACKOFF_MS;
+  let triedAt = -Infinity;
   const repair = async (id: ChatId): Promise<void> => {
     const { rejoin } = await import('./rejoin');
     if (!chat.at(id).peek()) return void ((await rejoin(session, id)) && admitted());
@@ -58,12 +52,19 @@ export function watchLostJoins(
     }
   };
   const stops = [
-    lost.subscribe(() => (pauseMs = INITIAL_BACKOFF_MS)),
+    // A rejoin clears the refusal for a moment, so that alone must not end the backoff.
+    effect(() => {
+      void lost.value;
+      if (isKnownToNode.value) pauseMs = INITIAL_BACKOFF_MS;
+    }),
     retryWhileDue(
       session,
       computed(() => lost.value.length > 0),
       async () => {
+        const leftMs = triedAt + pauseMs - session.env.monotonic();
+        if (leftMs > 0) return leftMs;
         for (const id of lost.peek()) await repair(id).catch(tolerate(session.env));
+        triedAt = session.env.monotonic();
         return (pauseMs = Math.min(MAX_BACKOFF_MS, 2 * pauseMs));
       },
     ),
