@@ -112,9 +112,18 @@ final class StoreView {
         && facts(chat).counts(posted)
         && isMeantForUser(chat, message.read())
         && !posted.hasDisappeared(nowMs)
-        // An edit is hidden with its text.
-        && !(posted.content() instanceof Content.Edit && blocking.hides(posted.author()))
+        && !isChangeOfHiddenText(chat, posted)
         && !blocking.hides(chat, message.read().message());
+  }
+
+  /**
+   * A blocked user's edits concern only her hidden texts, and so do her deletes unless she is an
+   * admin.
+   */
+  private boolean isChangeOfHiddenText(Recipient chat, Posted message) {
+    return blocking.hides(message.author())
+        && (message.content() instanceof Content.Edit
+            || !facts(chat).wasAdmin(message.author(), message.hlc()));
   }
 
   /** Whether the user was in a message's audience. Otherwise its key will never be granted. */

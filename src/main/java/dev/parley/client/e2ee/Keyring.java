@@ -17,7 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -192,17 +192,20 @@ final class Keyring {
     return found;
   }
 
-  /**
-   * Returns the earliest time, from {@code fromMs} on, at which somebody may have encrypted with a
-   * shared key that has no known writer. Only a key with a writer is passed on.
-   */
-  OptionalLong nextUnknownUse(long fromMs) {
+  /** Returns the shared keys without a known writer. Only a key with one is passed on. */
+  Stream<ChatKey> sharedWithoutWriter() {
     return keys.values().stream()
         .filter(stored -> stored.key.isShared() && stored.writers.isEmpty())
-        .mapToLong(stored -> stored.key.createdMs())
-        .filter(createdMs -> createdMs + MAX_AGE_MS >= fromMs)
-        .map(createdMs -> Math.max(fromMs, createdMs - MAX_AHEAD_MS))
-        .min();
+        .map(stored -> stored.key);
+  }
+
+  /** Returns the earliest time at which somebody may encrypt with a key. */
+  static long firstUseMs(ChatKey key) {
+    return key.createdMs() - MAX_AHEAD_MS;
+  }
+
+  static long lastUseMs(ChatKey key) {
+    return key.createdMs() + MAX_AGE_MS;
   }
 
   boolean mayShare(StoredKey stored, Address user, long newSecretMs, Audience audience) {

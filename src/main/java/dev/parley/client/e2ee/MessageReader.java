@@ -3,6 +3,7 @@ package dev.parley.client.e2ee;
 import static dev.parley.client.Procedures.await;
 import static java.util.Objects.requireNonNull;
 
+import dev.parley.base.BoundedMap;
 import dev.parley.base.MalformedException;
 import dev.parley.base.Utf8;
 import dev.parley.client.MessageFilter;
@@ -19,7 +20,9 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.clock.Hlc;
 import dev.parley.protocol.records.Message;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -43,6 +46,10 @@ final class MessageReader {
   private final Audiences audiences;
   private final KeyExchange exchange;
   private final SkippedMessages skipped = new SkippedMessages();
+
+  /** The ids of the keys whose whole period was read without finding a message of theirs. */
+  private final Map<Hash, Boolean> neverUsed =
+      Collections.synchronizedMap(new BoundedMap<>(Keyring.MAX_KEYS));
 
   MessageReader(
       ParleyClientImpl client, VerifiedGroups groups, Audiences audiences, KeyExchange exchange) {
@@ -74,23 +81,40 @@ final class MessageReader {
    */
   void readHistoryKeys(Recipient group) {
     Audience audience = audiences.forReading(group);
-    OptionalLong fromMs = exchange.grants.findAll(group, audience).nextUnknownUse(0);
+    Hash chat = audience.chat();
+    exchange.grants.findAll(group, audience);
+    OptionalLong fromMs = nextPossibleUse(chat, 0);
     String cursor = null;
     for (int pages = 0; pages < MAX_HISTORY_PAGES && fromMs.isPresent(); pages++) {
       MessageFilter filter =
           MessageFilter.since(cursor, PAGE).withTimeRange(fromMs.getAsLong(), Long.MAX_VALUE);
       MessagePageImpl page = await(client.recordPage(group, filter));
       skipped.runBatch(page.records(), some -> read(group, some));
-      if (page.next() == null) {
-        return;
-      }
       cursor = page.next();
       long reachedMs =
           page.records().stream()
               .mapToLong(record -> Hlc.physicalMs(record.hlc()))
               .reduce(fromMs.getAsLong(), Math::max);
-      fromMs = exchange.keyrings.get(audience.chat()).nextUnknownUse(reachedMs);
+      fromMs = cursor == null ? OptionalLong.empty() : nextPossibleUse(chat, reachedMs);
     }
+    long searchedMs = fromMs.orElse(client.nowMs());
+    exchange
+        .keyrings
+        .get(chat)
+        .sharedWithoutWriter()
+        .filter(key -> Keyring.lastUseMs(key) < searchedMs)
+        .forEach(key -> neverUsed.put(key.id(chat), true));
+  }
+
+  /** Returns the earliest time, from {@code fromMs} on, at which a key may get its first writer. */
+  private OptionalLong nextPossibleUse(Hash chat, long fromMs) {
+    return exchange
+        .keyrings
+        .get(chat)
+        .sharedWithoutWriter()
+        .filter(key -> Keyring.lastUseMs(key) >= fromMs && !neverUsed.containsKey(key.id(chat)))
+        .mapToLong(key -> Math.max(fromMs, Keyring.firstUseMs(key)))
+        .min();
   }
 
   /** Authorizes and decrypts records. Only authorized messages affect the key exchange. */
