@@ -15,7 +15,7 @@
   </licenses>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2027-01-05T00:00:00Z</project.build.outputTimestamp>
 
@@ -24,7 +24,7 @@
       Some tests measure the heap, so a full collection must leave no dead objects in it.
       Huge pages save CPU time; only Java on Linux knows that option.
     -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -Xms1500m -Xmx1500m -Xmn600m -XX:+UseSerialGC -XX:MarkSweepDeadRatio=0 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages ${test.locale} ${test.jvm}</argLine>
+    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -Xms1500m -Xmx1500m -Xmn600m -XX:+UseSerialGC -XX:MarkSweepDeadRatio=0 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages --enable-native-access=ALL-UNNAMED ${test.locale} ${test.jvm}</argLine>
     <!-- Defaults that expose code which depends on them: Turkish with its dotless i, Arabic digits, and no UTF-8. -->
     <test.locale>-Duser.language=tr -Duser.country=TR -Duser.extensions=u-nu-arab -Dfile.encoding=ISO-8859-9</test.locale>
     <!-- Far from UTC, by no whole number of hours. Processes that tests start inherit it. -->
@@ -45,11 +45,10 @@
     <!-- Its libraries for Linux, macOS and Windows must all resolve in this version. -->
     <secp256k1.version>0.22.0</secp256k1.version>
     <infinispan.version>15.2.6.Final</infinispan.version>
-    <jline.version>3.30.17</jline.version>
+    <jline.version>4.7.1</jline.version>
     <commonmark.version>0.33.0</commonmark.version>
-    <google-java-format.version>1.28.0</google-java-format.version>
-    <!-- The last version that runs on JDK 17. -->
-    <errorprone.version>2.42.0</errorprone.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
     <jmh.version>1.37</jmh.version>
 
@@ -63,7 +62,7 @@
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-bom</artifactId><version>1.18.1</version><type>pom</type><scope>import</scope></dependency>
-      <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>5.14.5</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>6.1.3</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>2.0.20</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>1.87</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>1.87</version></dependency>
@@ -80,7 +79,7 @@
     <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-cbor</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-toml</artifactId></dependency>
     <dependency>
-      <groupId>org.web3j</groupId><artifactId>crypto</artifactId><version>4.13.0</version>
+      <groupId>org.web3j</groupId><artifactId>crypto</artifactId><version>6.1.0</version>
       <!-- Only the words of a key and what is derived from them are used: no transactions, no blobs, no contracts. -->
       <exclusions>
         <exclusion><groupId>io.consensys.protocols</groupId><artifactId>*</artifactId></exclusion>
@@ -90,7 +89,7 @@
       </exclusions>
     </dependency>
     <dependency>
-      <groupId>org.web3j</groupId><artifactId>core</artifactId><version>4.13.0</version>
+      <groupId>org.web3j</groupId><artifactId>core</artifactId><version>6.1.0</version>
       <!-- Only the format of key files is used, which needs none of the Ethereum client's libraries. -->
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
@@ -201,11 +200,11 @@
     <plugins>
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.7.0</version>
+        <version>3.8.0</version>
         <configuration>
           <rules>
-            <requireMavenVersion><version>[3.8,)</version></requireMavenVersion>
-            <requireJavaVersion><version>[17,)</version></requireJavaVersion>
+            <requireMavenVersion><version>[3.10,)</version></requireMavenVersion>
+            <requireJavaVersion><version>[25,)</version></requireJavaVersion>
             <requirePluginVersions/>
             <!-- They go into the jar, and Maven would skip a missing resource without a word. -->
             <requireFilesExist>
@@ -225,7 +224,6 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.16.0</version>
         <configuration>
-          <release>17</release>
           <parameters>true</parameters>
           <showWarnings>true</showWarnings>
           <compilerArgs>
@@ -299,7 +297,7 @@
         <!-- Writes META-INF/THIRD-PARTY.txt: everything that the jar contains of others, with its licence. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>license-maven-plugin</artifactId>
-        <version>2.7.1</version>
+        <version>2.11.1</version>
         <configuration>
           <excludedScopes>test</excludedScopes>
           <outputDirectory>${project.build.outputDirectory}/META-INF</outputDirectory>
@@ -323,7 +321,7 @@
         <!-- `mvn versions:display-dependency-updates versions:display-plugin-updates` lists newer releases. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>versions-maven-plugin</artifactId>
-        <version>2.23.0</version>
+        <version>2.26.1</version>
         <configuration>
           <processDependencyManagementTransitive>false</processDependencyManagementTransitive>
           <ruleSet>
@@ -336,7 +334,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <runOrder>alphabetical</runOrder>
           <skipTests>${skipSurefire}</skipTests>
@@ -498,7 +496,7 @@
                   <arg value="build.mjs"/>
                   <arg file="${project.build.outputDirectory}/dev/parley/web/client"/>
                 </exec>
-                <fail unless="built">The web client needs Node.js (20 or newer) and npm. Install them (on Debian and Ubuntu: apt install nodejs npm), or build without the client: -Dparley.web=skip</fail>
+                <fail unless="built">The web client needs Node.js (26 or newer) and npm. Install them, or build without the client: -Dparley.web=skip</fail>
                 <fail message="The web client could not be built; see above.">
                   <condition><not><equals arg1="${built}" arg2="0"/></not></condition>
                 </fail>
@@ -543,7 +541,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
           <trimStackTrace>false</trimStackTrace>
@@ -558,7 +556,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.6.4</version>
+        <version>3.8.1</version>
         <configuration>
           <executable>${java.home}/bin/java</executable>
           <classpathScope>test</classpathScope>
@@ -595,12 +593,6 @@
 
   <profiles>
     <profile>
-      <!-- The formatter follows the compiler's inside: no version runs on both baselines, but both format alike. -->
-      <id>newer-jdk</id>
-      <activation><jdk>[21,)</jdk></activation>
-      <properties><google-java-format.version>1.30.0</google-java-format.version></properties>
-    </profile>
-    <profile>
       <!--
         -Dtest=… compiles only changed classes and those that depend on them, with the incremental compiler of Eclipse.
         It writes to a directory of its own, so the jar always comes from javac. The web tests use it too.
@@ -617,12 +609,11 @@
           <plugin>
             <groupId>io.takari.maven.plugins</groupId>
             <artifactId>takari-lifecycle-plugin</artifactId>
-            <!-- Newer versions do not run on Maven 3.8. -->
-            <version>2.3.4</version>
+            <version>2.4.0</version>
             <configuration>
               <compilerId>jdt</compilerId>
-              <source>17</source>
-              <target>17</target>
+              <source>25</source>
+              <target>25</target>
               <parameters>true</parameters>
               <proc>none</proc>
             </configuration>

@@ -10,9 +10,6 @@ updates:
     ignore:
       - dependency-name: "dev.parley:*"
       - dependency-name: "org.example:*"
-      # Newer versions do not run on JDK 17.
-      - dependency-name: "com.google.errorprone:*"
-      - dependency-name: "org.web3j:*"
 
   - package-ecosystem: npm
     directories: [/src/main/web]

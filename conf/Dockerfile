@@ -4,15 +4,18 @@
 # src/test/docker/run builds and runs the last stage with Podman.
 
 FROM debian:trixie-slim AS build
-RUN apt-get update && apt-get install -y --no-install-recommends openjdk-25-jdk-headless maven nodejs npm zip
+SHELL ["bash", "-c"]
 WORKDIR /build
+COPY .ci/install .ci/install
+RUN source .ci/install && install_missing JDK Maven Node.js zip
 COPY .ci/make-tree .ci/make-tree
 COPY .mvn .mvn
 COPY pom.xml LICENSE ./
 COPY conf/node.toml conf/node.toml
 COPY src/main src/main
 # Tests need tools that this image lacks; run them with .ci/run.
-RUN --mount=type=cache,target=/root/.m2 mvn -B -ntp -Dmaven.test.skip package
+RUN --mount=type=cache,target=/root/.m2 \
+    source .ci/install && install_missing Maven Node.js && mvn -B -ntp -Dmaven.test.skip package
 RUN .ci/make-tree target/parley.jar target/tree
 
 FROM debian:trixie-slim

@@ -11,13 +11,13 @@ permissions:
 
 jobs:
   verify:
-    name: JDK ${{ matrix.java }}
+    name: Gate as ${{ matrix.user }}
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     strategy:
       fail-fast: false
       matrix:
-        java: [17, 25]
+        user: [root, runner]
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -25,17 +25,17 @@ jobs:
       - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
         with:
           distribution: temurin
-          java-version: ${{ matrix.java }}
+          java-version: 25
           cache: maven
       # Some tests need root, and others fail only without it.
-      - if: matrix.java == 17
+      - if: matrix.user == 'root'
         run: sudo env CI=true JAVA_HOME="$JAVA_HOME" PATH="$PATH" .ci/run
-      - if: matrix.java != 17
+      - if: matrix.user != 'root'
         run: .ci/run
       - if: failure()
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
-          name: test-reports-${{ matrix.java }}
+          name: test-reports-${{ matrix.user }}
           path: target/*-reports
           retention-days: 14
 
@@ -50,6 +50,6 @@ jobs:
       - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
-      - run: mvn -B -ntp -Perrorprone compile
+      - run: .ci/all analysis

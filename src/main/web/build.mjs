@@ -51,7 +51,7 @@ export const newest = path => {
 /** Installs the packages of a directory's lock file, unless they are there. */
 export function install(directory = home) {
   const [major] = process.versions.node.split('.');
-  if (Number(major) < 20) throw new Error(`the web client needs Node.js 20 or newer, here is ${process.version}`);
+  if (Number(major) < 26) throw new Error(`the web client needs Node.js 26 or newer, here is ${process.version}`);
   const installed = join(directory, 'node_modules', '.installed-from');
   const lock = readFileSync(join(directory, 'package-lock.json'), 'utf8');
   if (existsSync(installed) && readFileSync(installed, 'utf8') === lock) return;

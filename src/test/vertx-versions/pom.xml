@@ -26,7 +26,7 @@
     <plugins>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.11.0</version>
         <configuration><outputDirectory>${vertx.version}</outputDirectory></configuration>
         <executions><execution><phase>package</phase><goals><goal>copy-dependencies</goal></goals></execution></executions>
       </plugin>

@@ -1,5 +1,4 @@
 // js-libp2p 2, and what differs in it: a stream is a source to read from and a sink that takes one.
-import '../polyfill.mjs'
 import { bootstrap } from '@libp2p/bootstrap'
 import { gossipsub } from '@chainsafe/libp2p-gossipsub'
 import { noise } from '@chainsafe/libp2p-noise'

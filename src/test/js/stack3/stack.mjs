@@ -1,5 +1,4 @@
 // js-libp2p 3, and what differs in it: a stream sends when told to and announces what arrives.
-import '../polyfill.mjs'
 import { bootstrap } from '@libp2p/bootstrap'
 import { generateKeyPair, privateKeyFromProtobuf } from '@libp2p/crypto/keys'
 import { gossipsub } from '@libp2p/gossipsub'
@@ -28,7 +27,7 @@ export const libraries = {
   multiaddr, noise, passthroughMapper, peerIdFromString, ping, privateKeyFromProtobuf, secp256k1, tcp, yamux
 }
 
-/** The transport dials with the global WebSocket, which Node 20 lacks, and which cannot be told to trust a certificate. */
+/** The transport dials with the global WebSocket, which cannot be told to trust a certificate. */
 export function webSocketsTrusting (ca) {
   globalThis.WebSocket = class extends WebSocket {
     constructor (url) {

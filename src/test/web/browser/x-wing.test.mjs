@@ -1,4 +1,4 @@
-// X-Wing on the browser's own algorithms. Node.js 20 has no ML-KEM.
+// X-Wing on the browser's own algorithms.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';

@@ -31,7 +31,7 @@ const { outputFiles } = require('esbuild').buildSync({
   write: false,
   platform: 'node',
   format: 'cjs',
-  target: 'node20',
+  target: 'node26',
   supported: { 'dynamic-import': false },
   // All tabs share these, with their precomputed tables.
   external: ['@noble/*', '@scure/*', '@panva/*', '@preact/*', 'hpke'],

@@ -25,7 +25,7 @@ export async function bundle(options) {
     bundle: true,
     platform: 'node',
     format: 'esm',
-    target: 'node20',
+    target: 'node26',
     sourcemap: true,
     nodePaths: [join(CLIENT, 'node_modules')],
     // The paths of tsconfig.json are for the compiler: they lead to another copy of some packages.

@@ -83,7 +83,7 @@ class DockerfileTest {
   private static List<Path> copiedBeforeMaven() throws IOException {
     List<Path> copied = new ArrayList<>();
     for (String line : Files.readAllLines(Path.of("conf/Dockerfile"))) {
-      if (line.startsWith("RUN") && line.contains(" mvn ")) {
+      if (line.contains(" mvn ")) {
         break;
       }
       if (line.startsWith("COPY ") && !line.contains("--from=")) {

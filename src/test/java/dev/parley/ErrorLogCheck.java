@@ -64,7 +64,7 @@ public final class ErrorLogCheck implements BeforeAllCallback, AfterEachCallback
   private static BlockingQueue<String> uncheckedErrors(ExtensionContext context) {
     return context
         .getStore(Namespace.create(ErrorLogCheck.class))
-        .getOrComputeIfAbsent(
+        .computeIfAbsent(
             Unchecked.class,
             key -> new Unchecked(new LinkedBlockingQueue<>(MAX_ERRORS)),
             Unchecked.class)

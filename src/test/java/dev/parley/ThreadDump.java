@@ -29,9 +29,9 @@ final class ThreadDump {
   static String of(Thread waiting) {
     List<ThreadInfo> all =
         List.of(ManagementFactory.getThreadMXBean().dumpAllThreads(false, false));
-    Stream<ThreadInfo> own = all.stream().filter(one -> one.getThreadId() == waiting.getId());
+    Stream<ThreadInfo> own = all.stream().filter(one -> one.getThreadId() == waiting.threadId());
     Stream<ThreadInfo> others =
-        all.stream().filter(one -> one.getThreadId() != waiting.getId() && isAtWork(one));
+        all.stream().filter(one -> one.getThreadId() != waiting.threadId() && isAtWork(one));
     return Stream.concat(own, others)
         .collect(groupingBy(ThreadDump::stack, LinkedHashMap::new, Collectors.toList()))
         .entrySet()

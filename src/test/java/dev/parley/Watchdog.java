@@ -101,7 +101,7 @@ public final class Watchdog implements TestExecutionListener {
     private long lastRanNanos = System.nanoTime();
 
     boolean isBlockedTooLong() {
-      long used = ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.getId());
+      long used = ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.threadId());
       if (used != cpuNanos) {
         cpuNanos = used;
         lastRanNanos = System.nanoTime();

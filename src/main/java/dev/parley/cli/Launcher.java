@@ -6,7 +6,7 @@ package dev.parley.cli;
  */
 public final class Launcher {
 
-  private static final int OLDEST = 17;
+  private static final int OLDEST = 25;
 
   private Launcher() {}
 

@@ -124,14 +124,13 @@ public final class GossipThroughput {
           await(Libp2p.host(vertx, HostOptions.of(key, Multiaddr.parse("/ip4/127.0.0.1/tcp/0"))));
       CompletableFuture<Void> started = new CompletableFuture<>();
       host.loop()
-          .execute(
-              () -> {
-                thread = Thread.currentThread().getId();
-                pubsub = GossipSub.start(host, options);
-                topic = pubsub.join("p2p-mes/commands");
-                topic.handler(message -> received());
-                started.complete(null);
-              });
+          .execute(() -> {
+            thread = Thread.currentThread().threadId();
+            pubsub = GossipSub.start(host, options);
+            topic = pubsub.join("p2p-mes/commands");
+            topic.handler(message -> received());
+            started.complete(null);
+          });
       await(started);
     }
 

@@ -19,8 +19,8 @@ class LauncherTest {
       assertThat(in.readUnsignedShort()).isEqualTo(JAVA_8);
     }
     assertThat(Launcher.isEnough("1.8")).isFalse();
-    assertThat(Launcher.isEnough("11")).isFalse();
-    assertThat(Launcher.isEnough("17")).isTrue();
+    assertThat(Launcher.isEnough("21")).isFalse();
     assertThat(Launcher.isEnough("25")).isTrue();
+    assertThat(Launcher.isEnough("26")).isTrue();
   }
 }

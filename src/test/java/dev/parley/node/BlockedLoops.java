@@ -91,7 +91,7 @@ public final class BlockedLoops {
    */
   private long millisOfWork(BlockedThreadEvent event) {
     long now = System.nanoTime();
-    long cpu = threads.getThreadCpuTime(event.thread().getId());
+    long cpu = threads.getThreadCpuTime(event.thread().threadId());
     Turn turn = turns.get(event.thread());
     if (turn == null || now - turn.firstSeenAt() > event.duration()) {
       turns.put(event.thread(), new Turn(now, cpu, cpu));

@@ -269,14 +269,12 @@ class LauncherIT {
 
     assertThat(archives()).contains("version.jsa", "client.jsa");
     assertThat(Files.readAllLines(calls))
-        .allSatisfy(
-            call -> {
-              List<String> words = List.of(call.split(" "));
-              assertThat(words)
-                  .filteredOn(word -> word.matches("--?[a-zA-Z].*"))
-                  .allMatch(
-                      option -> option.matches("-(" + PORTABLE_OPTIONS.get(words.get(0)) + ")"));
-            });
+        .allSatisfy(call -> {
+          List<String> words = List.of(call.split(" "));
+          assertThat(words)
+              .filteredOn(word -> word.matches("--?[a-zA-Z].*"))
+              .allMatch(option -> option.matches("-(" + PORTABLE_OPTIONS.get(words.get(0)) + ")"));
+        });
   }
 
   @Test
@@ -339,8 +337,6 @@ class LauncherIT {
   @Test
   @NeedsLinux
   void a_short_command_writes_its_archive_when_it_first_succeeds() throws Exception {
-    // Java 17 archives no classes of a jar that has a space in its path.
-    launcher = Files.move(launcher, directory.resolve("parley"));
     Map<String, String> environment =
         new HashMap<>(Map.of("PARLEY_PASSPHRASE", "x", "PARLEY_KEEP_KEY", "0"));
     String key = directory.resolve("key.json").toString();
@@ -444,7 +440,7 @@ class LauncherIT {
   void without_java_one_line_says_what_to_install() throws Exception {
     assertThat(run(Map.of("JAVA_HOME", "/nonexistent"), "--version"))
         .startsWith("1 parley: there is no Java in JAVA_HOME=/nonexistent")
-        .contains("install Java 17")
+        .contains("install Java 25")
         .hasLineCount(1);
   }
 
@@ -455,7 +451,7 @@ class LauncherIT {
     Files.writeString(directory.resolve("old/release"), "JAVA_VERSION=\"1.8.0_402\"\n");
     assertThat(run(Map.of("JAVA_HOME", directory.resolve("old").toString()), "--version"))
         .startsWith("1 parley: Java in ")
-        .contains("is too old; install Java 17")
+        .contains("is too old; install Java 25")
         .hasLineCount(1);
   }
 }

@@ -11,7 +11,6 @@ import dev.parley.system.fixtures.Benchmarks;
 import dev.parley.system.fixtures.EventListeners;
 import dev.parley.system.fixtures.Jar;
 import dev.parley.system.fixtures.JarNode;
-import dev.parley.system.fixtures.ReleaseJava;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
@@ -38,23 +37,18 @@ class MemoryIT {
   @TempDir private Path directory;
 
   @Test
-  void the_heap_stays_small_on_the_java_that_releases_bundle() throws Exception {
-    assertThat(heapAfterLoad(ReleaseJava.home())).isLessThan(MAX_HEAP_MIB);
-  }
-
-  @Test
-  void the_heap_stays_small_on_the_java_of_this_build() throws Exception {
-    assertThat(heapAfterLoad(Path.of(System.getProperty("java.home")))).isLessThan(MAX_HEAP_MIB);
+  void the_heap_stays_small() throws Exception {
+    assertThat(heapAfterLoad()).isLessThan(MAX_HEAP_MIB);
   }
 
   /**
    * Prints the node's memory after each round, and returns the MiB that its heap uses after the
    * last.
    */
-  private double heapAfterLoad(Path java) throws Exception {
+  private double heapAfterLoad() throws Exception {
     Map<String, String> settings = EventListeners.settingsFor(2 * STREAMS);
     String[] command = {"node", "--http=127.0.0.1:0", "--data=node"};
-    try (JarNode node = new JarNode(Jar.launcher(java, MACHINE, directory, settings, command))) {
+    try (JarNode node = new JarNode(Jar.launcher(MACHINE, directory, settings, command))) {
       LoadRun load =
           Benchmarks.load(
               LoadPlan.Mode.READS, WriteConcern.ACCEPTED, CONNECTIONS, node.url(), node);
@@ -71,8 +65,7 @@ class MemoryIT {
         long residentMib = new ProcessUsage(node.pid()).residentKib().orElseThrow() >> 10;
         System.out.printf(
             Locale.ROOT,
-            "%s, round %d: heap %.0f MiB, resident %d MiB%n",
-            java.getFileName(),
+            "round %d: heap %.0f MiB, resident %d MiB%n",
             round,
             heapMib(node),
             residentMib);

@@ -37,9 +37,9 @@ final class LineEditor implements LineConsole {
       org.jline.terminal.Terminal terminal, List<String> commands, boolean splitsPaste) {
     this.terminal = terminal;
     this.splitsPaste = splitsPaste;
-    if (terminal.getWidth() == 0) {
+    if (terminal.getColumns() == 0) {
       // Assumes 80 × 24 if the size is unknown, since JLine would otherwise show only dots.
-      terminal.setSize(new Size(80, 24));
+      terminal.setSize(Size.of(80, 24));
     }
     this.reader =
         LineReaderBuilder.builder()
@@ -93,8 +93,6 @@ final class LineEditor implements LineConsole {
               .exec(true)
               .jni(false)
               .ffm(false)
-              .jna(false)
-              .jansi(false)
               .dumb(false)
               .encoding(charset())
               .build());

@@ -305,7 +305,7 @@ class CborTest {
 
   private static long allocatedBytes() {
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    return threads.getThreadAllocatedBytes(Thread.currentThread().getId());
+    return threads.getThreadAllocatedBytes(Thread.currentThread().threadId());
   }
 
   private static CborReader all(String hex) {
