@@ -56,11 +56,10 @@ public final class ConnectProxy {
       request.pause();
       client
           .connect(Integer.parseInt(target[1]), "127.0.0.1")
-          .compose(
-              server ->
-                  request
-                      .toNetSocket()
-                      .compose(near -> Future.join(near.pipeTo(server), server.pipeTo(near))));
+          .compose(server ->
+              request
+                  .toNetSocket()
+                  .compose(near -> Future.join(near.pipeTo(server), server.pipeTo(near))));
     }
   }
 }

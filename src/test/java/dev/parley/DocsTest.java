@@ -140,11 +140,10 @@ class DocsTest {
     assertThat(pages())
         .filteredOn(page -> page.startsWith(DOCS.resolve("protocol")))
         .isNotEmpty()
-        .allSatisfy(
-            page ->
-                assertThat(Files.readAllLines(page).get(2))
-                    .matches(
-                        "\\*Maturity: .+\\. Status: .+\\. Date: [0-9]+ [A-Z][a-z]+ 20[0-9]+\\.\\*"));
+        .allSatisfy(page ->
+            assertThat(Files.readAllLines(page).get(2))
+                .matches(
+                    "\\*Maturity: .+\\. Status: .+\\. Date: [0-9]+ [A-Z][a-z]+ 20[0-9]+\\.\\*"));
   }
 
   @Test
@@ -318,15 +317,14 @@ class DocsTest {
   private static void settings(String prefix, JsonNode table, List<String> found) {
     table
         .properties()
-        .forEach(
-            entry -> {
-              String name = prefix + entry.getKey();
-              if (entry.getValue().isObject()) {
-                settings(name + ".", entry.getValue(), found);
-              } else {
-                found.add(name);
-              }
-            });
+        .forEach(entry -> {
+          String name = prefix + entry.getKey();
+          if (entry.getValue().isObject()) {
+            settings(name + ".", entry.getValue(), found);
+          } else {
+            found.add(name);
+          }
+        });
   }
 
   private static List<Path> pages() throws IOException {

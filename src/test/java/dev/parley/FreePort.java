@@ -44,9 +44,8 @@ public final class FreePort {
    */
   public static void awaitRefusal(int port) {
     await()
-        .untilAsserted(
-            () ->
-                assertThatThrownBy(() -> new Socket("127.0.0.1", port).close())
-                    .isInstanceOf(ConnectException.class));
+        .untilAsserted(() ->
+            assertThatThrownBy(() -> new Socket("127.0.0.1", port).close())
+                .isInstanceOf(ConnectException.class));
   }
 }

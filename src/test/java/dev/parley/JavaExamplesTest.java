@@ -334,27 +334,25 @@ public class JavaExamplesTest {
       bot.run();
       await()
           .pollInterval(Duration.ofMillis(5))
-          .until(
-              () ->
-                  seen.stream()
-                      .anyMatch(
-                          event -> event instanceof ChatEvent.Received it && !it.message().own()));
+          .until(() ->
+              seen.stream()
+                  .anyMatch(
+                      event -> event instanceof ChatEvent.Received it && !it.message().own()));
       node.close();
       node = node.startAgain();
 
       await()
           .ignoreExceptions()
-          .untilAsserted(
-              () ->
-                  assertThat(
-                          bot.friendsClient
-                              .messages(toBot, MessageFilter.latest(100))
-                              .await()
-                              .page()
-                              .messages())
-                      .filteredOn(message -> !message.own())
-                      .extracting(ChatMessage::text)
-                      .containsExactlyInAnyOrderElementsOf(expected));
+          .untilAsserted(() ->
+              assertThat(
+                      bot.friendsClient
+                          .messages(toBot, MessageFilter.latest(100))
+                          .await()
+                          .page()
+                          .messages())
+                  .filteredOn(message -> !message.own())
+                  .extracting(ChatMessage::text)
+                  .containsExactlyInAnyOrderElementsOf(expected));
     } finally {
       bot.vertx.close().await();
     }

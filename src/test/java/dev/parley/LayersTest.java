@@ -243,20 +243,18 @@ class LayersTest {
                 "the chat client decides",
                 access ->
                     decided.entrySet().stream()
-                        .anyMatch(
-                            methods ->
-                                access.getTargetOwner().isAssignableTo(methods.getKey())
-                                    && methods.getValue().contains(access.getName()))))
+                        .anyMatch(methods ->
+                            access.getTargetOwner().isAssignableTo(methods.getKey())
+                                && methods.getValue().contains(access.getName()))))
         .check(classes);
   }
 
   @Test
   void every_package_says_what_it_contains() {
     assertThat(classes.stream().map(JavaClass::getPackageName).distinct())
-        .allSatisfy(
-            name ->
-                assertThat(Path.of("src/main/java", name.replace('.', '/'), "package-info.java"))
-                    .exists());
+        .allSatisfy(name ->
+            assertThat(Path.of("src/main/java", name.replace('.', '/'), "package-info.java"))
+                .exists());
   }
 
   /** NullAway checks only the packages with this annotation. */

@@ -134,10 +134,9 @@ class OptionsTest {
     return Stream.of(type.getMethods())
         .filter(method -> method.getName().startsWith("with") && method.getReturnType() == type)
         .filter(method -> method.getParameterCount() > 0)
-        .filter(
-            method ->
-                Stream.of(method.getParameters())
-                    .allMatch(one -> one.getType() == components.get(one.getName())))
+        .filter(method ->
+            Stream.of(method.getParameters())
+                .allMatch(one -> one.getType() == components.get(one.getName())))
         .toList();
   }
 

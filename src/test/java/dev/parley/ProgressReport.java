@@ -72,10 +72,8 @@ public final class ProgressReport implements TestExecutionListener {
       secondsByClass.entrySet().stream()
           .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
           .limit(SLOWEST_SHOWN)
-          .map(
-              entry ->
-                  String.format(
-                      Locale.ROOT, "Slowest: %6.1f s  %s", entry.getValue(), entry.getKey()))
+          .map(entry ->
+              String.format(Locale.ROOT, "Slowest: %6.1f s  %s", entry.getValue(), entry.getKey()))
           .forEach(CONSOLE::println);
     }
   }

@@ -48,12 +48,11 @@ class ThirdPartyIT {
 
     assertThat(packedLibraries).hasSizeGreaterThan(50);
     assertThat(packedLibraries)
-        .allSatisfy(
-            library -> {
-              Path version = library.getParent();
-              String end = ":" + version.getParent().getFileName() + ":" + version.getFileName();
-              assertThat(named).anyMatch(name -> name.endsWith(end));
-            });
+        .allSatisfy(library -> {
+          Path version = library.getParent();
+          String end = ":" + version.getParent().getFileName() + ":" + version.getFileName();
+          assertThat(named).anyMatch(name -> name.endsWith(end));
+        });
   }
 
   @Test

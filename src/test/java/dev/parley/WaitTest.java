@@ -59,20 +59,18 @@ class WaitTest {
   @Test
   void a_wait_does_not_fail_for_an_exception_in_another_thread() {
     Thread other =
-        new Thread(
-            () -> {
-              throw new IllegalStateException("thrown on purpose by WaitTest");
-            });
+        new Thread(() -> {
+          throw new IllegalStateException("thrown on purpose by WaitTest");
+        });
 
     await()
-        .until(
-            () -> {
-              if (other.getState() == Thread.State.NEW) {
-                other.start();
-                other.join();
-                return false;
-              }
-              return true;
-            });
+        .until(() -> {
+          if (other.getState() == Thread.State.NEW) {
+            other.start();
+            other.join();
+            return false;
+          }
+          return true;
+        });
   }
 }

@@ -29,10 +29,9 @@ public final class TlsFailure {
     Throwable refusal = cause(failure, CertPathValidatorException.class);
     refusal = refusal == null ? cause(failure, CertificateException.class) : refusal;
     return Optional.ofNullable(refusal)
-        .map(
-            found ->
-                "the server's certificate was refused: "
-                    + printable(String.valueOf(found.getMessage())));
+        .map(found ->
+            "the server's certificate was refused: "
+                + printable(String.valueOf(found.getMessage())));
   }
 
   private static @Nullable Throwable cause(Throwable failure, Class<?> kind) {

@@ -133,9 +133,8 @@ public final class ParleyClientImpl implements ParleyClient {
   /** Whether the node reports that it may still be missing records from its peers. */
   public Future<Boolean> isCatchingUp() {
     return status()
-        .map(
-            node ->
-                node.getJsonObject("network", new JsonObject()).getBoolean("catching_up", false));
+        .map(node ->
+            node.getJsonObject("network", new JsonObject()).getBoolean("catching_up", false));
   }
 
   @Override
@@ -201,16 +200,15 @@ public final class ParleyClientImpl implements ParleyClient {
     RecordJson.put(body, conditions);
     String path = to.path() + (controlOnly ? "/control" : "/messages");
     return kindOf(to)
-        .compose(
-            kind ->
-                requests.write(
-                    "POST",
-                    path + concern.query(),
-                    time,
-                    signed -> message(to, kind, draft, signed),
-                    onSigned,
-                    body,
-                    this::stored));
+        .compose(kind ->
+            requests.write(
+                "POST",
+                path + concern.query(),
+                time,
+                signed -> message(to, kind, draft, signed),
+                onSigned,
+                body,
+                this::stored));
   }
 
   private Receipt stored(JsonObject answer, Message message) {
@@ -237,26 +235,24 @@ public final class ParleyClientImpl implements ParleyClient {
   /** Writes the record of a file, and waits until it is committed. A size of 0 withdraws it. */
   public Future<Receipt> putFile(Recipient to, Hash id, long size) {
     return kindOf(to)
-        .compose(
-            kind ->
-                requests.write(
-                    "POST",
-                    to.path() + "/files?wait=committed",
-                    signed ->
-                        to instanceof Recipient.Peer peer
-                            ? FileRecord.dialog(peer.address(), id, size, signed)
-                            : FileRecord.group(to.chat(address()), kind, id, size, signed),
-                    new JsonObject().put("file_id", id.toHex()).put("size", size),
-                    (json, file) -> ResponseReader.receipt(json, "msg_id", file)));
+        .compose(kind ->
+            requests.write(
+                "POST",
+                to.path() + "/files?wait=committed",
+                signed ->
+                    to instanceof Recipient.Peer peer
+                        ? FileRecord.dialog(peer.address(), id, size, signed)
+                        : FileRecord.group(to.chat(address()), kind, id, size, signed),
+                new JsonObject().put("file_id", id.toHex()).put("size", size),
+                (json, file) -> ResponseReader.receipt(json, "msg_id", file)));
   }
 
   @Override
   public Future<Boolean> isStored(Hash id) {
     return requests
         .get("/records/" + id, stored -> true)
-        .recover(
-            failure ->
-                isNotFound(failure) ? Future.succeededFuture(false) : Future.failedFuture(failure));
+        .recover(failure ->
+            isNotFound(failure) ? Future.succeededFuture(false) : Future.failedFuture(failure));
   }
 
   private static boolean isNotFound(Throwable failure) {
@@ -307,11 +303,10 @@ public final class ParleyClientImpl implements ParleyClient {
         SignedRequests.page(limit, after) + (only == InboxFilter.ALL ? "" : "&only=" + only);
     return requests
         .get("/conversations" + query, json -> ResponseReader.conversations(json, address()))
-        .onSuccess(
-            page ->
-                page.conversations().stream()
-                    .filter(conversation -> conversation.kind() != ChatKind.DM)
-                    .forEach(group -> groups.learn(group.chat(), group.kind())));
+        .onSuccess(page ->
+            page.conversations().stream()
+                .filter(conversation -> conversation.kind() != ChatKind.DM)
+                .forEach(group -> groups.learn(group.chat(), group.kind())));
   }
 
   @Override
@@ -367,13 +362,12 @@ public final class ParleyClientImpl implements ParleyClient {
   public Future<Receipt> renewGroup(Hash chat, Set<Address> without) {
     return groups
         .renew(chat, without)
-        .compose(
-            made ->
-                send(
-                        new Recipient.Group(chat),
-                        new Content.Moved(made.chat()).toDraft(),
-                        WriteConcern.COMMITTED)
-                    .map(made));
+        .compose(made ->
+            send(
+                    new Recipient.Group(chat),
+                    new Content.Moved(made.chat()).toDraft(),
+                    WriteConcern.COMMITTED)
+                .map(made));
   }
 
   /** Publishes the user's identity, at most 8 KiB. */
@@ -402,11 +396,10 @@ public final class ParleyClientImpl implements ParleyClient {
   public Future<Optional<Identity>> identity(Address user) {
     return requests
         .get("/identity/" + user, json -> Optional.of(ResponseReader.identity(json, user)))
-        .recover(
-            failure ->
-                isNotFound(failure)
-                    ? Future.succeededFuture(Optional.empty())
-                    : Future.failedFuture(failure));
+        .recover(failure ->
+            isNotFound(failure)
+                ? Future.succeededFuture(Optional.empty())
+                : Future.failedFuture(failure));
   }
 
   /** Fetches and verifies the identities of users, in batches of 256. Omits users without one. */
@@ -427,11 +420,10 @@ public final class ParleyClientImpl implements ParleyClient {
     for (List<Address> some : Chunks.of(all, IDENTITIES_PER_REQUEST)) {
       done =
           done.compose(before -> identityBatch(some, versions))
-              .map(
-                  batch -> {
-                    batch.forEach(identity -> found.put(identity.author(), identity));
-                    return found;
-                  });
+              .map(batch -> {
+                batch.forEach(identity -> found.put(identity.author(), identity));
+                return found;
+              });
     }
     return done.map(found);
   }

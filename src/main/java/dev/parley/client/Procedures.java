@@ -121,11 +121,10 @@ public final class Procedures {
     AtomicInteger busy =
         Thread.currentThread() instanceof Worker worker ? worker.busy : new AtomicInteger();
     CountDownLatch done = new CountDownLatch(1);
-    answer.onComplete(
-        result -> {
-          busy.incrementAndGet();
-          done.countDown();
-        });
+    answer.onComplete(result -> {
+      busy.incrementAndGet();
+      done.countDown();
+    });
     busy.decrementAndGet();
     try {
       done.await();

@@ -59,11 +59,10 @@ public final class Libp2p {
     Security security = new Noise(options.key(), List.of(YamuxSession.PROTOCOL), loop);
     HostOptions listening = options.withListen(TcpTransport.withoutDoubles(options.listen()));
     return start(loop, transport, security, listening, prepare)
-        .map(
-            host -> {
-              loop.context().closeWithContext(host::close, host.closed());
-              return host;
-            });
+        .map(host -> {
+          loop.context().closeWithContext(host::close, host.closed());
+          return host;
+        });
   }
 
   public static Future<Host> host(

@@ -40,11 +40,10 @@ public final class Parley {
 
   /** Starts a node. If the subscription is disposed during the start, the node is closed again. */
   public static Single<Parley> create(Vertx vertx, ParleyOptions options) {
-    return Single.create(
-        emitter ->
-            dev.parley.node.Parley.create(vertx.getDelegate(), options)
-                .onSuccess(node -> emitOrClose(new Parley(node), emitter))
-                .onFailure(emitter::tryOnError));
+    return Single.create(emitter ->
+        dev.parley.node.Parley.create(vertx.getDelegate(), options)
+            .onSuccess(node -> emitOrClose(new Parley(node), emitter))
+            .onFailure(emitter::tryOnError));
   }
 
   private static void emitOrClose(Parley node, SingleEmitter<Parley> emitter) {

@@ -53,11 +53,10 @@ final class JavaBenchPeer implements BenchPeer {
   JavaBenchPeer() {
     host = await(Libp2p.host(vertx, options()));
     pubsub =
-        onLoop(
-            () -> {
-              TestProtocols.serve(host);
-              return Future.succeededFuture(GossipSub.start(host, gossip()));
-            });
+        onLoop(() -> {
+          TestProtocols.serve(host);
+          return Future.succeededFuture(GossipSub.start(host, gossip()));
+        });
   }
 
   static HostOptions options() {
@@ -95,20 +94,18 @@ final class JavaBenchPeer implements BenchPeer {
   @Override
   public List<Double> roundTrips(BenchPeer other, int count) {
     List<Long> nanos =
-        onLoop(
-            () ->
-                host.open(other.id(), TestProtocols.ECHO)
-                    .compose(stream -> TestProtocols.roundTrips(stream, count)));
+        onLoop(() ->
+            host.open(other.id(), TestProtocols.ECHO)
+                .compose(stream -> TestProtocols.roundTrips(stream, count)));
     return nanos.stream().map(one -> one / 1e3).toList();
   }
 
   @Override
   public double pour(BenchPeer other, long bytes) {
     long begin = System.nanoTime();
-    onLoop(
-        () ->
-            host.open(other.id(), TestProtocols.COUNT)
-                .compose(stream -> TestProtocols.pour(stream, bytes)));
+    onLoop(() ->
+        host.open(other.id(), TestProtocols.COUNT)
+            .compose(stream -> TestProtocols.pour(stream, bytes)));
     return (System.nanoTime() - begin) / 1e9;
   }
 
@@ -117,10 +114,8 @@ final class JavaBenchPeer implements BenchPeer {
     AtomicInteger count = new AtomicInteger();
     received.put(topic, count);
     Topic joined =
-        onLoop(
-            () ->
-                Future.succeededFuture(
-                    pubsub.join(topic).handler(message -> count.incrementAndGet())));
+        onLoop(() ->
+            Future.succeededFuture(pubsub.join(topic).handler(message -> count.incrementAndGet())));
     topics.put(topic, joined);
   }
 

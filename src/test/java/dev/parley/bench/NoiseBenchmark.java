@@ -71,11 +71,10 @@ public class NoiseBenchmark {
     public void shakeHands(Nodes nodes) {
       Duplex[] ends = nodes.shakeHands();
       from = ends[0];
-      ends[1].reader(
-          bytes -> {
-            opened += bytes.readableBytes();
-            bytes.skipBytes(bytes.readableBytes());
-          });
+      ends[1].reader(bytes -> {
+        opened += bytes.readableBytes();
+        bytes.skipBytes(bytes.readableBytes());
+      });
       plain = new byte[size];
     }
   }

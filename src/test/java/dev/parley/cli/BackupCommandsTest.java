@@ -130,10 +130,9 @@ class BackupCommandsTest {
     BackupOptions often = new BackupOptions(Path.of(backups), Duration.ofMillis(300), 2);
     Parley node = await(Parley.create(vertx, TestNetwork.options(Path.of(data)).withBackup(often)));
     await()
-        .untilAsserted(
-            () ->
-                assertThat(fails(1, "doctor", "--data", data))
-                    .contains("The scheduled backup has failed", backups));
+        .untilAsserted(() ->
+            assertThat(fails(1, "doctor", "--data", data))
+                .contains("The scheduled backup has failed", backups));
     try (var health = TestNetwork.url(node).resolve("/health/ready").toURL().openStream()) {
       assertThat(new String(health.readAllBytes(), UTF_8))
           .contains("backup_failed")
@@ -143,10 +142,9 @@ class BackupCommandsTest {
     Files.createDirectory(Path.of(backups));
 
     await()
-        .untilAsserted(
-            () ->
-                assertThat(succeeds("doctor", "--data", data, "--json"))
-                    .contains("The last backup was made"));
+        .untilAsserted(() ->
+            assertThat(succeeds("doctor", "--data", data, "--json"))
+                .contains("The last backup was made"));
     await(node.close());
     succeeds("restore", "--from", backups, "--check");
   }

@@ -94,11 +94,10 @@ class CertificateDoctorTest {
   private void awaitDoctor(String... texts) {
     String data = directory.resolve("data").toString();
     await()
-        .untilAsserted(
-            () -> {
-              String said = new InProcessCli().run("doctor", "--data", data).out();
-              System.out.println(said);
-              assertThat(said.replaceAll("\\s+", " ")).contains(texts);
-            });
+        .untilAsserted(() -> {
+          String said = new InProcessCli().run("doctor", "--data", data).out();
+          System.out.println(said);
+          assertThat(said.replaceAll("\\s+", " ")).contains(texts);
+        });
   }
 }

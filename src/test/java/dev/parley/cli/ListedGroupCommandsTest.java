@@ -131,11 +131,10 @@ class ListedGroupCommandsTest {
 
     assertThat(run("mara", "chat inbox").out()).contains("General").doesNotContain("requests");
     await()
-        .untilAsserted(
-            () -> {
-              run("ada", "chat read " + general);
-              assertThat(run("mara", "chat read " + general).out()).contains("welcome");
-            });
+        .untilAsserted(() -> {
+          run("ada", "chat read " + general);
+          assertThat(run("mara", "chat read " + general).out()).contains("welcome");
+        });
     assertThat(run("mara", "chat group members " + general).lines())
         .hasSize(2)
         .noneMatch(line -> line.contains(" by "));
@@ -249,13 +248,12 @@ class ListedGroupCommandsTest {
     for (String group : List.of(juniors, general)) {
       await().until(() -> attempt("new", "chat group title " + group + " Ours").code() == 0);
       await()
-          .untilAsserted(
-              () ->
-                  assertThat(run("new", "chat group members " + group).lines())
-                      .filteredOn(line -> line.contains("admin"))
-                      .singleElement()
-                      .asString()
-                      .startsWith(next));
+          .untilAsserted(() ->
+              assertThat(run("new", "chat group members " + group).lines())
+                  .filteredOn(line -> line.contains("admin"))
+                  .singleElement()
+                  .asString()
+                  .startsWith(next));
     }
   }
 

@@ -178,14 +178,13 @@ class LostServerTest {
 
   private void awaitDoctor(String node, String... texts) {
     await()
-        .untilAsserted(
-            () ->
-                assertThat(
-                        new InProcessCli()
-                            .run("doctor", "--data", data(node), "--json")
-                            .out()
-                            .replaceAll("\\s+", " "))
-                    .contains(texts));
+        .untilAsserted(() ->
+            assertThat(
+                    new InProcessCli()
+                        .run("doctor", "--data", data(node), "--json")
+                        .out()
+                        .replaceAll("\\s+", " "))
+                .contains(texts));
   }
 
   private String data(String node) {

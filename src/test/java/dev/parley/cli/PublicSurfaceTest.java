@@ -116,16 +116,14 @@ class PublicSurfaceTest {
                 stable(type.getDeclaredFields()).map(Field::toGenericString),
                 stable(type.getDeclaredConstructors()).map(Executable::toGenericString),
                 stable(type.getDeclaredMethods())
-                    .filter(
-                        method ->
-                            !Set.of("equals", "hashCode", "toString").contains(method.getName()))
+                    .filter(method ->
+                        !Set.of("equals", "hashCode", "toString").contains(method.getName()))
                     .map(Executable::toGenericString))
             .flatMap(some -> some)
-            .map(
-                signature ->
-                    signature
-                        .replace(type.getName() + ".", "")
-                        .replaceAll("public |synchronized |\\b([a-z]\\w*\\.)+(?=[A-Z])", ""));
+            .map(signature ->
+                signature
+                    .replace(type.getName() + ".", "")
+                    .replaceAll("public |synchronized |\\b([a-z]\\w*\\.)+(?=[A-Z])", ""));
     return Stream.concat(
         Stream.of(type.getName()), members.map(member -> type.getName() + ": " + member));
   }

@@ -33,17 +33,15 @@ class HangingNodeTest {
     NetServer server =
         vertx
             .createNetServer()
-            .connectHandler(
-                front -> {
-                  front.pause();
-                  client
-                      .connect(to.getPort(), to.getHost())
-                      .onSuccess(
-                          back -> {
-                            pass(back, front);
-                            pass(front, back);
-                          });
-                });
+            .connectHandler(front -> {
+              front.pause();
+              client
+                  .connect(to.getPort(), to.getHost())
+                  .onSuccess(back -> {
+                    pass(back, front);
+                    pass(front, back);
+                  });
+            });
     return URI.create("http://127.0.0.1:" + await(server.listen(0, "127.0.0.1")).actualPort());
   }
 

@@ -96,21 +96,18 @@ public final class LossyProxy {
     request
         .body()
         .compose(body -> gate.apply(request.path(), body).map(body))
-        .compose(
-            body ->
-                client
-                    .request(request.method(), node.getPort(), node.getHost(), request.uri())
-                    .compose(
-                        passed -> {
-                          passed.headers().addAll(request.headers());
-                          return passed.send(body);
-                        }))
-        .compose(
-            answer ->
-                answer
-                    .body()
-                    .eventually(() -> runTask(request.path()))
-                    .onSuccess(body -> answer(request, answer, body)));
+        .compose(body ->
+            client
+                .request(request.method(), node.getPort(), node.getHost(), request.uri())
+                .compose(passed -> {
+                  passed.headers().addAll(request.headers());
+                  return passed.send(body);
+                }))
+        .compose(answer ->
+            answer
+                .body()
+                .eventually(() -> runTask(request.path()))
+                .onSuccess(body -> answer(request, answer, body)));
   }
 
   private void answer(HttpServerRequest request, HttpClientResponse answer, Buffer body) {

@@ -58,15 +58,14 @@ class UntrustedNodeTest {
         await(
             vertx
                 .createHttpServer()
-                .requestHandler(
-                    request -> {
-                      if (request.path().equals("/node")) {
-                        nodeRequests++;
-                        request.response().end(node().encode());
-                      } else {
-                        request.response().setStatusCode(status).end(answer.encode());
-                      }
-                    })
+                .requestHandler(request -> {
+                  if (request.path().equals("/node")) {
+                    nodeRequests++;
+                    request.response().end(node().encode());
+                  } else {
+                    request.response().setStatusCode(status).end(answer.encode());
+                  }
+                })
                 .listen(0, "127.0.0.1"));
     client = ParleyClientImpl.create(vertx, ClientOptions.of(url(), reader));
   }

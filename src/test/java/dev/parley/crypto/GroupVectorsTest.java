@@ -57,21 +57,20 @@ class GroupVectorsTest {
   @MethodSource("groups")
   void ops_are_encoded_hashed_and_signed_as_published(JsonNode group) {
     elements(group.get("ops"))
-        .forEach(
-            vector -> {
-              MemberOp op = op(vector);
-              SigningKey author = author(vector.get("author").asText());
-              byte[] text = SigningString.ofRecord(op);
-              assertThat(op.key()).hasToString(vector.get("op_id").asText());
-              assertThat(op.digest()).hasToString(vector.get("digest").asText());
-              assertThat(new String(text, StandardCharsets.UTF_8))
-                  .isEqualTo(vector.get("string_to_sign").asText());
-              assertThat(author.sign(vector.get("sig_version").asInt(), text))
-                  .hasToString(vector.get("sig").asText());
-              assertThat(signatures.verify(op)).isTrue();
-              assertThat(String.format(Locale.ROOT, "%016x", Fingerprint.of(op)))
-                  .isEqualTo(vector.get("fingerprint").asText());
-            });
+        .forEach(vector -> {
+          MemberOp op = op(vector);
+          SigningKey author = author(vector.get("author").asText());
+          byte[] text = SigningString.ofRecord(op);
+          assertThat(op.key()).hasToString(vector.get("op_id").asText());
+          assertThat(op.digest()).hasToString(vector.get("digest").asText());
+          assertThat(new String(text, StandardCharsets.UTF_8))
+              .isEqualTo(vector.get("string_to_sign").asText());
+          assertThat(author.sign(vector.get("sig_version").asInt(), text))
+              .hasToString(vector.get("sig").asText());
+          assertThat(signatures.verify(op)).isTrue();
+          assertThat(String.format(Locale.ROOT, "%016x", Fingerprint.of(op)))
+              .isEqualTo(vector.get("fingerprint").asText());
+        });
   }
 
   @ParameterizedTest(name = "{0}")
@@ -141,11 +140,10 @@ class GroupVectorsTest {
 
   private static Map<String, String> members(JsonNode members) {
     Map<String, String> found = new HashMap<>();
-    members.forEach(
-        one ->
-            found.put(
-                one.get("address").asText(),
-                one.get("role").asText() + " since " + one.get("since").asText()));
+    members.forEach(one ->
+        found.put(
+            one.get("address").asText(),
+            one.get("role").asText() + " since " + one.get("since").asText()));
     return found;
   }
 

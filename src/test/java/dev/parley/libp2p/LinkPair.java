@@ -74,21 +74,19 @@ public final class LinkPair {
   /** All that a duplex reads from now on, in hex. */
   public static StringBuilder readHex(Duplex duplex) {
     StringBuilder read = new StringBuilder();
-    duplex.reader(
-        bytes -> {
-          read.append(ByteBufUtil.hexDump(bytes));
-          bytes.skipBytes(bytes.readableBytes());
-        });
+    duplex.reader(bytes -> {
+      read.append(ByteBufUtil.hexDump(bytes));
+      bytes.skipBytes(bytes.readableBytes());
+    });
     return read;
   }
 
   /** All that a duplex reads from now on, as text. */
   public static StringBuilder readText(Duplex duplex) {
     StringBuilder read = new StringBuilder();
-    duplex.reader(
-        bytes ->
-            read.append(
-                bytes.readCharSequence(bytes.readableBytes(), StandardCharsets.UTF_8).toString()));
+    duplex.reader(bytes ->
+        read.append(
+            bytes.readCharSequence(bytes.readableBytes(), StandardCharsets.UTF_8).toString()));
     return read;
   }
 

@@ -23,14 +23,13 @@ class BlockedLoopsTest {
     Vertx vertx = Vertx.vertx(BlockedLoops.options());
     BlockedLoops loops = BlockedLoops.watch(vertx);
     CountDownLatch caught = new CountDownLatch(1);
-    vertx.runOnContext(
-        turn -> {
-          try {
-            caught.await();
-          } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-          }
-        });
+    vertx.runOnContext(turn -> {
+      try {
+        caught.await();
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    });
 
     await()
         .untilAsserted(

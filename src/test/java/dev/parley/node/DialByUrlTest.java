@@ -51,21 +51,19 @@ class DialByUrlTest {
 
   private void awaitBootstrap(Parley node, Parley peer) {
     await()
-        .untilAsserted(
-            () ->
-                assertThat(nodes.state(node).discovery().bootstrap())
-                    .singleElement()
-                    .matches(one -> one.connected() && one.id().equals(peer.peerId().toString())));
+        .untilAsserted(() ->
+            assertThat(nodes.state(node).discovery().bootstrap())
+                .singleElement()
+                .matches(one -> one.connected() && one.id().equals(peer.peerId().toString())));
   }
 
   private void awaitByWebSocket(Parley node, int peers) {
     await()
-        .untilAsserted(
-            () ->
-                assertThat(nodes.state(node).peers())
-                    .extracting(NetworkState.Peer::address)
-                    .hasSize(peers)
-                    .allMatch(address -> address.endsWith("/ws")));
+        .untilAsserted(() ->
+            assertThat(nodes.state(node).peers())
+                .extracting(NetworkState.Peer::address)
+                .hasSize(peers)
+                .allMatch(address -> address.endsWith("/ws")));
   }
 
   private String ask(Parley node, PeerCommand command) {

@@ -68,13 +68,12 @@ class PrivatePeersOnTcpTest {
       network.byRoot(OpType.REMOVE, address, Role.NODE, Terms.NONE);
 
       await()
-          .until(
-              () ->
-                  network
-                          .<RosterSummary>ask(
-                              Addresses.of(second.peerId()).reader(), new Query.CurrentRoster())
-                          .node(address)
-                      == null);
+          .until(() ->
+              network
+                      .<RosterSummary>ask(
+                          Addresses.of(second.peerId()).reader(), new Query.CurrentRoster())
+                      .node(address)
+                  == null);
       NetworkState state = network.state(network.first());
       assertThat(state.peers()).isEmpty();
       assertThat(state.contacts())

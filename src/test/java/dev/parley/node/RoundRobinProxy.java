@@ -77,15 +77,13 @@ public final class RoundRobinProxy implements AutoCloseable {
     int port = now.get(turn.getAndIncrement() % now.size());
     request
         .body()
-        .compose(
-            body ->
-                client
-                    .request(request.method(), port, "127.0.0.1", request.uri())
-                    .compose(
-                        passed -> {
-                          passed.headers().addAll(request.headers());
-                          return body.length() == 0 ? passed.send() : passed.send(body);
-                        }))
+        .compose(body ->
+            client
+                .request(request.method(), port, "127.0.0.1", request.uri())
+                .compose(passed -> {
+                  passed.headers().addAll(request.headers());
+                  return body.length() == 0 ? passed.send() : passed.send(body);
+                }))
         .onSuccess(answer -> answer(request, answer))
         .onFailure(failure -> request.response().setStatusCode(502).end());
   }

@@ -138,13 +138,10 @@ final class SampleDirectory {
     directives.put("to", Directive.to(List.of(DAN.address())));
     directives.put("erases", Directive.erases(List.of(erased)));
     directives.put("until", Directive.until(System.currentTimeMillis() + Hlc.DAY_MS));
-    directives.forEach(
-        (text, directive) ->
-            await(
-                dan.send(
-                    self,
-                    Drafts.withDirective(Draft.text(text), directive),
-                    WriteConcern.COMMITTED)));
+    directives.forEach((text, directive) ->
+        await(
+            dan.send(
+                self, Drafts.withDirective(Draft.text(text), directive), WriteConcern.COMMITTED)));
     MemberOp channel =
         new RequestSigner(DAN, SigningString.PLAIN, network.first().peerId())
             .record(

@@ -143,13 +143,13 @@ class WebServerRecipesTest {
         String.format(
             Locale.ROOT,
             """
-        daemon off; master_process off; pid nginx.pid; error_log stderr; events {}
-        http {
-          access_log off; client_body_temp_path tmp; proxy_temp_path tmp;
-          fastcgi_temp_path tmp; uwsgi_temp_path tmp; scgi_temp_path tmp;
-          %s
-        }
-        """,
+            daemon off; master_process off; pid nginx.pid; error_log stderr; events {}
+            http {
+              access_log off; client_body_temp_path tmp; proxy_temp_path tmp;
+              fastcgi_temp_path tmp; uwsgi_temp_path tmp; scgi_temp_path tmp;
+              %s
+            }
+            """,
             site));
 
     run("nginx", "-p", directory.toString(), "-c", file.toString());
@@ -171,13 +171,12 @@ class WebServerRecipesTest {
     await(
         vertx
             .createNetServer()
-            .connectHandler(
-                outer -> {
-                  outer.pause();
-                  client
-                      .connect(node.httpsPort(), "127.0.0.1")
-                      .onSuccess(inner -> Future.join(outer.pipeTo(inner), inner.pipeTo(outer)));
-                })
+            .connectHandler(outer -> {
+              outer.pause();
+              client
+                  .connect(node.httpsPort(), "127.0.0.1")
+                  .onSuccess(inner -> Future.join(outer.pipeTo(inner), inner.pipeTo(outer)));
+            })
             .listen(port, "127.0.0.1"));
 
     nodes.replicate(node, nodes.dialling(node, "https://localhost:" + port));
@@ -217,13 +216,12 @@ class WebServerRecipesTest {
     server = program.start();
     await()
         .ignoreExceptions()
-        .until(
-            () -> {
-              if (server.isAlive()) {
-                new Socket("127.0.0.1", port).close();
-              }
-              return true;
-            });
+        .until(() -> {
+          if (server.isAlive()) {
+            new Socket("127.0.0.1", port).close();
+          }
+          return true;
+        });
     assertThat(server.isAlive()).as(Files.readString(log)).isTrue();
   }
 

@@ -108,11 +108,10 @@ class WebSocketPeersTest {
       Parley second = network.addNode("second");
 
       await()
-          .untilAsserted(
-              () ->
-                  assertThat(nodes.state(second).peers())
-                      .extracting(NetworkState.Peer::address)
-                      .containsExactly(Multiaddr.ofUrl(url).toString()));
+          .untilAsserted(() ->
+              assertThat(nodes.state(second).peers())
+                  .extracting(NetworkState.Peer::address)
+                  .containsExactly(Multiaddr.ofUrl(url).toString()));
       network.converged();
     }
   }

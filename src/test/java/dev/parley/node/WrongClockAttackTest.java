@@ -73,11 +73,10 @@ class WrongClockAttackTest {
 
       for (Parley node : List.of(second, third)) {
         await()
-            .untilAsserted(
-                () ->
-                    assertThat(network.roster(node).members())
-                        .extracting(member -> member.address())
-                        .containsExactlyInAnyOrder(network.root().address(), nora));
+            .untilAsserted(() ->
+                assertThat(network.roster(node).members())
+                    .extracting(member -> member.address())
+                    .containsExactlyInAnyOrder(network.root().address(), nora));
       }
       // Peers would refuse these messages if an op had advanced a clock.
       network.replicate(network.first(), second, third);

@@ -26,9 +26,8 @@ public final class ReferenceDigest {
     List<Item> found = new ArrayList<>();
     items
         .subMap(range.from(), range.to())
-        .forEach(
-            (position, item) ->
-                found.add(new Item(HexFormat.of().formatHex(Range.bytes(position)), item)));
+        .forEach((position, item) ->
+            found.add(new Item(HexFormat.of().formatHex(Range.bytes(position)), item)));
     return new RangeDigest(found.size(), Bytes.of(hash(found)));
   }
 

@@ -155,13 +155,12 @@ class ClientsTest {
   void pages_are_fetched_only_as_the_subscriber_reads() {
     List<String> fetched = new ArrayList<>();
     Flowable<String> endless =
-        Adapters.flowable(
-            () ->
-                new PagedStream<String, String>(
-                    "",
-                    cursor -> Future.succeededFuture(cursor).onSuccess(fetched::add),
-                    page -> page + "x",
-                    page -> List.of(page, page)));
+        Adapters.flowable(() ->
+            new PagedStream<String, String>(
+                "",
+                cursor -> Future.succeededFuture(cursor).onSuccess(fetched::add),
+                page -> page + "x",
+                page -> List.of(page, page)));
 
     endless.test(1).assertValueCount(1);
 

@@ -98,15 +98,14 @@ final class AcknowledgedWrites {
       promised
           .get(domain)
           .values()
-          .forEach(
-              record -> {
-                boolean aged = Hlc.physicalMs(record.hlc()) < cutoffs.applyAsLong(domain);
-                boolean mayLack = aged || mayBeDeleted(record);
-                if (!mayLack && !keeps(record, held.get(record.key())) && !purged.test(record)) {
-                  String what = domain.kind() + " that " + who + " has acknowledged";
-                  broken("lacks at " + where + " a " + what, record.key());
-                }
-              });
+          .forEach(record -> {
+            boolean aged = Hlc.physicalMs(record.hlc()) < cutoffs.applyAsLong(domain);
+            boolean mayLack = aged || mayBeDeleted(record);
+            if (!mayLack && !keeps(record, held.get(record.key())) && !purged.test(record)) {
+              String what = domain.kind() + " that " + who + " has acknowledged";
+              broken("lacks at " + where + " a " + what, record.key());
+            }
+          });
     }
   }
 

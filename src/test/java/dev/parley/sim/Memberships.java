@@ -36,21 +36,20 @@ final class Memberships {
       MemberOp op = (MemberOp) record;
       groups.computeIfAbsent(op.chat(), chat -> new ArrayList<>()).add(op);
     }
-    groups.forEach(
-        (chat, ops) -> {
-          String wanted = shown(ops);
-          String found = shown(machine.store(), chat, ops);
-          if (!wanted.equals(found)) {
-            chronicle.broken(
-                String.format(
-                    Locale.ROOT,
-                    "%s shows of group %s: %s instead of: %s",
-                    machine,
-                    chat.toHex().substring(0, 8),
-                    found,
-                    wanted));
-          }
-        });
+    groups.forEach((chat, ops) -> {
+      String wanted = shown(ops);
+      String found = shown(machine.store(), chat, ops);
+      if (!wanted.equals(found)) {
+        chronicle.broken(
+            String.format(
+                Locale.ROOT,
+                "%s shows of group %s: %s instead of: %s",
+                machine,
+                chat.toHex().substring(0, 8),
+                found,
+                wanted));
+      }
+    });
   }
 
   private static String shown(List<MemberOp> ops) {
@@ -59,9 +58,8 @@ final class Memberships {
       return "nobody";
     }
     StringBuilder text = new StringBuilder(GroupState.of(ops).group().title());
-    members.forEach(
-        (user, its) ->
-            text.append(' ').append(user).append(' ').append(its.role()).append(its.since()));
+    members.forEach((user, its) ->
+        text.append(' ').append(user).append(' ').append(its.role()).append(its.since()));
     return text.toString();
   }
 

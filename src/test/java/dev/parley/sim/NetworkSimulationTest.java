@@ -44,11 +44,10 @@ class NetworkSimulationTest {
   @Test
   @Tag("fuzz")
   void networks_with_fresh_seeds_converge() {
-    Fuzz.forEachSeed(
-        seed -> {
-          a_network_converges_after_faults(seed);
-          a_private_network_converges_after_links_removals_and_purges(seed);
-        });
+    Fuzz.forEachSeed(seed -> {
+      a_network_converges_after_faults(seed);
+      a_private_network_converges_after_links_removals_and_purges(seed);
+    });
   }
 
   @Test

@@ -44,10 +44,8 @@ final class RosterOracle {
     List<MemberOp> all = counting.stream().filter(op -> op.type() == OpType.PURGE).toList();
     purges =
         all.stream()
-            .filter(
-                op ->
-                    all.stream()
-                        .noneMatch(other -> other.terms().ids(Term.CANCELS).contains(op.key())))
+            .filter(op ->
+                all.stream().noneMatch(other -> other.terms().ids(Term.CANCELS).contains(op.key())))
             .toList();
     deletions =
         SignedPurge.inForce(roster, GroupState.of(roster), KeyChanges.of(roster)).stream()

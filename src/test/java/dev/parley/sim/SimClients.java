@@ -70,16 +70,15 @@ final class SimClients {
         .peers()
         .gossip()
         .ask(domain, keys)
-        .onSuccess(
-            found ->
-                world.chronicle.event(
-                    String.format(
-                        Locale.ROOT,
-                        "%s asked the mesh for %d of %s and got %d",
-                        machine,
-                        keys.size(),
-                        domain.kind(),
-                        found.outcomes().size())));
+        .onSuccess(found ->
+            world.chronicle.event(
+                String.format(
+                    Locale.ROOT,
+                    "%s asked the mesh for %d of %s and got %d",
+                    machine,
+                    keys.size(),
+                    domain.kind(),
+                    found.outcomes().size())));
   }
 
   /** A client's clock is right, or as wrong as that of the machine on which it runs. */
@@ -93,11 +92,10 @@ final class SimClients {
     boolean[] answered = {false};
     machine
         .request(record)
-        .onComplete(
-            answer -> {
-              answered[0] = true;
-              world.chronicle.event(told(machine, record, answer));
-            });
+        .onComplete(answer -> {
+          answered[0] = true;
+          world.chronicle.event(told(machine, record, answer));
+        });
     if (retries > 0) {
       // Some ask again although they were answered, as when the answer was lost.
       boolean impatient = world.random.nextInt(8) == 0;

@@ -28,15 +28,14 @@ final class SimDiscovery {
 
   private void dial(SimMachine other) {
     host.connect(other.address())
-        .onFailure(
-            failure -> {
-              boolean denied =
-                  failure instanceof Libp2pException known && known.reason() == Reason.DENIED;
-              // In a private network, a node that was removed is denied too.
-              if (denied && world.roster == null && !machine.isHostile() && !other.isHostile()) {
-                world.chronicle.broken(machine + " has banned " + other + ", which is honest");
-              }
-            });
+        .onFailure(failure -> {
+          boolean denied =
+              failure instanceof Libp2pException known && known.reason() == Reason.DENIED;
+          // In a private network, a node that was removed is denied too.
+          if (denied && world.roster == null && !machine.isHostile() && !other.isHostile()) {
+            world.chronicle.broken(machine + " has banned " + other + ", which is honest");
+          }
+        });
   }
 
   private void look() {

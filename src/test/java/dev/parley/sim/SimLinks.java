@@ -117,15 +117,14 @@ final class SimLinks {
                 by -> MemberOp.create(ChatKind.GROUP, Bytes.of(nonce), "linked", by)));
     machine
         .request(create)
-        .onSuccess(
-            outcome -> {
-              if (outcome.status() == Outcome.Status.STORED && machine.isUp()) {
-                Group group = new Group(create.chat(), new Holder(creator, create.key()));
-                groups.add(group);
-                users.know(create);
-                then.accept(group);
-              }
-            });
+        .onSuccess(outcome -> {
+          if (outcome.status() == Outcome.Status.STORED && machine.isUp()) {
+            Group group = new Group(create.chat(), new Holder(creator, create.key()));
+            groups.add(group);
+            users.know(create);
+            then.accept(group);
+          }
+        });
   }
 
   private void addByAdmin(
@@ -152,17 +151,16 @@ final class SimLinks {
     }
     roster
         .send(machine, join, List.of(link.add()), Source.LOCAL, op -> roster.count("join", op))
-        .onSuccess(
-            outcome -> {
-              if (link.group() != null && outcome.status() != Outcome.Status.REFUSED) {
-                roster.send(
-                    machine,
-                    join.in(link.group().chat()),
-                    List.of(link.groupAdd()),
-                    Source.LOCAL,
-                    op -> roster.count("group join", op));
-              }
-            });
+        .onSuccess(outcome -> {
+          if (link.group() != null && outcome.status() != Outcome.Status.REFUSED) {
+            roster.send(
+                machine,
+                join.in(link.group().chat()),
+                List.of(link.groupAdd()),
+                Source.LOCAL,
+                op -> roster.count("group join", op));
+          }
+        });
   }
 
   /** In the roster, or only in its group; then its key goes on signing there. */

@@ -180,19 +180,18 @@ final class SimListedGroups {
                   .filter(op -> GroupOp.of(op).isAdd())
                   .map(MemberOp::target)
                   .toList());
-      members.forEach(
-          (user, its) -> {
-            boolean isSenior = its.isAdmin() && its.seniorGrant().seniority().depth() == 1;
-            if (!people.containsKey(user) || people.get(user).isAdmin() != isSenior) {
-              world.chronicle.broken(
-                  String.format(
-                      Locale.ROOT,
-                      "%s is %s in the listed group %s, against the roster",
-                      user,
-                      its.role(),
-                      group.chat().toHex().substring(0, 8)));
-            }
-          });
+      members.forEach((user, its) -> {
+        boolean isSenior = its.isAdmin() && its.seniorGrant().seniority().depth() == 1;
+        if (!people.containsKey(user) || people.get(user).isAdmin() != isSenior) {
+          world.chronicle.broken(
+              String.format(
+                  Locale.ROOT,
+                  "%s is %s in the listed group %s, against the roster",
+                  user,
+                  its.role(),
+                  group.chat().toHex().substring(0, 8)));
+        }
+      });
     }
   }
 }

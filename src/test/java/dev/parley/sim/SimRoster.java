@@ -135,13 +135,12 @@ final class SimRoster {
       return; // The node lacks the group.
     }
     send(machine, op, heads, Source.LOCAL, stored)
-        .onSuccess(
-            outcome -> {
-              if (!outcome.unseen().isEmpty()) {
-                List<Hash> prev = Stream.concat(heads.stream(), outcome.unseen().stream()).toList();
-                send(machine, op, prev, Source.LOCAL, stored);
-              }
-            });
+        .onSuccess(outcome -> {
+          if (!outcome.unseen().isEmpty()) {
+            List<Hash> prev = Stream.concat(heads.stream(), outcome.unseen().stream()).toList();
+            send(machine, op, prev, Source.LOCAL, stored);
+          }
+        });
   }
 
   Future<Outcome> send(
@@ -149,23 +148,22 @@ final class SimRoster {
     MemberOp op = sign(draft, prev, machine.name(), machine.clock());
     return machine
         .request(op, source)
-        .onSuccess(
-            outcome -> {
-              world.chronicle.event(
-                  String.format(
-                      Locale.ROOT,
-                      "%s: %s %s %s at %s: %s %s",
-                      draft.group() == null ? "roster" : "group",
-                      op.key().toHex().substring(0, 8),
-                      op.type(),
-                      op.role(),
-                      machine,
-                      outcome.status(),
-                      outcome.refusal()));
-              if (outcome.status() == Outcome.Status.STORED) {
-                stored.accept(op);
-              }
-            });
+        .onSuccess(outcome -> {
+          world.chronicle.event(
+              String.format(
+                  Locale.ROOT,
+                  "%s: %s %s %s at %s: %s %s",
+                  draft.group() == null ? "roster" : "group",
+                  op.key().toHex().substring(0, 8),
+                  op.type(),
+                  op.role(),
+                  machine,
+                  outcome.status(),
+                  outcome.refusal()));
+          if (outcome.status() == Outcome.Status.STORED) {
+            stored.accept(op);
+          }
+        });
   }
 
   /** Signs an op that no honest node would accept from a client, and pushes it as a peer does. */

@@ -137,10 +137,9 @@ class BalancerTest {
             network.client(ClientOptions.of(network.url(node), network.member().requests().key()));
         await()
             .ignoreExceptions()
-            .until(
-                () ->
-                    !await(member.requests().get("/network", JsonObject::encode))
-                        .contains("\"connected\":false"));
+            .until(() ->
+                !await(member.requests().get("/network", JsonObject::encode))
+                    .contains("\"connected\":false"));
       }
     }
   }
@@ -237,14 +236,13 @@ class BalancerTest {
     listener
         .events()
         .exceptionHandler(failures::add)
-        .handler(
-            event -> {
-              if (event instanceof LiveEvent.NewMessage arrived) {
-                heard.add(arrived.message().key());
-              }
-              mustRead |= event instanceof LiveEvent.Resync;
-              isReady.set(true);
-            });
+        .handler(event -> {
+          if (event instanceof LiveEvent.NewMessage arrived) {
+            heard.add(arrived.message().key());
+          }
+          mustRead |= event instanceof LiveEvent.Resync;
+          isReady.set(true);
+        });
     await().untilTrue(isReady);
   }
 

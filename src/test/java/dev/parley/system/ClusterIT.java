@@ -169,10 +169,9 @@ class ClusterIT {
 
     store.kill();
     await()
-        .until(
-            () ->
-                !writing.isTaken(front.url())
-                    && front.log().substring(before).contains("members of the cluster"));
+        .until(() ->
+            !writing.isTaken(front.url())
+                && front.log().substring(before).contains("members of the cluster"));
 
     assertThat(front.log().substring(before).lines())
         .filteredOn(line -> !line.contains("the store does not respond"))

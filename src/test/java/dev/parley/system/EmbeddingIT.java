@@ -93,15 +93,13 @@ class EmbeddingIT {
 
     await()
         .pollInterval(Duration.ofMillis(500))
-        .until(
-            () -> {
-              // The bot misses what is sent before it listens.
-              await(alice.send(bot, "hello"));
-              return await(alice.messages(bot, MessageFilter.latest(50))).page().messages().stream()
-                  .filter(
-                      message -> ChatMessages.protection(message) instanceof Protection.Encrypted)
-                  .anyMatch(message -> message.text().equals("You said: hello"));
-            });
+        .until(() -> {
+          // The bot misses what is sent before it listens.
+          await(alice.send(bot, "hello"));
+          return await(alice.messages(bot, MessageFilter.latest(50))).page().messages().stream()
+              .filter(message -> ChatMessages.protection(message) instanceof Protection.Encrypted)
+              .anyMatch(message -> message.text().equals("You said: hello"));
+        });
     assertThat(program.errors()).doesNotContain("Exception", "Error", "ERROR");
   }
 

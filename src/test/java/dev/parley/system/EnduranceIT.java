@@ -172,12 +172,11 @@ class EnduranceIT {
     client
         .events(cursor)
         .exceptionHandler(first::tryFail)
-        .handler(
-            event -> {
-              if (event instanceof LiveEvent.Ready || event instanceof LiveEvent.Resync) {
-                first.tryComplete(event);
-              }
-            });
+        .handler(event -> {
+          if (event instanceof LiveEvent.Ready || event instanceof LiveEvent.Resync) {
+            first.tryComplete(event);
+          }
+        });
     return await(first.future().eventually(client::close));
   }
 

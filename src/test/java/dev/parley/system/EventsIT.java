@@ -93,11 +93,10 @@ class EventsIT {
       }
       listener = next;
       next.events(cursor)
-          .handler(
-              event -> {
-                handle(next, event);
-                connected.countDown();
-              });
+          .handler(event -> {
+            handle(next, event);
+            connected.countDown();
+          });
     }
     await().until(() -> connected.getCount() == 0);
   }

@@ -97,17 +97,13 @@ class ExamplesIT {
           .pollInterval(Duration.ofSeconds(1))
           // Sending fails until the bot has published its key.
           .ignoreExceptions()
-          .until(
-              () -> {
-                await(bob.send(secret, "psst"));
-                return await(bob.messages(secret, MessageFilter.latest(50)))
-                    .page()
-                    .messages()
-                    .stream()
-                    .filter(read -> ChatMessages.protection(read) instanceof Protection.Encrypted)
-                    .filter(read -> read.text().equals("You said: psst") && !read.own())
-                    .anyMatch(read -> read.quote().text().equals("psst"));
-              });
+          .until(() -> {
+            await(bob.send(secret, "psst"));
+            return await(bob.messages(secret, MessageFilter.latest(50))).page().messages().stream()
+                .filter(read -> ChatMessages.protection(read) instanceof Protection.Encrypted)
+                .filter(read -> read.text().equals("You said: psst") && !read.own())
+                .anyMatch(read -> read.quote().text().equals("psst"));
+          });
     } finally {
       running.destroyForcibly().waitFor();
     }

@@ -76,16 +76,15 @@ class FailoverIT {
     CountDownLatch ready = new CountDownLatch(1);
     reader
         .events()
-        .handler(
-            event -> {
-              if (event instanceof NewMessage it) {
-                heard.add(it.message().text());
-              } else if (event instanceof Resync gap) {
-                gaps.add(gap);
-              } else if (event instanceof Ready) {
-                ready.countDown();
-              }
-            });
+        .handler(event -> {
+          if (event instanceof NewMessage it) {
+            heard.add(it.message().text());
+          } else if (event instanceof Resync gap) {
+            gaps.add(gap);
+          } else if (event instanceof Ready) {
+            ready.countDown();
+          }
+        });
     await().until(() -> ready.getCount() == 0);
   }
 

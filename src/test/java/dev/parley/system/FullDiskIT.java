@@ -197,12 +197,11 @@ class FullDiskIT {
   private static List<Path> useUpInodes(Path disk) {
     List<Path> files = new ArrayList<>();
     assertThatIOException()
-        .isThrownBy(
-            () -> {
-              while (files.size() <= INODES) {
-                files.add(Files.createTempFile(disk, "ballast", null));
-              }
-            });
+        .isThrownBy(() -> {
+          while (files.size() <= INODES) {
+            files.add(Files.createTempFile(disk, "ballast", null));
+          }
+        });
     return files;
   }
 

@@ -266,14 +266,13 @@ class KillIT {
       await()
           .atMost(PATIENCE)
           .pollInterval(Duration.ofMillis(500))
-          .untilAsserted(
-              () -> {
-                Contents now = ledger.read(data);
-                assertThat(now.expired()).isEmpty();
-                assertThat(now.records()).noneMatch(purged::contains);
-                assertThat(now.files()).noneMatch(ledger::isDead);
-                assertThat(backups.backups()).isNotEmpty();
-              });
+          .untilAsserted(() -> {
+            Contents now = ledger.read(data);
+            assertThat(now.expired()).isEmpty();
+            assertThat(now.records()).noneMatch(purged::contains);
+            assertThat(now.files()).noneMatch(ledger::isDead);
+            assertThat(backups.backups()).isNotEmpty();
+          });
       workload.requireAllServed(url);
       node.process().getOutputStream().close();
       awaitQuickly(() -> !node.process().isAlive());

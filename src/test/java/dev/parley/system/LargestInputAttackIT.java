@@ -334,10 +334,9 @@ class LargestInputAttackIT {
     for (int i = 0; i < 10; i++) {
       requests.add(() -> ManyConnections.send(user, user.address(), "x".repeat(Limits.TEXT_BYTES)));
       requests.add(() -> ManyConnections.get(user, dialog + "/messages?limit=500"));
-      requests.add(
-          () ->
-              ManyConnections.get(
-                  user, "/dialogs/" + hostileNode.author.address() + "/messages?limit=500"));
+      requests.add(() ->
+          ManyConnections.get(
+              user, "/dialogs/" + hostileNode.author.address() + "/messages?limit=500"));
       requests.add(() -> ManyConnections.get(user, group + "?limit=500"));
       requests.add(() -> ManyConnections.get(user, "/events"));
       requests.add(() -> signed(user, "POST", "/identities", addresses));
@@ -451,11 +450,10 @@ class LargestInputAttackIT {
   private HostileGuest connect(PrivateKey key) throws Exception {
     return await(
         Libp2p.host(vertx, HostOptions.of(key))
-            .compose(
-                host ->
-                    host.connect(address)
-                        .onFailure(refused -> host.close())
-                        .map(connection -> new HostileGuest(host, connection, network))),
+            .compose(host ->
+                host.connect(address)
+                    .onFailure(refused -> host.close())
+                    .map(connection -> new HostileGuest(host, connection, network))),
         PATIENCE);
   }
 

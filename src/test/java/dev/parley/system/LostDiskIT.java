@@ -217,12 +217,11 @@ class LostDiskIT {
             current.dialog(),
             Draft.text("at " + start),
             WriteConcern.valueOf(WAIT.toUpperCase(Locale.ROOT)))
-        .onSuccess(
-            receipt -> {
-              waits.recordValue((System.nanoTime() - start) / 1_000_000);
-              log(current, receipt);
-              vertx.setTimer(PAUSE_MS, paused -> send(client, end));
-            })
+        .onSuccess(receipt -> {
+          waits.recordValue((System.nanoTime() - start) / 1_000_000);
+          log(current, receipt);
+          vertx.setTimer(PAUSE_MS, paused -> send(client, end));
+        })
         .onFailure(end::fail);
   }
 
@@ -251,11 +250,10 @@ class LostDiskIT {
       await()
           .atMost(PATIENCE)
           .pollInterval(Duration.ofSeconds(2))
-          .untilAsserted(
-              () -> {
-                missing.removeAll(stored(client, one.dialog()));
-                assertThat(missing).as("answered as %s, and not on node %d", WAIT, node).isEmpty();
-              });
+          .untilAsserted(() -> {
+            missing.removeAll(stored(client, one.dialog()));
+            assertThat(missing).as("answered as %s, and not on node %d", WAIT, node).isEmpty();
+          });
     }
     await(client.close());
   }

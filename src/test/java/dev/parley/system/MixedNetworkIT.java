@@ -259,15 +259,14 @@ class MixedNetworkIT {
     await()
         .atMost(Duration.ofMinutes(3))
         .pollInterval(Duration.ofSeconds(1))
-        .until(
-            () -> {
-              watch();
-              Set<Long> counts = new HashSet<>();
-              for (Place place : places) {
-                counts.add(place.node.messages());
-              }
-              return counts.size() == 1;
-            });
+        .until(() -> {
+          watch();
+          Set<Long> counts = new HashSet<>();
+          for (Place place : places) {
+            counts.add(place.node.messages());
+          }
+          return counts.size() == 1;
+        });
   }
 
   private void report(long equalAfterMillis) {

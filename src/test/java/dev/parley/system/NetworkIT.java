@@ -83,10 +83,9 @@ class NetworkIT {
         eventually(() -> !await(there.messages(to, MessageFilter.latest(1))).messages().isEmpty());
         eventually(() -> members(there, group).size() == 2);
         eventually(() -> await(there.identity(author.address())).isPresent());
-        eventually(
-            () ->
-                await(there.conversations(10, null)).conversations().stream()
-                    .anyMatch(one -> one.readPosition() == message.hlc()));
+        eventually(() ->
+            await(there.conversations(10, null)).conversations().stream()
+                .anyMatch(one -> one.readPosition() == message.hlc()));
       }
     }
     assertSameExports();

@@ -61,11 +61,10 @@ class PrivateNetworkIT {
         ParleyClientImpl atA = client(a, ada);
         Recipient withBen = new Recipient.Peer(ben.address());
         await()
-            .untilAsserted(
-                () ->
-                    assertThat(await(atA.messages(withBen, MessageFilter.latest(9))).messages())
-                        .extracting(SignedMessage::text)
-                        .containsExactly("hi"));
+            .untilAsserted(() ->
+                assertThat(await(atA.messages(withBen, MessageFilter.latest(9))).messages())
+                    .extracting(SignedMessage::text)
+                    .containsExactly("hi"));
         assertThat(b.log() + b.output())
             .contains("this node is private")
             .doesNotContain(link.substring(link.indexOf('=')));

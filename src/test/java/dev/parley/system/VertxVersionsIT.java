@@ -103,12 +103,11 @@ class VertxVersionsIT {
   void an_unsupported_version_is_named_at_the_start() throws IOException {
     try (InteractiveProcess program = run(UNSUPPORTED, "Start")) {
       await()
-          .untilAsserted(
-              () ->
-                  assertThat(program.errors())
-                      .contains(
-                          "CannotStartException: Parley needs Vert.x 5.0.7 or a newer 5.x",
-                          UNSUPPORTED));
+          .untilAsserted(() ->
+              assertThat(program.errors())
+                  .contains(
+                      "CannotStartException: Parley needs Vert.x 5.0.7 or a newer 5.x",
+                      UNSUPPORTED));
     }
   }
 
@@ -135,11 +134,10 @@ class VertxVersionsIT {
 
       send(URI.create(program.lines().get(1)), friend);
       await()
-          .untilAsserted(
-              () ->
-                  assertThat(pathsToWriter(program))
-                      .filteredOn(List.of("POST", SEND, "send")::equals)
-                      .hasSize(SENDS));
+          .untilAsserted(() ->
+              assertThat(pathsToWriter(program))
+                  .filteredOn(List.of("POST", SEND, "send")::equals)
+                  .hasSize(SENDS));
     }
   }
 

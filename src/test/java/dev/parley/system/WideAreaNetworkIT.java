@@ -183,14 +183,13 @@ class WideAreaNetworkIT {
     client
         .events()
         .exceptionHandler(ready::tryFail)
-        .handler(
-            event -> {
-              if (event instanceof LiveEvent.NewMessage message) {
-                noteArrival(message.message().text());
-              } else if (event instanceof LiveEvent.Ready) {
-                ready.tryComplete();
-              }
-            });
+        .handler(event -> {
+          if (event instanceof LiveEvent.NewMessage message) {
+            noteArrival(message.message().text());
+          } else if (event instanceof LiveEvent.Ready) {
+            ready.tryComplete();
+          }
+        });
     await(ready.future());
   }
 

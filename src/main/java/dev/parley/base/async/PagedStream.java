@@ -130,21 +130,19 @@ public final class PagedStream<P, T> implements ReadStream<T> {
   }
 
   private void addPage(P page) {
-    update(
-        () -> {
-          isFetching = false;
-          buffered.addAll(items.apply(page));
-          cursor = nextCursor.apply(page);
-          hasMorePages = cursor != null;
-        });
+    update(() -> {
+      isFetching = false;
+      buffered.addAll(items.apply(page));
+      cursor = nextCursor.apply(page);
+      hasMorePages = cursor != null;
+    });
   }
 
   private void fail(Throwable cause) {
-    update(
-        () -> {
-          isFetching = false;
-          failure = cause;
-        });
+    update(() -> {
+      isFetching = false;
+      failure = cause;
+    });
   }
 
   private Runnable failingOnError(Runnable step) {

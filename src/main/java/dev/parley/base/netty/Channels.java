@@ -96,16 +96,15 @@ public final class Channels {
     // Deferred to a later event loop iteration, since the HTTP decoder is still running.
     channel
         .eventLoop()
-        .execute(
-            () -> {
-              if (!channel.isActive()) {
-                detached.fail(new ClosedChannelException());
-                return;
-              }
-              removeHttp(channel.pipeline());
-              channel.config().setAutoRead(false);
-              channel.deregister().addListener(done -> detached.complete(channel, done.cause()));
-            });
+        .execute(() -> {
+          if (!channel.isActive()) {
+            detached.fail(new ClosedChannelException());
+            return;
+          }
+          removeHttp(channel.pipeline());
+          channel.config().setAutoRead(false);
+          channel.deregister().addListener(done -> detached.complete(channel, done.cause()));
+        });
     return detached.future();
   }
 

@@ -41,12 +41,10 @@ public final class ExclusiveAddress {
   /** Starts a server that has only one instance. Fails with a {@link PortUnavailableException}. */
   public static Future<HttpServer> listen(Vertx vertx, HttpServer server, String host, int port) {
     return resolve(vertx, host, port)
-        .compose(
-            address ->
-                server
-                    .listen(address)
-                    .recover(
-                        failure -> PortUnavailableException.diagnose(vertx, host, port, failure)));
+        .compose(address ->
+            server
+                .listen(address)
+                .recover(failure -> PortUnavailableException.diagnose(vertx, host, port, failure)));
   }
 
   private static InetAddress named(String name, InetAddress address) throws UnknownHostException {

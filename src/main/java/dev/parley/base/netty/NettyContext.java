@@ -112,9 +112,8 @@ public final class NettyContext {
         .owner()
         .nameResolver()
         .resolveAll(eventLoop(), name)
-        .addListener(
-            (io.netty.util.concurrent.Future<List<InetSocketAddress>> answer) ->
-                execute(() -> promise.complete(answer.getNow(), answer.cause())));
+        .addListener((io.netty.util.concurrent.Future<List<InetSocketAddress>> answer) ->
+            execute(() -> promise.complete(answer.getNow(), answer.cause())));
     return promise.future();
   }
 

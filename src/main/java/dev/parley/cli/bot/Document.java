@@ -47,10 +47,9 @@ record Document(ChatStorageImpl storage, DeviceStore store) {
 
   /** Runs work on any documents in one transaction. The work must not take a lock. */
   void atomically(Runnable work) {
-    storage.write(
-        () -> {
-          work.run();
-          return null;
-        });
+    storage.write(() -> {
+      work.run();
+      return null;
+    });
   }
 }

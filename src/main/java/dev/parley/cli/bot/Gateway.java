@@ -114,9 +114,8 @@ final class Gateway extends VerticleBase {
         .connectionHandler(this::connected)
         .requestHandler(router)
         .listen(listen.port(), listen.host())
-        .recover(
-            failure ->
-                PortUnavailableException.diagnose(vertx, listen.host(), listen.port(), failure))
+        .recover(failure ->
+            PortUnavailableException.diagnose(vertx, listen.host(), listen.port(), failure))
         .onSuccess(server -> port = server.actualPort());
   }
 
@@ -181,15 +180,14 @@ final class Gateway extends VerticleBase {
     String id = context.pathParam("id");
     HttpServerResponse response = context.response();
     return serve(context, Budget.TOKEN, tokenCheck(context), body -> telegram.download(id))
-        .compose(
-            download -> {
-              long size = download.file().size();
-              response.putHeader(HttpHeaders.CONTENT_TYPE, "application/octet-stream");
-              response.putHeader(HttpHeaders.CONTENT_LENGTH, String.valueOf(size));
-              ReadStream<Buffer> content = client.stream(download, 0, size);
-              response.closeHandler(closed -> content.handler(null));
-              return content.pipe().endOnFailure(false).to(response);
-            });
+        .compose(download -> {
+          long size = download.file().size();
+          response.putHeader(HttpHeaders.CONTENT_TYPE, "application/octet-stream");
+          response.putHeader(HttpHeaders.CONTENT_LENGTH, String.valueOf(size));
+          ReadStream<Buffer> content = client.stream(download, 0, size);
+          response.closeHandler(closed -> content.handler(null));
+          return content.pipe().endOnFailure(false).to(response);
+        });
   }
 
   private Runnable tokenCheck(RoutingContext context) {
@@ -236,13 +234,12 @@ final class Gateway extends VerticleBase {
         };
     return vertx
         .executeBlocking(Executors.callable(check), false)
-        .compose(
-            proved -> {
-              if (strangers.remove(connection) || callers.remove(connection)) {
-                addNewest(callers, connection);
-              }
-              return body.read();
-            })
+        .compose(proved -> {
+          if (strangers.remove(connection) || callers.remove(connection)) {
+            addNewest(callers, connection);
+          }
+          return body.read();
+        })
         .compose(read -> onOwnThread(caller, checkedWork))
         .andThen(done -> body.release());
   }

@@ -270,21 +270,18 @@ final class OutgoingWebhook {
       request.putHeader("X-Telegram-Bot-Api-Secret-Token", settings.getString("secret_token"));
     }
     return http.request(request)
-        .compose(
-            open ->
-                open.send(update.toBuffer())
-                    .compose(OutgoingWebhook::read)
-                    .timeout(TIMEOUT_MS, TimeUnit.MILLISECONDS)
-                    .onFailure(failure -> open.reset()));
+        .compose(open ->
+            open.send(update.toBuffer())
+                .compose(OutgoingWebhook::read)
+                .timeout(TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                .onFailure(failure -> open.reset()));
   }
 
   /** Reads a response. It discards the rest of a long body, which cannot be a call. */
   private static Future<Response> read(HttpClientResponse response) {
     Buffer body = Buffer.buffer();
-    response.handler(
-        chunk ->
-            body.appendBuffer(
-                chunk, 0, Math.min(chunk.length(), MAX_RESPONSE_BYTES - body.length())));
+    response.handler(chunk ->
+        body.appendBuffer(chunk, 0, Math.min(chunk.length(), MAX_RESPONSE_BYTES - body.length())));
     String type = Objects.requireNonNullElse(response.getHeader(HttpHeaders.CONTENT_TYPE), "");
     return response
         .end()

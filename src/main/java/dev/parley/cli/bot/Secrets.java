@@ -48,12 +48,11 @@ final class Secrets {
     this.chosen = root.child("chosen");
     this.outgoingWebhook = root.child("outgoing webhook");
     this.botNumber = botNumber;
-    root.atomically(
-        () -> {
-          if (token().isEmpty()) {
-            replaceToken();
-          }
-        });
+    root.atomically(() -> {
+      if (token().isEmpty()) {
+        replaceToken();
+      }
+    });
   }
 
   String token() {
@@ -65,11 +64,10 @@ final class Secrets {
    * deletes the outgoing webhook, by which a thief of the old token could go on reading.
    */
   void replaceToken() {
-    token.atomically(
-        () -> {
-          token.set(botNumber + ":" + newSecret());
-          outgoingWebhook.delete();
-        });
+    token.atomically(() -> {
+      token.set(botNumber + ":" + newSecret());
+      outgoingWebhook.delete();
+    });
   }
 
   /** Returns the settings of the {@link OutgoingWebhook}; empty if there is none. */
@@ -79,12 +77,11 @@ final class Secrets {
 
   /** Stores those settings, unless the token of the call that sets them was replaced meanwhile. */
   void setOutgoingWebhook(JsonObject settings, String callersToken) {
-    token.atomically(
-        () -> {
-          if (isToken(callersToken)) {
-            outgoingWebhook.set(settings);
-          }
-        });
+    token.atomically(() -> {
+      if (isToken(callersToken)) {
+        outgoingWebhook.set(settings);
+      }
+    });
   }
 
   boolean isToken(String given) {
@@ -105,10 +102,9 @@ final class Secrets {
   }
 
   void replaceHook(Hash chat) {
-    change(
-        all ->
-            all.computeIfPresent(
-                chat, (id, old) -> new Group(id, old.title, newSecret(), old.isMember)));
+    change(all ->
+        all.computeIfPresent(
+            chat, (id, old) -> new Group(id, old.title, newSecret(), old.isMember)));
   }
 
   /** Records that the bot's operator has explicitly chosen a chat, by a link or an option. */
@@ -122,16 +118,15 @@ final class Secrets {
 
   /** Records that the bot is a member of a group, and the group's current title. */
   void noteMember(Hash chat, String title) {
-    change(
-        all -> {
-          if (all.size() >= MAX_GROUPS) {
-            all.values().removeIf(group -> !group.isMember && !group.chat.equals(chat));
-          }
-          Group old = all.get(chat);
-          if (old != null || all.size() < MAX_GROUPS) {
-            all.put(chat, new Group(chat, title, old == null ? newSecret() : old.hook, true));
-          }
-        });
+    change(all -> {
+      if (all.size() >= MAX_GROUPS) {
+        all.values().removeIf(group -> !group.isMember && !group.chat.equals(chat));
+      }
+      Group old = all.get(chat);
+      if (old != null || all.size() < MAX_GROUPS) {
+        all.put(chat, new Group(chat, title, old == null ? newSecret() : old.hook, true));
+      }
+    });
   }
 
   void noteRemoved(Hash chat) {
@@ -153,18 +148,16 @@ final class Secrets {
   }
 
   private void change(Consumer<Map<Hash, Group>> change) {
-    groups.atomically(
-        () -> {
-          Map<Hash, Group> all = all();
-          change.accept(all);
-          JsonObject json = new JsonObject();
-          all.forEach(
-              (chat, it) ->
-                  json.put(
-                      chat.toHex(),
-                      JsonObject.of("title", it.title, "hook", it.hook, "member", it.isMember)));
-          groups.set(json);
-        });
+    groups.atomically(() -> {
+      Map<Hash, Group> all = all();
+      change.accept(all);
+      JsonObject json = new JsonObject();
+      all.forEach((chat, it) ->
+          json.put(
+              chat.toHex(),
+              JsonObject.of("title", it.title, "hook", it.hook, "member", it.isMember)));
+      groups.set(json);
+    });
   }
 
   private static String newSecret() {

@@ -71,11 +71,10 @@ abstract class SecretsCommand extends Command implements Runnable {
           secrets
               .withHook(typed.substring(typed.lastIndexOf('/') + 1))
               .map(List::of)
-              .orElseGet(
-                  () ->
-                      secrets.joined().stream()
-                          .filter(one -> typed.equalsIgnoreCase(one.title()))
-                          .toList());
+              .orElseGet(() ->
+                  secrets.joined().stream()
+                      .filter(one -> typed.equalsIgnoreCase(one.title()))
+                      .toList());
       if (found.size() != 1) {
         throw new Failure(
             found.isEmpty()

@@ -174,18 +174,16 @@ final class TelegramApi {
         .encrypted()
         .plain()
         .procedures()
-        .call(
-            () ->
-                client
-                    .encrypted()
-                    .ephemeral()
-                    .send(update.chat(), to, Press.ANSWER_TYPE, answer, ANSWER_LIFETIME))
-        .onFailure(
-            e ->
-                LOG.warn(
-                    "An answer in {} was not sent: {}",
-                    update.chat(),
-                    Printable.of(FailureText.of(e))));
+        .call(() ->
+            client
+                .encrypted()
+                .ephemeral()
+                .send(update.chat(), to, Press.ANSWER_TYPE, answer, ANSWER_LIFETIME))
+        .onFailure(e ->
+            LOG.warn(
+                "An answer in {} was not sent: {}",
+                update.chat(),
+                Printable.of(FailureText.of(e))));
     return true;
   }
 
@@ -282,9 +280,8 @@ final class TelegramApi {
             .flatMap(matched -> numbers.message(Long.parseLong(parts.group(1))))
             .filter(target -> target.id() != null)
             .flatMap(target -> json.text(target.chat(), requireNonNull(target.id())))
-            .flatMap(
-                text ->
-                    text.downloads().stream().skip(Integer.parseInt(parts.group(2))).findFirst())
+            .flatMap(text ->
+                text.downloads().stream().skip(Integer.parseInt(parts.group(2))).findFirst())
             .orElseThrow(() -> CallRefused.badRequest("invalid file_id"));
     if (download.file().size() > Body.MAX_FILE_BYTES) {
       throw CallRefused.badRequest("file is too big");

@@ -84,13 +84,10 @@ final class TelegramIds {
   /** Returns a message's number, assigning the next one if it has none. */
   int of(ChatMessage message) {
     return last.storage()
-        .write(
-            () -> {
-              int known = byId.child(message.id()).number();
-              return known != 0
-                  ? known
-                  : next(new Target(message.chat(), message.id(), message.own()));
-            });
+        .write(() -> {
+          int known = byId.child(message.id()).number();
+          return known != 0 ? known : next(new Target(message.chat(), message.id(), message.own()));
+        });
   }
 
   /** Allocates a message number, and evicts the oldest. Call it in a transaction. */
@@ -109,13 +106,12 @@ final class TelegramIds {
     if (target.id != null) {
       json.put("id", target.id.toHex());
     }
-    last.atomically(
-        () -> {
-          byNumber.child(number).set(json);
-          if (target.id != null) {
-            byId.child(target.id).set(number);
-          }
-        });
+    last.atomically(() -> {
+      byNumber.child(number).set(json);
+      if (target.id != null) {
+        byId.child(target.id).set(number);
+      }
+    });
   }
 
   /** Records the callback data that the bot offers in a message. Call it in a transaction. */

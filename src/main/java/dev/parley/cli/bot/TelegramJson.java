@@ -198,15 +198,13 @@ final class TelegramJson {
   /** Builds a CallbackQuery object; empty unless the bot has offered its data in its message. */
   private Optional<JsonObject> callbackQuery(Updates.Update update, Press press) {
     return text(update.chat(), press.target())
-        .filter(
-            message ->
-                message.own() && !hasExpired(press.time()) && wasOffered(message, press.data()))
-        .map(
-            message ->
-                JsonObject.of("id", String.valueOf(update.id()), "from", user(press.author()))
-                    .put("message", withQuote(message, 0))
-                    .put("chat_instance", String.valueOf(numbers.of(update.chat())))
-                    .put("data", press.data()));
+        .filter(message ->
+            message.own() && !hasExpired(press.time()) && wasOffered(message, press.data()))
+        .map(message ->
+            JsonObject.of("id", String.valueOf(update.id()), "from", user(press.author()))
+                .put("message", withQuote(message, 0))
+                .put("chat_instance", String.valueOf(numbers.of(update.chat())))
+                .put("data", press.data()));
   }
 
   /** An earlier keyboard counts too, since the bot may have edited it while somebody pressed. */
@@ -292,10 +290,9 @@ final class TelegramJson {
             .matcher(words)
             .results()
             .limit(MAX_ENTITIES)
-            .map(
-                it ->
-                    JsonObject.of(
-                        "type", "bot_command", "offset", it.start(), "length", it.group().length()))
+            .map(it ->
+                JsonObject.of(
+                    "type", "bot_command", "offset", it.start(), "length", it.group().length()))
             .toList();
     if (!commands.isEmpty()) {
       json.put(file == null ? "entities" : "caption_entities", new JsonArray(commands));

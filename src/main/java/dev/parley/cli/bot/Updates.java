@@ -65,14 +65,13 @@ final class Updates {
   }
 
   private synchronized void add(Recipient chat, Hash record, int count, @Nullable Press press) {
-    slots.atomically(
-        () -> {
-          if (seen.child(record).number() == 0) {
-            for (int file = 0; file < count; file++) {
-              put(new Update(last.number() + 1, chat, record, file, press));
-            }
-          }
-        });
+    slots.atomically(() -> {
+      if (seen.child(record).number() == 0) {
+        for (int file = 0; file < count; file++) {
+          put(new Update(last.number() + 1, chat, record, file, press));
+        }
+      }
+    });
     notifyAll();
   }
 

@@ -124,11 +124,10 @@ final class ChatFormat {
       return Optional.of(Notices.NOT_MEMBER);
     }
     return link.await(link.chat().update(change).otherwise(Optional.empty()))
-        .map(
-            update -> {
-              Map<Address, String> names = link.names(update.users());
-              return update.describe(user -> name(user, names));
-            });
+        .map(update -> {
+          Map<Address, String> names = link.names(update.users());
+          return update.describe(user -> name(user, names));
+        });
   }
 
   /** The name of a chat and a part of its id. A stranger's chat gets its whole id and no name. */
@@ -234,14 +233,13 @@ final class ChatFormat {
     Instant now = Instant.ofEpochMilli(link.client().nowMs());
     chats.stream()
         .sorted(Comparator.comparing(line -> settings.rank(line.recipient(), line.lastHlc(), now)))
-        .forEach(
-            line ->
-                lines.add(
-                    inbox(
-                        line,
-                        names,
-                        mentioned.contains(line.recipient()),
-                        marks(line, settings, now))));
+        .forEach(line ->
+            lines.add(
+                inbox(
+                    line,
+                    names,
+                    mentioned.contains(line.recipient()),
+                    marks(line, settings, now))));
     if (!requireNonNull(requests).isEmpty()) {
       lines.add("Message requests:");
       // Message requests show no names, since a stranger could impersonate a friend.

@@ -34,20 +34,18 @@ final class CheckedSearch {
       String words, @Nullable Recipient in, @Nullable Address author, MessageFilter filter) {
     return client
         .search(words, in, author, filter)
-        .compose(
-            page -> {
-              List<Recipient> unchecked =
-                  page.messages().stream().map(ChatMessage::chat).filter(checked::add).toList();
-              if (unchecked.isEmpty() || outage != null) {
-                return Future.succeededFuture(page);
-              }
-              Future<Void> done = Future.succeededFuture();
-              for (Recipient chat : unchecked) {
-                done =
-                    done.compose(before -> outage == null ? check(chat) : Future.succeededFuture());
-              }
-              return done.compose(all -> search(words, in, author, filter));
-            });
+        .compose(page -> {
+          List<Recipient> unchecked =
+              page.messages().stream().map(ChatMessage::chat).filter(checked::add).toList();
+          if (unchecked.isEmpty() || outage != null) {
+            return Future.succeededFuture(page);
+          }
+          Future<Void> done = Future.succeededFuture();
+          for (Recipient chat : unchecked) {
+            done = done.compose(before -> outage == null ? check(chat) : Future.succeededFuture());
+          }
+          return done.compose(all -> search(words, in, author, filter));
+        });
   }
 
   /**
@@ -59,11 +57,10 @@ final class CheckedSearch {
         .messages(chat, MessageFilter.latest(1))
         .map(ReadResult::failure)
         .otherwise(failure -> failure)
-        .map(
-            failure -> {
-              outage = Retries.isTemporary(failure) ? failure : null;
-              return null;
-            });
+        .map(failure -> {
+          outage = Retries.isTemporary(failure) ? failure : null;
+          return null;
+        });
   }
 
   /** Returns the failure after which the search stopped syncing, if any. */

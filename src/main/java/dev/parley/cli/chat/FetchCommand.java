@@ -39,11 +39,10 @@ final class FetchCommand extends Command implements Runnable {
   private static JsonObject json(FetchProgress end) {
     JsonArray missing = new JsonArray();
     end.missing()
-        .forEach(
-            one ->
-                missing.add(
-                    JsonObject.of(
-                        "from_ts", one.from().toEpochMilli(), "to_ts", one.to().toEpochMilli())));
+        .forEach(one ->
+            missing.add(
+                JsonObject.of(
+                    "from_ts", one.from().toEpochMilli(), "to_ts", one.to().toEpochMilli())));
     return JsonObject.of("chats", end.chats(), "done", end.done(), "missing", missing);
   }
 

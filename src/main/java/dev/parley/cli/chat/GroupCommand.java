@@ -217,13 +217,10 @@ final class GroupCommand extends Command {
         }
         link.await(NewKeyCommands.lines(link.chat(), List.of(change), one -> ""))
             .forEach(err()::println);
-        chosen.forEach(
-            group ->
-                err()
-                    .println(
-                        group
-                            + "  "
-                            + Printable.quoted(link.await(link.encrypted().title(group)))));
+        chosen.forEach(group ->
+            err()
+                .println(
+                    group + "  " + Printable.quoted(link.await(link.encrypted().title(group)))));
         if (!yes.get()) {
           chat.confirm("Let the new key read what is written there from now on?");
         }

@@ -61,7 +61,8 @@ final class LineChat implements Outbox.Listener {
       /save [ID [FOLDER]]   save the files of a message, by default the latest
       /cancel               take back what waits to be sent in this chat
       /quit                 leave
-      Any other line is sent to the open chat. To send a leading /, type //.""";
+      Any other line is sent to the open chat. To send a leading /, type //.\
+      """;
 
   private static final int PAGE_SIZE = 20;
   private static final int MAX_CHATS = 500;

@@ -90,10 +90,8 @@ final class NewKeysCommand extends Command implements Runnable {
             .keyChanges()
             .unaccepted()
             .map(all -> all.stream().filter(one -> peers.contains(one.old())).toList())
-            .compose(
-                some ->
-                    NewKeyCommands.lines(
-                        link.chat(), some, one -> " To accept it: " + command(one)))
+            .compose(some ->
+                NewKeyCommands.lines(link.chat(), some, one -> " To accept it: " + command(one)))
             .otherwise(List.of()));
   }
 

@@ -22,14 +22,13 @@ final class ProgressLines {
   }
 
   private synchronized void show(Attachment file, FileProgress now) {
-    progress.show(
-        () ->
-            String.format(
-                Locale.ROOT,
-                "%s %s: %d %% of %s",
-                now.stage().name().toLowerCase(Locale.ROOT),
-                file.title(),
-                now.percent(),
-                AttachmentImpl.describe(now.total())));
+    progress.show(() ->
+        String.format(
+            Locale.ROOT,
+            "%s %s: %d %% of %s",
+            now.stage().name().toLowerCase(Locale.ROOT),
+            file.title(),
+            now.percent(),
+            AttachmentImpl.describe(now.total())));
   }
 }

@@ -97,9 +97,8 @@ final class ReadCommand extends Command implements Runnable {
     return link.chat()
         .pinned(group.chat())
         .map(all -> all.stream().sorted(Comparator.reverseOrder()).toList())
-        .map(
-            all ->
-                new ReadResultImpl<>(new ChatPageImpl(all, List.of(), null, null, 0, true), null));
+        .map(all ->
+            new ReadResultImpl<>(new ChatPageImpl(all, List.of(), null, null, 0, true), null));
   }
 
   /**

@@ -24,13 +24,12 @@ final class TakenNames {
     List<Address> people = node.await(node.chat().network().people());
     List<Address> holders =
         node.await(node.client().identities(people)).values().stream()
-            .filter(
-                identity ->
-                    IdentityBlob.parse(identity.blob())
-                        .flatMap(IdentityBlob::name)
-                        .map(Homoglyphs::skeleton)
-                        .filter(skeleton::equals)
-                        .isPresent())
+            .filter(identity ->
+                IdentityBlob.parse(identity.blob())
+                    .flatMap(IdentityBlob::name)
+                    .map(Homoglyphs::skeleton)
+                    .filter(skeleton::equals)
+                    .isPresent())
             .map(Identity::author)
             .toList();
     return !holders.isEmpty() && !holders.contains(node.client().address());

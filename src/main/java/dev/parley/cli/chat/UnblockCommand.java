@@ -19,9 +19,7 @@ final class UnblockCommand extends Command implements Runnable {
 
   @Override
   public void run() {
-    chat.share(
-        client ->
-            client.unblock(
-                new NameResolver(client).user(user.get(), () -> await(client.blocked()))));
+    chat.share(client ->
+        client.unblock(new NameResolver(client).user(user.get(), () -> await(client.blocked()))));
   }
 }

@@ -38,10 +38,9 @@ final class UnreadMentions {
     return link.await(
         link.chat()
             .messages(line.recipient(), unread)
-            .map(
-                answer ->
-                    answer.page().messages().stream()
-                        .anyMatch(one -> one.mentionsUser() && one.hlc() > line.readPosition()))
+            .map(answer ->
+                answer.page().messages().stream()
+                    .anyMatch(one -> one.mentionsUser() && one.hlc() > line.readPosition()))
             .otherwise(false));
   }
 }

@@ -81,10 +81,9 @@ final class DemosTarget {
     }
     return keys.signing(
         ProofAlgorithm.named(proof.get())
-            .orElseThrow(
-                () ->
-                    command.wrongUsage(
-                        "--proof must be ml-dsa, falcon or ed25519, not " + proof.get())));
+            .orElseThrow(() ->
+                command.wrongUsage(
+                    "--proof must be ml-dsa, falcon or ed25519, not " + proof.get())));
   }
 
   /** Lists the connected peers, without registering: the server would deliver waiting messages. */

@@ -48,23 +48,21 @@ final class KnownKeysFile implements KnownKeys {
   @Override
   public Future<Void> remember(String peer, KemPublicKey key) {
     String text = Base64.getEncoder().encodeToString(key.encoded().view());
-    return work(
-        () -> {
-          if (!text.equals(ofServer(read()).getValue(peer))) {
-            change(keys -> put(keys, peer, text));
-          }
-          return null;
-        });
+    return work(() -> {
+      if (!text.equals(ofServer(read()).getValue(peer))) {
+        change(keys -> put(keys, peer, text));
+      }
+      return null;
+    });
   }
 
   /** Deletes the key of a peer; false if there is none. */
   Future<Boolean> forget(String peer) {
-    return work(
-        () -> {
-          boolean known = ofServer(read()).containsKey(peer);
-          change(keys -> keys.remove(peer));
-          return known;
-        });
+    return work(() -> {
+      boolean known = ofServer(read()).containsKey(peer);
+      change(keys -> keys.remove(peer));
+      return known;
+    });
   }
 
   Future<List<String>> peers() {

@@ -74,9 +74,8 @@ final class DirectFlags {
 
   Nickname nickname() {
     return Nickname.of(nick.get())
-        .orElseThrow(
-            () ->
-                command.wrongUsage("--nick must be 1 to " + Nickname.MAX_BYTES + " bytes of text"));
+        .orElseThrow(() ->
+            command.wrongUsage("--nick must be 1 to " + Nickname.MAX_BYTES + " bytes of text"));
   }
 
   LineConsole screen() {

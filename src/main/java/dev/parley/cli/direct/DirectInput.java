@@ -23,7 +23,8 @@ final class DirectInput {
       /version       show the version of this program
       /help          show this help
       /quit          leave
-      //TEXT         send a line that begins with a slash""";
+      //TEXT         send a line that begins with a slash\
+      """;
 
   private final LineConsole screen;
   private final Consumer<String> later;

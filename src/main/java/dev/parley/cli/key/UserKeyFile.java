@@ -135,13 +135,12 @@ public final class UserKeyFile {
         keeping.isZero() ? Optional.empty() : UnlockedKeys.of(command.terminal());
     Optional<char[]> provided = passphrase().provided();
     return kept.flatMap(keys -> keys.find(wallet, provided))
-        .orElseGet(
-            () -> {
-              char[] passphrase = provided.orElseGet(passphrase()::existing);
-              SigningKey key = Wallet.decrypt(wallet, passphrase);
-              kept.ifPresent(keys -> keys.keep(wallet, passphrase, key, keeping));
-              return key;
-            });
+        .orElseGet(() -> {
+          char[] passphrase = provided.orElseGet(passphrase()::existing);
+          SigningKey key = Wallet.decrypt(wallet, passphrase);
+          kept.ifPresent(keys -> keys.keep(wallet, passphrase, key, keeping));
+          return key;
+        });
   }
 
   private SigningKey decrypt(byte[] wallet) {

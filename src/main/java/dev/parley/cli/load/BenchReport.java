@@ -55,13 +55,12 @@ public record BenchReport(
       out.printf(Locale.ROOT, "answer size  %,d bytes on average%n", report.meanBodyBytes());
       report.printUsage(out, "request");
       recoveriesPerRequest()
-          .ifPresent(
-              ratio ->
-                  out.printf(
-                      Locale.ROOT,
-                      "node cost    %.1f signature recoveries a request (one takes %.0f µs)%n",
-                      ratio,
-                      recoveryMicros));
+          .ifPresent(ratio ->
+              out.printf(
+                  Locale.ROOT,
+                  "node cost    %.1f signature recoveries a request (one takes %.0f µs)%n",
+                  ratio,
+                  recoveryMicros));
     }
 
     private JsonObject json() {

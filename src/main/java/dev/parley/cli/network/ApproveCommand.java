@@ -46,11 +46,10 @@ final class ApproveCommand extends Command implements Runnable {
       approve(session, waiting);
     } else {
       Map<Address, String> names = session.link().await(session.admin().names(waiting));
-      waiting.forEach(
-          one ->
-              session.print(
-                  LinkFormat.user(one, names.get(one)),
-                  JsonObject.of("address", one.toString(), "name", names.getOrDefault(one, ""))));
+      waiting.forEach(one ->
+          session.print(
+              LinkFormat.user(one, names.get(one)),
+              JsonObject.of("address", one.toString(), "name", names.getOrDefault(one, ""))));
     }
   }
 

@@ -15,7 +15,8 @@ final class InviteCommand extends Command implements Runnable {
       """
       Enter this link when the Debian package asks for it. Without the package: parley node --join LINK
       Its operator gets a copy of all records: names, groups, and who writes to whom. They can let
-      people in, and take the keys of those who use the web client of that node.""";
+      people in, and take the keys of those who use the web client of that node.\
+      """;
 
   private final NetworkCommand parent;
   private final LinkLimits limits =

@@ -39,12 +39,11 @@ public final class NetworkCommand extends Command {
     <T> Optional<T> orWarn(Future<T> step, String problem) {
       return link.await(
           step.map(Optional::ofNullable)
-              .otherwise(
-                  failure -> {
-                    String why = Printable.of(String.valueOf(failure.getMessage()));
-                    command.err().println(problem + ": " + why);
-                    return Optional.empty();
-                  }));
+              .otherwise(failure -> {
+                String why = Printable.of(String.valueOf(failure.getMessage()));
+                command.err().println(problem + ": " + why);
+                return Optional.empty();
+              }));
     }
   }
 

@@ -141,10 +141,9 @@ final class RemoveCommand extends Command implements Runnable {
     boolean isAsked =
         network.nodes().stream()
             .filter(NetworkNode::isThis)
-            .anyMatch(
-                one ->
-                    requireNonNull(one.address()).equals(target)
-                        || alsoRemoved.contains(one.address()));
+            .anyMatch(one ->
+                requireNonNull(one.address()).equals(target)
+                    || alsoRemoved.contains(one.address()));
     if (isAsked) {
       confirm(
           "This is the node that you are connected to. It will stop serving the network. Remove it?");
@@ -157,11 +156,10 @@ final class RemoveCommand extends Command implements Runnable {
     if (!removeInvitees.get()) {
       session
           .links(yes.get())
-          .confirmingJoins(
-              client ->
-                  alone.get()
-                      ? NetworkClient.of(client).removeAlone(target)
-                      : NetworkClient.of(client).remove(target));
+          .confirmingJoins(client ->
+              alone.get()
+                  ? NetworkClient.of(client).removeAlone(target)
+                  : NetworkClient.of(client).remove(target));
     }
     print(session, "removed", target);
     alsoRemoved.forEach(

@@ -139,15 +139,14 @@ public final class ExportCommand extends Command implements Callable<Integer> {
     Progress progress = new Progress(err());
     long all = records.count();
     long nowMs = System.currentTimeMillis();
-    records.forEach(
-        record -> {
-          // Skips expired messages, which a stopped node has not deleted yet.
-          if (!(record instanceof Message message && message.directive().hasPassed(nowMs))) {
-            writer.accept(record);
-          }
-          written++;
-          progress.show(() -> written + " of " + all + " records");
-        });
+    records.forEach(record -> {
+      // Skips expired messages, which a stopped node has not deleted yet.
+      if (!(record instanceof Message message && message.directive().hasPassed(nowMs))) {
+        writer.accept(record);
+      }
+      written++;
+      progress.show(() -> written + " of " + all + " records");
+    });
   }
 
   private void print(byte[] line) {

@@ -82,13 +82,12 @@ final class OperatorKeyFile {
   /** The operator's key; fails if neither key file is available. */
   SigningKey require() {
     return find()
-        .orElseThrow(
-            () ->
-                new Failure(
-                    String.format(
-                        Locale.ROOT,
-                        "only operators may ask, and there is no readable key of a node at %s: name the node's data directory with --data on its own machine, or your key file with --key",
-                        data.settings().keyFile())));
+        .orElseThrow(() ->
+            new Failure(
+                String.format(
+                    Locale.ROOT,
+                    "only operators may ask, and there is no readable key of a node at %s: name the node's data directory with --data on its own machine, or your key file with --key",
+                    data.settings().keyFile())));
   }
 
   /** Says what to do if the node has refused the key. Returns other failures as they are. */

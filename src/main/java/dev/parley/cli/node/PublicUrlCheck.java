@@ -119,10 +119,9 @@ final class PublicUrlCheck {
     // The remedy is part of the text, since a note's step is printed only as JSON.
     String why =
         TlsFailure.explain(e)
-            .map(
-                refusal ->
-                    refusal
-                        + ". If other devices refuse it too, install a valid one with its full chain")
+            .map(refusal ->
+                refusal
+                    + ". If other devices refuse it too, install a valid one with its full chain")
             .orElseGet(() -> why(e));
     return CheckResult.note(
         "This machine cannot reach " + url + ": " + why + ".",
@@ -233,13 +232,12 @@ final class PublicUrlCheck {
     Promise<Void> read = Promise.promise();
     StringBuilder head = new StringBuilder();
     response.exceptionHandler(read::tryFail).endHandler(read::tryComplete);
-    response.handler(
-        chunk -> {
-          if (head.append(chunk.toString(ISO_8859_1)).length() >= HEAD_BYTES) {
-            response.pause();
-            read.tryComplete();
-          }
-        });
+    response.handler(chunk -> {
+      if (head.append(chunk.toString(ISO_8859_1)).length() >= HEAD_BYTES) {
+        response.pause();
+        read.tryComplete();
+      }
+    });
     return read.future().map(done -> new Answer(response.statusCode(), head.toString()));
   }
 
@@ -274,15 +272,14 @@ final class PublicUrlCheck {
         http.sendAsync(
             request.build(),
             response ->
-                BodySubscribers.ofByteArrayConsumer(
-                    chunk -> {
-                      if (!answer.isDone()) {
-                        chunk.ifPresent(more -> head.append(new String(more, ISO_8859_1)));
-                      }
-                      if (chunk.isEmpty() || head.length() >= bytes) {
-                        answer.complete(new Answer(response.statusCode(), head.toString()));
-                      }
-                    }));
+                BodySubscribers.ofByteArrayConsumer(chunk -> {
+                  if (!answer.isDone()) {
+                    chunk.ifPresent(more -> head.append(new String(more, ISO_8859_1)));
+                  }
+                  if (chunk.isEmpty() || head.length() >= bytes) {
+                    answer.complete(new Answer(response.statusCode(), head.toString()));
+                  }
+                }));
     try {
       CompletableFuture.anyOf(answer, exchange)
           .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)

@@ -142,12 +142,11 @@ public final class RestoreCommand extends Command implements Callable<Integer> {
     for (Backup backup : backups) {
       backup
           .manifestIfSound()
-          .ifPresent(
-              manifest ->
-                  newest.put(
-                      manifest.node(),
-                      String.format(
-                          Locale.ROOT, "%s (%s)", backup.name(), Sizes.text(manifest.bytes()))));
+          .ifPresent(manifest ->
+              newest.put(
+                  manifest.node(),
+                  String.format(
+                      Locale.ROOT, "%s (%s)", backup.name(), Sizes.text(manifest.bytes()))));
     }
     if (newest.size() > 1) {
       throw new Failure(

@@ -43,11 +43,10 @@ final class RunningNode implements AutoCloseable {
     data = operator.directory();
     url =
         UrlFile.read(data)
-            .orElseThrow(
-                () ->
-                    new Failure(
-                        inUse()
-                            + " that serves no HTTP: stop it, and run this again. If another process of its cluster does, start the store with --url"));
+            .orElseThrow(() ->
+                new Failure(
+                    inUse()
+                        + " that serves no HTTP: stop it, and run this again. If another process of its cluster does, start the store with --url"));
     ClientOptions options = ClientOptions.of(url, operator.require());
     link = BlockingClient.blocking(options.withTimeouts(options.connectTimeout(), TIMEOUT));
   }

@@ -154,9 +154,8 @@ public final class StatsCommand extends Command implements Callable<Integer> {
     }
     inspection.tableBytes().entrySet().stream()
         .filter(table -> table.getValue() > 0)
-        .forEach(
-            table ->
-                out().printf(Locale.ROOT, "%-14s bytes=%d%n", table.getKey(), table.getValue()));
+        .forEach(table ->
+            out().printf(Locale.ROOT, "%-14s bytes=%d%n", table.getKey(), table.getValue()));
     out().printf(Locale.ROOT, "total          bytes=%d%n", stats.diskBytes());
     long messages = stats.records().get(Domain.MESSAGES.ordinal());
     if (messages >= MIN_AVERAGED_MESSAGES) {

@@ -37,23 +37,22 @@ public interface LineConsole extends AutoCloseable {
    */
   default int processLines(Consumer<String> lines) throws InterruptedException {
     CompletableFuture<Integer> end = new CompletableFuture<>();
-    read(
-        input -> {
-          if (end.isDone()) {
-            return;
-          }
-          try {
-            if (input instanceof Input.Typed typed && !typed.line().strip().equals("/quit")) {
-              lines.accept(typed.line().strip());
-            } else if (input instanceof Input.TooLong) {
-              show("!! not sent: the line is too long for a message");
-            } else {
-              end.complete(input instanceof Input.Interrupted ? INTERRUPTED : 0);
-            }
-          } catch (RuntimeException e) {
-            end.completeExceptionally(e);
-          }
-        });
+    read(input -> {
+      if (end.isDone()) {
+        return;
+      }
+      try {
+        if (input instanceof Input.Typed typed && !typed.line().strip().equals("/quit")) {
+          lines.accept(typed.line().strip());
+        } else if (input instanceof Input.TooLong) {
+          show("!! not sent: the line is too long for a message");
+        } else {
+          end.complete(input instanceof Input.Interrupted ? INTERRUPTED : 0);
+        }
+      } catch (RuntimeException e) {
+        end.completeExceptionally(e);
+      }
+    });
     try {
       return end.get();
     } catch (ExecutionException e) {

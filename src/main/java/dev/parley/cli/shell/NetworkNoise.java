@@ -75,9 +75,7 @@ final class NetworkNoise extends Filter<ILoggingEvent> {
             .toList();
     return classes.indexOf("io.vertx.core.Promise") == 0
         && classes.stream()
-            .anyMatch(
-                name ->
-                    name.endsWith(".DelegatingChannelPromise")
-                        || name.endsWith(".OutboundConnection"));
+            .anyMatch(name ->
+                name.endsWith(".DelegatingChannelPromise") || name.endsWith(".OutboundConnection"));
   }
 }

@@ -17,11 +17,10 @@ public final class Progress {
   private long shownAt = System.nanoTime();
 
   public Progress(PrintWriter err) {
-    this(
-        line -> {
-          err.println(line);
-          err.flush();
-        });
+    this(line -> {
+      err.println(line);
+      err.flush();
+    });
   }
 
   public Progress(Consumer<String> lines) {

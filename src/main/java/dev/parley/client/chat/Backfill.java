@@ -101,10 +101,8 @@ final class Backfill {
     Blocking blocking = reader.blocking();
     List<Recipient> chats =
         listing.rows().stream()
-            .filter(
-                row ->
-                    Hlc.physicalMs(row.lastHlc()) >= sinceMs
-                        && !blocking.hidesDialog(row.recipient()))
+            .filter(row ->
+                Hlc.physicalMs(row.lastHlc()) >= sinceMs && !blocking.hidesDialog(row.recipient()))
             .map(Conversation::recipient)
             .toList();
     run(chats, sinceMs, () -> {});
@@ -134,10 +132,9 @@ final class Backfill {
     return rows.stream()
         // Skips the user's own dialog unless it is accepted, since it may contain only
         // device-to-device messages.
-        .filter(
-            row ->
-                !plain.address().equals(row.peer())
-                    || view.blocking.settings().isAccepted(row.recipient(), 0))
+        .filter(row ->
+            !plain.address().equals(row.peer())
+                || view.blocking.settings().isAccepted(row.recipient(), 0))
         .map(Conversation::recipient)
         .filter(chat -> !requests.contains(chat) && !view.blocking.hidesDialog(chat))
         .toList();
@@ -159,11 +156,10 @@ final class Backfill {
     report.run();
     while (!left.isEmpty() && isWanted.getAsBoolean()) {
       CatchUp pass = left.remove();
-      attempt(
-          () -> {
-            pass.step(Position.START, pageSize);
-            resume(pass);
-          });
+      attempt(() -> {
+        pass.step(Position.START, pageSize);
+        resume(pass);
+      });
       report.run();
     }
     if (failure != null) {

@@ -201,20 +201,19 @@ public final class ChatClientImpl implements ChatClient {
 
   @Override
   public Future<Void> publishKey() {
-    return procedures.run(
-        () -> {
-          KeyStatus status = await(client.keys().restore());
-          if (status instanceof KeyStatus.Unpublished it && !it.seenBefore()) {
-            status = await(client.keys().publish());
-          }
-          if (status instanceof KeyStatus.Unknown) {
-            throw new RefusedException(
-                NODE_SYNCING,
-                "the node is still fetching records, and your key may be among them; try again later");
-          } else if (!(status instanceof KeyStatus.Ready)) {
-            throw status.toException();
-          }
-        });
+    return procedures.run(() -> {
+      KeyStatus status = await(client.keys().restore());
+      if (status instanceof KeyStatus.Unpublished it && !it.seenBefore()) {
+        status = await(client.keys().publish());
+      }
+      if (status instanceof KeyStatus.Unknown) {
+        throw new RefusedException(
+            NODE_SYNCING,
+            "the node is still fetching records, and your key may be among them; try again later");
+      } else if (!(status instanceof KeyStatus.Ready)) {
+        throw status.toException();
+      }
+    });
   }
 
   @Override
@@ -267,19 +266,18 @@ public final class ChatClientImpl implements ChatClient {
 
   @Override
   public Future<Sent> forward(Recipient from, Hash id, Recipient to) {
-    return procedures.call(
-        () -> {
-          ChatMessage message =
-              writer.target(from, id, Actions::forward, "you cannot forward this message");
-          Map<Address, String> names = await(names(message.users()));
-          Outgoing copy =
-              Outgoing.forwarding(
-                  (Content.Text) message.content(), user -> names.getOrDefault(user, ""));
-          for (FileDownload file : message.downloads()) {
-            copy = copy.withFile(await(files.copy(file)));
-          }
-          return await(send(to, copy));
-        });
+    return procedures.call(() -> {
+      ChatMessage message =
+          writer.target(from, id, Actions::forward, "you cannot forward this message");
+      Map<Address, String> names = await(names(message.users()));
+      Outgoing copy =
+          Outgoing.forwarding(
+              (Content.Text) message.content(), user -> names.getOrDefault(user, ""));
+      for (FileDownload file : message.downloads()) {
+        copy = copy.withFile(await(files.copy(file)));
+      }
+      return await(send(to, copy));
+    });
   }
 
   @Override
@@ -390,12 +388,11 @@ public final class ChatClientImpl implements ChatClient {
                 lost.reason());
       }
     }
-    messages.removeIf(
-        message ->
-            message.own()
-                || message.deletedBy() != null
-                || !(message.content() instanceof Content.Text)
-                || !await(bots(List.of(message.author()))).isEmpty());
+    messages.removeIf(message ->
+        message.own()
+            || message.deletedBy() != null
+            || !(message.content() instanceof Content.Text)
+            || !await(bots(List.of(message.author()))).isEmpty());
     return messages;
   }
 
@@ -450,11 +447,10 @@ public final class ChatClientImpl implements ChatClient {
   /** Lists only accepted conversations, or only requests. */
   public Future<ReadResult<ConversationPage>> conversations(
       InboxFilter only, int limit, @Nullable String after) {
-    return procedures.call(
-        () -> {
-          ChatReader.requireLimit(limit);
-          return new Conversations(reader).list(only, limit, after);
-        });
+    return procedures.call(() -> {
+      ChatReader.requireLimit(limit);
+      return new Conversations(reader).list(only, limit, after);
+    });
   }
 
   /**
@@ -477,13 +473,12 @@ public final class ChatClientImpl implements ChatClient {
    * @param progress is called after each page, and must not block
    */
   public Future<FetchProgress> fetchAll(Consumer<FetchProgress> progress) {
-    return procedures.call(
-        () -> {
-          // Re-uploads first, since the restored ops may make more messages visible.
-          reader.sync.reupload();
-          await(devices.sync().otherwiseEmpty());
-          return new Backfill(reader, ChatReader.MAX_PAGE, () -> true).fetchAll(progress);
-        });
+    return procedures.call(() -> {
+      // Re-uploads first, since the restored ops may make more messages visible.
+      reader.sync.reupload();
+      await(devices.sync().otherwiseEmpty());
+      return new Backfill(reader, ChatReader.MAX_PAGE, () -> true).fetchAll(progress);
+    });
   }
 
   /**
@@ -502,31 +497,27 @@ public final class ChatClientImpl implements ChatClient {
   @Override
   public Future<ChatPage> search(
       String words, @Nullable Recipient chat, @Nullable Address author, MessageFilter filter) {
-    return procedures.call(
-        () -> {
-          reader.eraseExpired();
-          People people = client.latestKnownKeyChanges().people();
-          Predicate<Address> isAuthor =
-              author == null ? null : key -> people.isSamePerson(key, author);
-          return reader.view().search(words, chat, isAuthor, filter);
-        });
+    return procedures.call(() -> {
+      reader.eraseExpired();
+      People people = client.latestKnownKeyChanges().people();
+      Predicate<Address> isAuthor = author == null ? null : key -> people.isSamePerson(key, author);
+      return reader.view().search(words, chat, isAuthor, filter);
+    });
   }
 
   @Override
   public Future<Receipt> markRead(Recipient chat, long position) {
-    return procedures.call(
-        () -> {
-          Hash id = chat.chat(address());
-          List<StoredMessage> skipped = reader.view().skippedBy(chat, position);
-          long published = ReadReceipts.before(skipped, position, reader.nowMs());
-          Receipt receipt = await(client.plain().markRead(chat, published));
-          ChatReader.tryToFetch(
-              () -> {
-                reader.sync.markRead(chat, position);
-                storage.history().markSeen(id, skipped);
-              });
-          return receipt;
-        });
+    return procedures.call(() -> {
+      Hash id = chat.chat(address());
+      List<StoredMessage> skipped = reader.view().skippedBy(chat, position);
+      long published = ReadReceipts.before(skipped, position, reader.nowMs());
+      Receipt receipt = await(client.plain().markRead(chat, published));
+      ChatReader.tryToFetch(() -> {
+        reader.sync.markRead(chat, position);
+        storage.history().markSeen(id, skipped);
+      });
+      return receipt;
+    });
   }
 
   @Override
@@ -566,32 +557,27 @@ public final class ChatClientImpl implements ChatClient {
 
   @Override
   public Future<Optional<byte[]>> picture(Address user) {
-    return procedures.call(
-        () ->
-            reader.blocking().users().contains(user)
-                ? Optional.empty()
-                : await(client.plain().identity(user))
-                    .flatMap(it -> IdentityBlob.parse(it.blob()))
-                    .flatMap(IdentityBlob::picture));
+    return procedures.call(() ->
+        reader.blocking().users().contains(user)
+            ? Optional.empty()
+            : await(client.plain().identity(user))
+                .flatMap(it -> IdentityBlob.parse(it.blob()))
+                .flatMap(IdentityBlob::picture));
   }
 
   @Override
   public Future<GroupDetails> group(Hash chat) {
-    return procedures.call(
-        () ->
-            detailsOf(
-                chat,
-                reader.sync.groupState(new Recipient.Group(chat)),
-                await(client.keyChanges())));
+    return procedures.call(() ->
+        detailsOf(
+            chat, reader.sync.groupState(new Recipient.Group(chat)), await(client.keyChanges())));
   }
 
   @Override
   public Future<Optional<GroupDetails>> knownGroup(Hash chat) {
-    return procedures.call(
-        () ->
-            Optional.ofNullable(client.knownGroupState(chat))
-                .filter(state -> state.group() != null)
-                .map(state -> detailsOf(chat, state, client.knownKeyChanges())));
+    return procedures.call(() ->
+        Optional.ofNullable(client.knownGroupState(chat))
+            .filter(state -> state.group() != null)
+            .map(state -> detailsOf(chat, state, client.knownKeyChanges())));
   }
 
   private GroupDetails detailsOf(Hash chat, GroupState state, KeyChanges keyChanges) {
@@ -639,19 +625,17 @@ public final class ChatClientImpl implements ChatClient {
 
   @Override
   public Future<Void> revoke(Hash group, JoinLink link) {
-    return procedures.run(
-        () -> {
-          Address key = link.key().address();
-          Link listed =
-              await(links().list(group)).stream()
-                  .filter(one -> one.address().equals(key))
-                  .findFirst()
-                  .orElseThrow(
-                      () ->
-                          new RefusedException(
-                              NOT_FOUND, "the link is not among those that you can revoke"));
-          await(links().revoke(listed));
-        });
+    return procedures.run(() -> {
+      Address key = link.key().address();
+      Link listed =
+          await(links().list(group)).stream()
+              .filter(one -> one.address().equals(key))
+              .findFirst()
+              .orElseThrow(() ->
+                  new RefusedException(
+                      NOT_FOUND, "the link is not among those that you can revoke"));
+      await(links().revoke(listed));
+    });
   }
 
   /**
@@ -662,18 +646,16 @@ public final class ChatClientImpl implements ChatClient {
     MemberOp op = change.op();
     return change.standing() == null || change.isOfNetwork()
         ? Future.succeededFuture(Optional.empty())
-        : procedures.call(
-            () -> {
-              GroupState state = await(client.groupState(op.chat()));
-              List<MemberOp> ops = client.knownGroupOps(op.chat());
-              Optional<GroupUpdate> arrival =
-                  op.type() == OpType.ADD ? GroupUpdate.of(op, state, ops, true) : Optional.empty();
-              return arrival
-                  .filter(
-                      any ->
-                          !await(client.takeNewReaders(op.chat(), op.target()::equals)).isEmpty())
-                  .or(() -> GroupUpdate.of(op, state, ops, false));
-            });
+        : procedures.call(() -> {
+          GroupState state = await(client.groupState(op.chat()));
+          List<MemberOp> ops = client.knownGroupOps(op.chat());
+          Optional<GroupUpdate> arrival =
+              op.type() == OpType.ADD ? GroupUpdate.of(op, state, ops, true) : Optional.empty();
+          return arrival
+              .filter(
+                  any -> !await(client.takeNewReaders(op.chat(), op.target()::equals)).isEmpty())
+              .or(() -> GroupUpdate.of(op, state, ops, false));
+        });
   }
 
   @Override
@@ -683,13 +665,12 @@ public final class ChatClientImpl implements ChatClient {
 
   @Override
   public Future<Void> unblock(Address user) {
-    return procedures.run(
-        () -> {
-          Set<Address> keys = reader.allKeysOf(Set.of(user));
-          keys.retainAll(storage.shared().read().blocked());
-          keys.add(user);
-          await(devices.setBlocked(keys, false));
-        });
+    return procedures.run(() -> {
+      Set<Address> keys = reader.allKeysOf(Set.of(user));
+      keys.retainAll(storage.shared().read().blocked());
+      keys.add(user);
+      await(devices.setBlocked(keys, false));
+    });
   }
 
   @Override

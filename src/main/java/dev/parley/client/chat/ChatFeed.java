@@ -363,12 +363,11 @@ final class ChatFeed {
     StoreView view = reader.view();
     unadmitted
         .entrySet()
-        .removeIf(
-            entry -> {
-              Optional<ChatMessage> message = view.find(entry.getValue(), entry.getKey());
-              message.ifPresent(one -> emit(one, cursor, events));
-              return message.isPresent();
-            });
+        .removeIf(entry -> {
+          Optional<ChatMessage> message = view.find(entry.getValue(), entry.getKey());
+          message.ifPresent(one -> emit(one, cursor, events));
+          return message.isPresent();
+        });
   }
 
   private void emit(NewMessageImpl arrived, List<ChatEvent> events) {

@@ -103,11 +103,10 @@ final class ChatReader {
       keys.stream()
           .map(people::currentKey)
           .filter(person -> !person.equals(self))
-          .forEach(
-              person -> {
-                all.add(person);
-                all.addAll(earlier.getOrDefault(person, List.of()));
-              });
+          .forEach(person -> {
+            all.add(person);
+            all.addAll(earlier.getOrDefault(person, List.of()));
+          });
     }
     return all;
   }
@@ -146,13 +145,12 @@ final class ChatReader {
         .plain()
         .procedures()
         .start(() -> tryToFetch(requests))
-        .onFailure(
-            cause -> {
-              if (!(cause instanceof ClosedException)) {
-                LoggerFactory.getLogger(ChatClient.class)
-                    .warn("A background task has failed: {}", cause.toString());
-              }
-            })
+        .onFailure(cause -> {
+          if (!(cause instanceof ClosedException)) {
+            LoggerFactory.getLogger(ChatClient.class)
+                .warn("A background task has failed: {}", cause.toString());
+          }
+        })
         .otherwiseEmpty();
   }
 
@@ -309,11 +307,10 @@ final class ChatReader {
   }
 
   private void eraseConfirmed() {
-    tryToFetch(
-        () ->
-            storage
-                .history()
-                .eraseExpired(self, chat -> sync.facts(chat, user -> false), confirmedNowMs()));
+    tryToFetch(() ->
+        storage
+            .history()
+            .eraseExpired(self, chat -> sync.facts(chat, user -> false), confirmedNowMs()));
   }
 
   /**
@@ -353,11 +350,10 @@ final class ChatReader {
     Recipient chat = new Recipient.Group(group);
     // An admin may have undone the delete while this device was offline.
     RuntimeException failure =
-        tryToFetch(
-            () -> {
-              await(client.groupState(group));
-              catchUp(chat, false, MAX_PAGE, () -> Position.START);
-            });
+        tryToFetch(() -> {
+          await(client.groupState(group));
+          catchUp(chat, false, MAX_PAGE, () -> Position.START);
+        });
     ChatFacts facts = sync.facts(chat, user -> false);
     if (failure == null) {
       storage.history().eraseHidden(group, facts, confirmedNowMs());

@@ -42,12 +42,11 @@ final class ChatStream<T> implements EventMapper<T> {
 
   @Override
   public Future<List<T>> apply(LiveEvent event) {
-    return procedures.spawn(
-        () -> {
-          List<T> result = select.apply(event, feed.apply(event));
-          chat.runPeriodicTasks(event);
-          return result;
-        });
+    return procedures.spawn(() -> {
+      List<T> result = select.apply(event, feed.apply(event));
+      chat.runPeriodicTasks(event);
+      return result;
+    });
   }
 
   @Override

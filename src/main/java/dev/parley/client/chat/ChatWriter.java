@@ -359,10 +359,9 @@ final class ChatWriter {
     ChatMessage message =
         reader
             .find(chat, id)
-            .orElseThrow(
-                () ->
-                    new RefusedException(
-                        NOT_FOUND, "the message " + id + " was not found in this chat"));
+            .orElseThrow(() ->
+                new RefusedException(
+                    NOT_FOUND, "the message " + id + " was not found in this chat"));
     if (!isAllowed.test(message.actions())) {
       throw message.deletedBy() == null
           ? new RefusedException(NOT_ALLOWED, refusal)

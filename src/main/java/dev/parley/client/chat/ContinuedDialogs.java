@@ -45,12 +45,8 @@ final class ContinuedDialogs {
   Map<Address, Address> accepted() {
     Map<Address, Address> all = map.read().newKeys();
     all.entrySet()
-        .removeIf(
-            step ->
-                !client
-                    .knownKeyChanges()
-                    .nextKey(step.getKey())
-                    .equals(Optional.of(step.getValue())));
+        .removeIf(step ->
+            !client.knownKeyChanges().nextKey(step.getKey()).equals(Optional.of(step.getValue())));
     return all;
   }
 

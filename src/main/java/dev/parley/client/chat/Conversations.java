@@ -125,13 +125,10 @@ final class Conversations {
         .forEach(earlier -> chats.remove(new Recipient.Peer(earlier)));
     return chats.values().stream()
         .filter(chat -> !chat.isRemoved && !view.blocking.hidesDialog(chat.recipient))
-        .filter(
-            chat ->
-                only == InboxFilter.ALL || view.isAccepted(chat) == (only == InboxFilter.ACCEPTED))
-        .map(
-            chat ->
-                new Positioned(
-                    chat, Position.of(sortHlcOf(chat, contacts), chat.recipient.chat(self))))
+        .filter(chat ->
+            only == InboxFilter.ALL || view.isAccepted(chat) == (only == InboxFilter.ACCEPTED))
+        .map(chat ->
+            new Positioned(chat, Position.of(sortHlcOf(chat, contacts), chat.recipient.chat(self))))
         // Omits dialogs that were opened but have no messages.
         .filter(one -> one.position.hlc() > 0 || one.chat.kind != ChatKind.DM)
         .sorted(Comparator.comparing(Positioned::position).reversed())
@@ -170,22 +167,21 @@ final class Conversations {
    */
   private @Nullable RuntimeException fetchRow(Listing listing, Recipient chat, Blocking blocking) {
     RuntimeException failure =
-        ChatReader.tryToFetch(
-            () -> {
-              if (chat instanceof Recipient.Group group) {
-                listing.fetchOps(group);
-              }
-              listing.fetchPreview(
-                  chat,
-                  () ->
-                      Optional.ofNullable(reader.view(blocking).newest(chat))
-                          .map(FullMessage::position)
-                          .orElse(null));
-              FullMessage newest = reader.view(blocking).newest(chat);
-              if (newest != null && newest.read().awaitsKey()) {
-                reader.sync.decryptWaiting(chat);
-              }
-            });
+        ChatReader.tryToFetch(() -> {
+          if (chat instanceof Recipient.Group group) {
+            listing.fetchOps(group);
+          }
+          listing.fetchPreview(
+              chat,
+              () ->
+                  Optional.ofNullable(reader.view(blocking).newest(chat))
+                      .map(FullMessage::position)
+                      .orElse(null));
+          FullMessage newest = reader.view(blocking).newest(chat);
+          if (newest != null && newest.read().awaitsKey()) {
+            reader.sync.decryptWaiting(chat);
+          }
+        });
     return Backfill.isGeneral(failure) ? failure : null;
   }
 

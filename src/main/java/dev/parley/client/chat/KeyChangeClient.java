@@ -47,11 +47,10 @@ public final class KeyChangeClient {
 
   /** The other people of the network who have a new key; none at a local or open node. */
   public Future<List<NewKey>> list() {
-    return procedures.call(
-        () ->
-            await(chat.encrypted().keyChanges()).all().stream()
-                .filter(one -> !one.key().equals(chat.address()))
-                .toList());
+    return procedures.call(() ->
+        await(chat.encrypted().keyChanges()).all().stream()
+            .filter(one -> !one.key().equals(chat.address()))
+            .toList());
   }
 
   /** Returns the key changes from {@link #list} that the user has not accepted yet. */
@@ -67,15 +66,13 @@ public final class KeyChangeClient {
    * @return fails with {@link RefusedException} if the change no longer matches the roster
    */
   public Future<Void> accept(NewKey change) {
-    return procedures.run(
-        () -> {
-          KeyChanges changes = requireCurrent(change);
-          keepTimer(
-              new Recipient.Peer(change.key()),
-              await(chat.timer(new Recipient.Peer(change.old()))));
-          chat.reader().dialogs.add(change, changes);
-          await(chat.devices().syncIfDue());
-        });
+    return procedures.run(() -> {
+      KeyChanges changes = requireCurrent(change);
+      keepTimer(
+          new Recipient.Peer(change.key()), await(chat.timer(new Recipient.Peer(change.old()))));
+      chat.reader().dialogs.add(change, changes);
+      await(chat.devices().syncIfDue());
+    });
   }
 
   /** Copies the old dialog's timer to the continued dialog, unless that has its own. */
@@ -95,14 +92,13 @@ public final class KeyChangeClient {
 
   /** The groups and channels in which the user can {@link #replaceInGroup} a new key. */
   public Future<List<Hash>> groupsToUpdate(NewKey change) {
-    return procedures.call(
-        () -> {
-          KeyChanges changes = await(chat.encrypted().keyChanges());
-          return await(new OwnGroups(client).all()).stream()
-              .map(Conversation::chat)
-              .filter(group -> canUpdate(group, change, changes))
-              .toList();
-        });
+    return procedures.call(() -> {
+      KeyChanges changes = await(chat.encrypted().keyChanges());
+      return await(new OwnGroups(client).all()).stream()
+          .map(Conversation::chat)
+          .filter(group -> canUpdate(group, change, changes))
+          .toList();
+    });
   }
 
   private boolean canUpdate(Hash group, NewKey change, KeyChanges changes) {
@@ -119,17 +115,15 @@ public final class KeyChangeClient {
 
   /** The new keys that the user can {@link #replaceInGroup} in a group. */
   public Future<List<NewKey>> offeredIn(Hash group) {
-    return procedures.call(
-        () ->
-            await(list()).stream()
-                .filter(
-                    one ->
-                        !plan(
-                                await(chat.encrypted().groupState(group)),
-                                one,
-                                chat.encrypted().knownKeyChanges())
-                            .isEmpty())
-                .toList());
+    return procedures.call(() ->
+        await(list()).stream()
+            .filter(one ->
+                !plan(
+                        await(chat.encrypted().groupState(group)),
+                        one,
+                        chat.encrypted().knownKeyChanges())
+                    .isEmpty())
+            .toList());
   }
 
   /**
@@ -140,19 +134,16 @@ public final class KeyChangeClient {
    * @return fails with {@link RefusedException} if there is nothing that the user could change
    */
   public Future<Void> replaceInGroup(Hash group, NewKey change) {
-    return procedures.run(
-        () -> {
-          KeyChanges changes = requireCurrent(change);
-          List<Change> plan =
-              plan(GroupState.of(await(client.groups().ops(group))), change, changes);
-          if (plan.isEmpty()) {
-            throw new RefusedException(
-                NOT_ALLOWED,
-                "you cannot put the new key in the place of the old one in this group");
-          }
-          plan.forEach(step -> await(client.groups().sender().send(group, step)));
-          await(client.groups().added(group, change.key()));
-        });
+    return procedures.run(() -> {
+      KeyChanges changes = requireCurrent(change);
+      List<Change> plan = plan(GroupState.of(await(client.groups().ops(group))), change, changes);
+      if (plan.isEmpty()) {
+        throw new RefusedException(
+            NOT_ALLOWED, "you cannot put the new key in the place of the old one in this group");
+      }
+      plan.forEach(step -> await(client.groups().sender().send(group, step)));
+      await(client.groups().added(group, change.key()));
+    });
   }
 
   /**

@@ -130,12 +130,11 @@ final class KnownNodes {
         // node for an hour.
         .onFailure(failure -> queriedMs.compareAndSet(now, now - REFRESH_MS + RETRY_MS))
         .onFailure(KnownNodes::log)
-        .onComplete(
-            done -> {
-              if (wanted.addAndGet(-served) > 0) {
-                ask();
-              }
-            });
+        .onComplete(done -> {
+          if (wanted.addAndGet(-served) > 0) {
+            ask();
+          }
+        });
   }
 
   private Bytes with(Bytes stored, Map<URI, NodeId> found, long now) {

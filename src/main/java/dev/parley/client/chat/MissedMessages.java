@@ -121,19 +121,18 @@ final class MissedMessages {
         .requests()
         .pause(failures == 0 ? 0 : BACKOFF.jittered(failures - 1, SharedRandom.INSTANCE))
         .compose(paused -> plain.procedures().start(() -> fetch(resync, fromMs)))
-        .onComplete(
-            result -> {
-              boolean isTransient =
-                  Retries.isTemporary(result.cause())
-                      || ApiException.hasCode(result.cause(), "not_member");
-              if (isTransient && resync == resyncs.get()) {
-                fetchLater(resync, failures + 1);
-              } else {
-                caughtUp.accumulateAndGet(resync, Math::max);
-              }
-              hasFetched.set(true);
-              wake.run();
-            });
+        .onComplete(result -> {
+          boolean isTransient =
+              Retries.isTemporary(result.cause())
+                  || ApiException.hasCode(result.cause(), "not_member");
+          if (isTransient && resync == resyncs.get()) {
+            fetchLater(resync, failures + 1);
+          } else {
+            caughtUp.accumulateAndGet(resync, Math::max);
+          }
+          hasFetched.set(true);
+          wake.run();
+        });
   }
 
   /**

@@ -173,10 +173,9 @@ public final class NameResolver {
     nicknames.keySet().retainAll(users);
     Set<Address> bots = await(client.encrypted().knownBots(users));
     return Stream.concat(names.entrySet().stream(), nicknames.entrySet().stream())
-        .flatMap(
-            named ->
-                labels(named.getValue(), bots.contains(named.getKey()))
-                    .map(label -> new Candidate(new Recipient.Peer(named.getKey()), label)));
+        .flatMap(named ->
+            labels(named.getValue(), bots.contains(named.getKey()))
+                .map(label -> new Candidate(new Recipient.Peer(named.getKey()), label)));
   }
 
   /**

@@ -92,27 +92,25 @@ public final class OutboxImpl implements Outbox {
   public Future<Void> start() {
     return client
         .procedures()
-        .run(
-            () -> {
-              for (Recipient chat : store.chats()) {
-                schedule(Lane.main(chat));
-                schedule(Lane.uploads(chat));
-              }
-            });
+        .run(() -> {
+          for (Recipient chat : store.chats()) {
+            schedule(Lane.main(chat));
+            schedule(Lane.uploads(chat));
+          }
+        });
   }
 
   @Override
   public Future<Entry> add(Recipient chat, Outgoing message) {
     return client
         .procedures()
-        .call(
-            () ->
-                enqueue(
-                    chat,
-                    message.content(),
-                    message.files(),
-                    message.isEncrypted(),
-                    OutboxImpl::randomId));
+        .call(() ->
+            enqueue(
+                chat,
+                message.content(),
+                message.files(),
+                message.isEncrypted(),
+                OutboxImpl::randomId));
   }
 
   @Override
@@ -259,11 +257,10 @@ public final class OutboxImpl implements Outbox {
     client
         .requests()
         .pause(BACKOFF.jittered(failures, SharedRandom.INSTANCE))
-        .onComplete(
-            paused -> {
-              if (delays.get(lane) == delay) {
-                schedule(lane);
-              }
-            });
+        .onComplete(paused -> {
+          if (delays.get(lane) == delay) {
+            schedule(lane);
+          }
+        });
   }
 }

@@ -159,11 +159,10 @@ final class OutboxStore {
       Supplier<Hash> newId) {
     JsonObject json = toJson(content, files).put("encrypted", isEncrypted);
     Entry entry =
-        storage.write(
-            () -> {
-              requireRoom(chat, json.getLong("bytes"));
-              return append(chat, json.put("id", newId.get().toHex()), files).entry();
-            });
+        storage.write(() -> {
+          requireRoom(chat, json.getLong("bytes"));
+          return append(chat, json.put("id", newId.get().toHex()), files).entry();
+        });
     files.forEach(FileUpload::close);
     return entry;
   }
@@ -232,10 +231,9 @@ final class OutboxStore {
 
   /** Whether an entry is still queued. A sequence number is reused once its chat has no entries. */
   boolean has(Item item) {
-    return storage.write(
-        () ->
-            queue(item.chat).has(item.sequence)
-                && item(item.chat, item.sequence).id().equals(item.id()));
+    return storage.write(() ->
+        queue(item.chat).has(item.sequence)
+            && item(item.chat, item.sequence).id().equals(item.id()));
   }
 
   List<Entry> entries(Recipient chat) {
@@ -263,15 +261,13 @@ final class OutboxStore {
    * another program has moved, signed or removed the entry.
    */
   void moveToUploads(Item item, Content content) {
-    storage.write(
-        () -> {
-          if (item.equals(first(Lane.main(item.chat)))) {
-            write(
-                document(item.chat, item.sequence), item.json.copy().mergeIn(contentJson(content)));
-            setQueue(item.chat, queue(item.chat).withHeadAsUpload());
-          }
-          return null;
-        });
+    storage.write(() -> {
+      if (item.equals(first(Lane.main(item.chat)))) {
+        write(document(item.chat, item.sequence), item.json.copy().mergeIn(contentJson(content)));
+        setQueue(item.chat, queue(item.chat).withHeadAsUpload());
+      }
+      return null;
+    });
   }
 
   /** Opens the files of a text that is not signed yet. */
@@ -318,53 +314,48 @@ final class OutboxStore {
             .mergeIn(contentJson(content))
             .put("digest", attempt.digest().toHex())
             .put("ts", attempt.ts());
-    return storage.write(
-        () -> {
-          if (!has(item) || !Objects.equals(item(item.chat, item.sequence).attempt(), expected)) {
-            return false;
-          }
-          write(document(item.chat, item.sequence), json);
-          return true;
-        });
+    return storage.write(() -> {
+      if (!has(item) || !Objects.equals(item(item.chat, item.sequence).attempt(), expected)) {
+        return false;
+      }
+      write(document(item.chat, item.sequence), json);
+      return true;
+    });
   }
 
   /** Removes the first entry of a lane. Idempotent. */
   void remove(Item item) {
-    storage.write(
-        () -> {
-          if (has(item)) {
-            delete(item);
-            setQueue(item.chat, queue(item.chat).without(item));
-          }
-          return null;
-        });
+    storage.write(() -> {
+      if (has(item)) {
+        delete(item);
+        setQueue(item.chat, queue(item.chat).without(item));
+      }
+      return null;
+    });
   }
 
   /** Removes and returns the entries at the end of a chat's two queues that were never signed. */
   List<Entry> removeUnsigned(Recipient chat) {
-    return storage.write(
-        () -> {
-          Queue queue = queue(chat);
-          long tail =
-              items(Lane.main(chat))
-                  .filter(item -> item.attempt() != null)
-                  .mapToLong(item -> item.sequence + 1)
-                  .max()
-                  .orElse(queue.head);
-          List<Item> removed =
-              items(chat)
-                  .filter(
-                      item ->
-                          item.sequence >= tail
-                              || item.sequence < queue.head && item.attempt() == null)
-                  .toList();
-          removed.forEach(this::delete);
-          List<Long> uploads = new ArrayList<>(queue.uploads);
-          uploads.removeAll(removed.stream().map(Item::sequence).toList());
-          long freed = removed.stream().mapToLong(Item::bytes).sum();
-          setQueue(chat, new Queue(uploads, queue.head, tail, queue.bytes - freed));
-          return removed.stream().map(Item::entry).toList();
-        });
+    return storage.write(() -> {
+      Queue queue = queue(chat);
+      long tail =
+          items(Lane.main(chat))
+              .filter(item -> item.attempt() != null)
+              .mapToLong(item -> item.sequence + 1)
+              .max()
+              .orElse(queue.head);
+      List<Item> removed =
+          items(chat)
+              .filter(item ->
+                  item.sequence >= tail || item.sequence < queue.head && item.attempt() == null)
+              .toList();
+      removed.forEach(this::delete);
+      List<Long> uploads = new ArrayList<>(queue.uploads);
+      uploads.removeAll(removed.stream().map(Item::sequence).toList());
+      long freed = removed.stream().mapToLong(Item::bytes).sum();
+      setQueue(chat, new Queue(uploads, queue.head, tail, queue.bytes - freed));
+      return removed.stream().map(Item::entry).toList();
+    });
   }
 
   private void delete(Item item) {

@@ -53,13 +53,12 @@ record Pins(ChatReader reader, Hash group) {
   List<ChatMessage> messages() {
     Recipient chat = new Recipient.Group(group);
     RuntimeException failure =
-        ChatReader.tryToFetch(
-            () -> {
-              reader.catchUp(chat, false, 25, this::oldest);
-              known().stream()
-                  .filter(pin -> pin.ts() < reader.nowMs() - Hlc.DAY_MS)
-                  .forEach(pin -> reader.sync.fetchRenewals(group, pin.id()));
-            });
+        ChatReader.tryToFetch(() -> {
+          reader.catchUp(chat, false, 25, this::oldest);
+          known().stream()
+              .filter(pin -> pin.ts() < reader.nowMs() - Hlc.DAY_MS)
+              .forEach(pin -> reader.sync.fetchRenewals(group, pin.id()));
+        });
     if (failure != null && reader.client.knownGroupState(group) == null) {
       throw failure;
     }
@@ -90,10 +89,9 @@ record Pins(ChatReader reader, Hash group) {
         reader
             .find(new Recipient.Group(group), id)
             .filter(ChatMessage::hasText)
-            .orElseThrow(
-                () ->
-                    new RefusedException(
-                        NOT_FOUND, "there is no message " + id + " to pin in this group"));
+            .orElseThrow(() ->
+                new RefusedException(
+                    NOT_FOUND, "there is no message " + id + " to pin in this group"));
     return change(message.id(), List.of(new Pin(message.id(), message.posted().ts())));
   }
 

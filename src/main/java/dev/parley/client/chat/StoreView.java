@@ -252,9 +252,8 @@ final class StoreView {
         .sorted()
         .forEach(one -> reporters.putIfAbsent(one.missing(), one));
     return messages.stream()
-        .map(
-            one ->
-                one.missingBefore() && one != reporters.get(one.missing()) ? one.withoutGap() : one)
+        .map(one ->
+            one.missingBefore() && one != reporters.get(one.missing()) ? one.withoutGap() : one)
         .toList();
   }
 
@@ -317,11 +316,10 @@ final class StoreView {
         change.content() instanceof Content.Vote ? history::findUnchanged : history::find;
     return change.content().targets().stream()
         .map(id -> find.apply(chat.chat(self), id))
-        .anyMatch(
-            text ->
-                text == null
-                    || text.posted().content() instanceof Content.Unreadable
-                    || applies(chat, change.retargeted(text.posted().id()), text));
+        .anyMatch(text ->
+            text == null
+                || text.posted().content() instanceof Content.Unreadable
+                || applies(chat, change.retargeted(text.posted().id()), text));
   }
 
   private boolean applies(Recipient chat, Posted change, FullMessage text) {
@@ -461,8 +459,7 @@ final class StoreView {
   private Stream<FullMessage> unreadAmong(Recipient chat, Stream<FullMessage> stored) {
     return shown(chat, stored)
         .filter(one -> one.posted().isText() && !one.posted().author().equals(self))
-        .filter(
-            one ->
-                test(one, () -> one.view(facts(chat), nowMs).state() == MessageView.State.SHOWN));
+        .filter(one ->
+            test(one, () -> one.view(facts(chat), nowMs).state() == MessageView.State.SHOWN));
   }
 }

@@ -174,9 +174,8 @@ public record AttachmentImpl(
   public static String clean(String name) {
     StringBuilder safe = new StringBuilder();
     name.codePoints()
-        .map(
-            point ->
-                VisibleCharacters.contains(point) && NOT_IN_NAMES.indexOf(point) < 0 ? point : ' ')
+        .map(point ->
+            VisibleCharacters.contains(point) && NOT_IN_NAMES.indexOf(point) < 0 ? point : ' ')
         .forEach(safe::appendCodePoint);
     return OUTSIDE.matcher(SPACES.matcher(safe).replaceAll(" ")).replaceAll("");
   }

@@ -95,21 +95,17 @@ final class ContentItems {
   private Optional<Poll.Event> event() {
     return first(EVENT, EVENT_BYTES)
         .filter(in -> Poll.Event.fits(in.getLong(0), in.getInt(Long.BYTES)))
-        .map(
-            in ->
-                new Poll.Event(
-                    Instant.ofEpochMilli(in.getLong()), Duration.ofMinutes(in.getInt())));
+        .map(in ->
+            new Poll.Event(Instant.ofEpochMilli(in.getLong()), Duration.ofMinutes(in.getInt())));
   }
 
   /** Parses a response. The short form of a vote takes precedence. */
   Optional<Content.Response> response(Hash target) {
     return first(VOTE, VOTE_BYTES)
         .map(in -> shortResponse(target, in))
-        .or(
-            () ->
-                first(RESPONSE)
-                    .flatMap(
-                        item -> generalResponse(target, ByteBuffer.wrap(item.value().view()))));
+        .or(() ->
+            first(RESPONSE)
+                .flatMap(item -> generalResponse(target, ByteBuffer.wrap(item.value().view()))));
   }
 
   private static Content.Response shortResponse(Hash target, ByteBuffer in) {

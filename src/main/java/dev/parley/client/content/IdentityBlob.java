@@ -114,11 +114,8 @@ public record IdentityBlob(List<Item> items) {
         ByteBuffer.allocate(
             PREFIX.length + 1 + items.stream().mapToInt(item -> 3 + item.value().length()).sum());
     out.put(PREFIX).put((byte) FORM);
-    items.forEach(
-        item ->
-            out.put((byte) item.type())
-                .putChar((char) item.value().length())
-                .put(item.value().view()));
+    items.forEach(item ->
+        out.put((byte) item.type()).putChar((char) item.value().length()).put(item.value().view()));
     return Bytes.of(out.array());
   }
 

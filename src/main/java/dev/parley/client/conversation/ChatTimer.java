@@ -36,11 +36,10 @@ public final class ChatTimer {
    */
   public static Optional<Posted> latest(Collection<Posted> messages, long now) {
     return messages.stream()
-        .filter(
-            one ->
-                one.content() instanceof Content.Timer
-                    && one.isEncrypted()
-                    && one.ts() <= now + MAX_AHEAD_MS)
+        .filter(one ->
+            one.content() instanceof Content.Timer
+                && one.isEncrypted()
+                && one.ts() <= now + MAX_AHEAD_MS)
         .max(Posted.BY_SIGNED_TIME);
   }
 

@@ -133,9 +133,8 @@ public final class Markdown {
 
   private static String join(List<Block> blocks, Function<Run, String> textOf) {
     return blocks.stream()
-        .map(
-            block ->
-                bullet(block) + block.runs().stream().map(textOf).collect(Collectors.joining()))
+        .map(block ->
+            bullet(block) + block.runs().stream().map(textOf).collect(Collectors.joining()))
         .collect(Collectors.joining("\n"));
   }
 }

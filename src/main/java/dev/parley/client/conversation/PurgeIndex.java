@@ -45,9 +45,8 @@ public final class PurgeIndex {
   /** Returns the authors under the purges that this device first saw after a time. */
   public Set<Address> authorsPurgedAfter(long timeMs) {
     return byAuthor.entrySet().stream()
-        .filter(
-            author ->
-                author.getValue().stream().anyMatch(one -> one.takedown.receivedAt() > timeMs))
+        .filter(author ->
+            author.getValue().stream().anyMatch(one -> one.takedown.receivedAt() > timeMs))
         .map(Map.Entry::getKey)
         .collect(Collectors.toSet());
   }

@@ -38,10 +38,9 @@ public record ReactionsImpl(List<Count> counts, List<Reactor> reactors) implemen
         latest.values().stream()
             .filter(change -> !change.content().text().isEmpty())
             .sorted(Posted.BY_SIGNED_TIME)
-            .<Reactor>map(
-                change ->
-                    new ReactorImpl(
-                        facts.people().currentKey(change.author()), change.content().text()))
+            .<Reactor>map(change ->
+                new ReactorImpl(
+                    facts.people().currentKey(change.author()), change.content().text()))
             .toList();
     return new ReactionsImpl(count(reactors, facts.self()), reactors);
   }

@@ -69,11 +69,10 @@ public final class Repeats {
         .findFirst()
         .map(item -> item.value().view())
         .filter(value -> value.length == ITEM_BYTES)
-        .map(
-            value ->
-                new Attempt(
-                    Hash.of(Arrays.copyOf(value, Hash.LENGTH)),
-                    ByteBuffer.wrap(value).getLong(Hash.LENGTH)))
+        .map(value ->
+            new Attempt(
+                Hash.of(Arrays.copyOf(value, Hash.LENGTH)),
+                ByteBuffer.wrap(value).getLong(Hash.LENGTH)))
         .map(first -> first.id(message.author()))
         .orElse(null);
   }

@@ -37,10 +37,8 @@ public final class Responses {
     Map<Register, Posted> latest = new HashMap<>();
     for (Posted change : changes) {
       in(change.content())
-          .map(
-              response ->
-                  new Register(
-                      people.currentKey(change.author()), response.kind(), response.subKey()))
+          .map(response ->
+              new Register(people.currentKey(change.author()), response.kind(), response.subKey()))
           .ifPresent(
               key -> latest.merge(key, change, BinaryOperator.maxBy(Posted.precedence(people))));
     }

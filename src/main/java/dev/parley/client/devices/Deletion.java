@@ -62,17 +62,16 @@ record Deletion(long upTo, boolean hasReturned, NavigableSet<Bytes> singles) {
   boolean covers(long hlc, @Nullable Address author) {
     return hlc <= upTo
         || singles.stream()
-            .anyMatch(
-                single ->
-                    EntryKind.u64(single) == hlc
-                        && (author == null
-                            || Arrays.equals(
-                                single.view(),
-                                Long.BYTES,
-                                SINGLE_BYTES,
-                                author.view(),
-                                0,
-                                Address.LENGTH)));
+            .anyMatch(single ->
+                EntryKind.u64(single) == hlc
+                    && (author == null
+                        || Arrays.equals(
+                            single.view(),
+                            Long.BYTES,
+                            SINGLE_BYTES,
+                            author.view(),
+                            0,
+                            Address.LENGTH)));
   }
 
   boolean exceeds(Deletion other) {

@@ -62,13 +62,12 @@ public final class DeviceMap {
     addFound(
         chats.stream()
             .filter(one -> !known.isAccepted(one.chat, one.joined))
-            .map(
-                one ->
-                    new MapEntry(
-                        EntryKind.ACCEPTED.number(),
-                        SharedSettings.key(one.chat),
-                        Math.max(0, Math.min(nowMs, one.activityMs)),
-                        EntryKind.u64(one.joined)))
+            .map(one ->
+                new MapEntry(
+                    EntryKind.ACCEPTED.number(),
+                    SharedSettings.key(one.chat),
+                    Math.max(0, Math.min(nowMs, one.activityMs)),
+                    EntryKind.u64(one.joined)))
             .toList(),
         nowMs);
   }
@@ -116,25 +115,23 @@ public final class DeviceMap {
    * and pin.
    */
   public void addNewKey(Address old, Address next, long nowMs) {
-    change(
-        state -> {
-          state.set(EntryKind.NEW_KEY, old, next, nowMs);
-          state.set(EntryKind.ACCEPTED, next, EntryKind.u64(0), nowMs);
-          for (EntryKind kind : List.of(EntryKind.NAME, EntryKind.MUTED, EntryKind.PINNED)) {
-            if (state.row(kind, next) == null && !state.value(kind, old).isEmpty()) {
-              state.set(kind, next, state.value(kind, old), nowMs);
-            }
-          }
-        });
+    change(state -> {
+      state.set(EntryKind.NEW_KEY, old, next, nowMs);
+      state.set(EntryKind.ACCEPTED, next, EntryKind.u64(0), nowMs);
+      for (EntryKind kind : List.of(EntryKind.NAME, EntryKind.MUTED, EntryKind.PINNED)) {
+        if (state.row(kind, next) == null && !state.value(kind, old).isEmpty()) {
+          state.set(kind, next, state.value(kind, old), nowMs);
+        }
+      }
+    });
   }
 
   void change(Consumer<MapState> change) {
-    store.update(
-        stored -> {
-          MapState state = MapState.decode(stored);
-          change.accept(state);
-          Bytes changed = state.encode();
-          return changed.equals(stored) ? stored : changed;
-        });
+    store.update(stored -> {
+      MapState state = MapState.decode(stored);
+      change.accept(state);
+      Bytes changed = state.encode();
+      return changed.equals(stored) ? stored : changed;
+    });
   }
 }

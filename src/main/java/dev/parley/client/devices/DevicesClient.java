@@ -118,15 +118,9 @@ public final class DevicesClient {
 
   /** See {@code ChatClient.block}. */
   public Future<Void> setBlocked(Collection<Address> users, boolean isBlocked) {
-    return change(
-        state ->
-            users.forEach(
-                user ->
-                    state.set(
-                        EntryKind.BLOCKED,
-                        user,
-                        isBlocked ? EntryKind.YES : Bytes.EMPTY,
-                        nowMs())));
+    return change(state ->
+        users.forEach(user ->
+            state.set(EntryKind.BLOCKED, user, isBlocked ? EntryKind.YES : Bytes.EMPTY, nowMs())));
   }
 
   /** Gives a person a name that only the user sees; an empty one removes it. */
@@ -141,17 +135,16 @@ public final class DevicesClient {
 
   /** Mutes a chat until a time, such as {@link SharedSettings#ALWAYS}, and unarchives it. */
   public Future<Void> mute(Recipient chat, Instant until) {
-    return change(
-        state -> {
-          long untilMs =
-              until.isAfter(SharedSettings.ALWAYS)
-                  ? MapEntry.LATEST
-                  : Math.max(0, until.toEpochMilli());
-          state.set(EntryKind.MUTED, SharedSettings.key(chat), EntryKind.u64(untilMs), nowMs());
-          // Clears the archive flag, so that muting does not re-archive a chat that a new message
-          // has implicitly unarchived.
-          state.clear(EntryKind.ARCHIVED, SharedSettings.key(chat), nowMs());
-        });
+    return change(state -> {
+      long untilMs =
+          until.isAfter(SharedSettings.ALWAYS)
+              ? MapEntry.LATEST
+              : Math.max(0, until.toEpochMilli());
+      state.set(EntryKind.MUTED, SharedSettings.key(chat), EntryKind.u64(untilMs), nowMs());
+      // Clears the archive flag, so that muting does not re-archive a chat that a new message
+      // has implicitly unarchived.
+      state.clear(EntryKind.ARCHIVED, SharedSettings.key(chat), nowMs());
+    });
   }
 
   public Future<Void> unmute(Recipient chat) {
@@ -161,23 +154,20 @@ public final class DevicesClient {
 
   /** Pins a chat to the top of the list, or unpins it. Pinning also unarchives it. */
   public Future<Void> setPinned(Recipient chat, boolean isPinned) {
-    return change(
-        state -> {
-          state.set(EntryKind.PINNED, SharedSettings.key(chat), nowIf(isPinned), nowMs());
-          if (isPinned) {
-            state.clear(EntryKind.ARCHIVED, SharedSettings.key(chat), nowMs());
-          }
-        });
+    return change(state -> {
+      state.set(EntryKind.PINNED, SharedSettings.key(chat), nowIf(isPinned), nowMs());
+      if (isPinned) {
+        state.clear(EntryKind.ARCHIVED, SharedSettings.key(chat), nowMs());
+      }
+    });
   }
 
   /** Archives and unpins a chat, as of the HLC timestamp of its newest message. */
   public Future<Void> archive(Recipient chat, long newestHlc) {
-    return change(
-        state -> {
-          state.set(
-              EntryKind.ARCHIVED, SharedSettings.key(chat), EntryKind.u64(newestHlc), nowMs());
-          state.clear(EntryKind.PINNED, SharedSettings.key(chat), nowMs());
-        });
+    return change(state -> {
+      state.set(EntryKind.ARCHIVED, SharedSettings.key(chat), EntryKind.u64(newestHlc), nowMs());
+      state.clear(EntryKind.PINNED, SharedSettings.key(chat), nowMs());
+    });
   }
 
   public Future<Void> unarchive(Recipient chat) {
@@ -186,13 +176,12 @@ public final class DevicesClient {
   }
 
   public Future<Void> setReadReceipts(boolean isOn) {
-    return change(
-        state ->
-            state.set(
-                EntryKind.SETTING,
-                SharedSettings.READ_RECEIPTS,
-                isOn ? Bytes.EMPTY : SharedSettings.FALSE,
-                nowMs()));
+    return change(state ->
+        state.set(
+            EntryKind.SETTING,
+            SharedSettings.READ_RECEIPTS,
+            isOn ? Bytes.EMPTY : SharedSettings.FALSE,
+            nowMs()));
   }
 
   /**
@@ -207,12 +196,11 @@ public final class DevicesClient {
    * entry.
    */
   public Future<Void> listThisDevice(String name) {
-    return store(
-        state -> {
-          if (state.device.isEmpty()) {
-            nameDevice(state, name);
-          }
-        });
+    return store(state -> {
+      if (state.device.isEmpty()) {
+        nameDevice(state, name);
+      }
+    });
   }
 
   private void nameDevice(MapState state, String name) {
@@ -239,12 +227,11 @@ public final class DevicesClient {
   }
 
   private Future<Void> change(Consumer<MapState> change) {
-    return procedures.run(
-        () -> {
-          map.change(change);
-          await(apply.get());
-          await(sync().otherwiseEmpty());
-        });
+    return procedures.run(() -> {
+      map.change(change);
+      await(apply.get());
+      await(sync().otherwiseEmpty());
+    });
   }
 
   private static Bytes name(String name) {

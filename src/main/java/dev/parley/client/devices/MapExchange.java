@@ -122,13 +122,12 @@ final class MapExchange {
   private MapState stateForCurrentSecret() {
     Bytes key = client.currentKey();
     if (!key.isEmpty() && !key.equals(map.read().state.readWith)) {
-      map.change(
-          state -> {
-            state.markAllUnsent();
-            state.checkedMs = 0;
-            state.readTo = 0;
-            state.readWith = key;
-          });
+      map.change(state -> {
+        state.markAllUnsent();
+        state.checkedMs = 0;
+        state.readTo = 0;
+        state.readWith = key;
+      });
     }
     return map.read().state;
   }
@@ -137,14 +136,13 @@ final class MapExchange {
     long startMs = plain.nowMs();
     long newest = readFrom(Math.min(startMs, before.checkedMs) - LONG_OVERLAP_MS);
     boolean sendsAll = mustSendAll(oldestSent(), newest > 0);
-    map.change(
-        state -> {
-          state.checkedMs = startMs;
-          mayHaveMissed = false;
-          if (sendsAll) {
-            state.markAllUnsent();
-          }
-        });
+    map.change(state -> {
+      state.checkedMs = startMs;
+      mayHaveMissed = false;
+      if (sendsAll) {
+        state.markAllUnsent();
+      }
+    });
   }
 
   private long oldestSent() {
@@ -199,12 +197,11 @@ final class MapExchange {
     Hash own = dialog.chat(plain.address());
     List<Message> sealed =
         records.stream()
-            .filter(
-                record ->
-                    record.chat().equals(own)
-                        && record.author().equals(plain.address())
-                        && record.type() == ReadMessage.sealedType(ReadMessage.SHARED_SETTINGS)
-                        && record.signed().originTs() <= plain.nowMs() + MapEntry.AHEAD_MS)
+            .filter(record ->
+                record.chat().equals(own)
+                    && record.author().equals(plain.address())
+                    && record.type() == ReadMessage.sealedType(ReadMessage.SHARED_SETTINGS)
+                    && record.signed().originTs() <= plain.nowMs() + MapEntry.AHEAD_MS)
             .toList();
     if (sealed.isEmpty()) {
       return;
@@ -227,10 +224,9 @@ final class MapExchange {
   private void merge(List<ReadMessage> messages) {
     List<ReadMessage> trusted = messages.stream().filter(client::isUnderOwnKey).toList();
     long nowMs = plain.nowMs();
-    map.change(
-        state ->
-            trusted.forEach(
-                read -> entries(read).forEach(entry -> state.merge(entry, ts(read), nowMs))));
+    map.change(state ->
+        trusted.forEach(
+            read -> entries(read).forEach(entry -> state.merge(entry, ts(read), nowMs))));
   }
 
   private static List<MapEntry> entries(ReadMessage read) {
@@ -260,13 +256,12 @@ final class MapExchange {
     if (!hasEntriesToSend(known.state) && !isDeviceDue(known.state, nowMs)) {
       return List.of();
     }
-    map.change(
-        state -> {
-          if (isDeviceDue(state, nowMs)) {
-            state.set(EntryKind.DEVICE, state.deviceId, state.device, nowMs);
-          }
-          state.rows.replaceAll((id, row) -> withPossibleTime(row, nowMs));
-        });
+    map.change(state -> {
+      if (isDeviceDue(state, nowMs)) {
+        state.set(EntryKind.DEVICE, state.deviceId, state.device, nowMs);
+      }
+      state.rows.replaceAll((id, row) -> withPossibleTime(row, nowMs));
+    });
     return map.read().state.rows.values().stream()
         .filter(row -> row.sent() == 0 && row.entry().time() <= nowMs + SIGN_AHEAD_MS)
         .map(MapState.Row::entry)

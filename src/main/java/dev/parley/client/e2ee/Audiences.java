@@ -229,11 +229,9 @@ final class Audiences {
   private Map<Address, Identity.Version> versions(List<Address> users) {
     DeviceState state = device.state();
     Map<Address, Identity.Version> versions = new TreeMap<>();
-    users.forEach(
-        user ->
-            versions.put(
-                user,
-                (user.equals(client.address()) ? state.own() : state.contact(user)).version()));
+    users.forEach(user ->
+        versions.put(
+            user, (user.equals(client.address()) ? state.own() : state.contact(user)).version()));
     return versions;
   }
 

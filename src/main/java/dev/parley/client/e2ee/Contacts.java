@@ -215,23 +215,21 @@ final class Contacts {
       List<Address> asked, Map<Address, Identity> found, UnaryOperator<Contact> change) {
     long nowMs = client.nowMs();
     DeviceState learned =
-        device.update(
-            state ->
-                state.withContacts(
-                    asked,
-                    (user, known) ->
-                        change
-                            .apply(
-                                found.containsKey(user)
-                                    ? known.learn(found.get(user), nowMs).brief()
-                                    : known)
-                            .checked(nowMs)));
-    found.forEach(
-        (user, identity) ->
-            IdentityBlob.parse(identity.blob())
-                .flatMap(IdentityBlob::key)
-                .filter(learned.contact(user)::announces)
-                .ifPresent(key -> publicKeys.put(user, key)));
+        device.update(state ->
+            state.withContacts(
+                asked,
+                (user, known) ->
+                    change
+                        .apply(
+                            found.containsKey(user)
+                                ? known.learn(found.get(user), nowMs).brief()
+                                : known)
+                        .checked(nowMs)));
+    found.forEach((user, identity) ->
+        IdentityBlob.parse(identity.blob())
+            .flatMap(IdentityBlob::key)
+            .filter(learned.contact(user)::announces)
+            .ifPresent(key -> publicKeys.put(user, key)));
   }
 
   /** Stores an identity from a live event. */

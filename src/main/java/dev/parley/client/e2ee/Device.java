@@ -26,14 +26,13 @@ final class Device {
   /** Atomically updates the stored state, which another process may have changed. */
   synchronized DeviceState update(UnaryOperator<DeviceState> change) {
     AtomicReference<DeviceState> changed = new AtomicReference<>();
-    store.update(
-        stored -> {
-          DeviceState before = DeviceStateJson.read(stored);
-          changed.set(change.apply(before));
-          return requireNonNull(changed.get()).equals(before)
-              ? stored
-              : DeviceStateJson.write(changed.get());
-        });
+    store.update(stored -> {
+      DeviceState before = DeviceStateJson.read(stored);
+      changed.set(change.apply(before));
+      return requireNonNull(changed.get()).equals(before)
+          ? stored
+          : DeviceStateJson.write(changed.get());
+    });
     state = changed.get();
     return requireNonNull(state);
   }

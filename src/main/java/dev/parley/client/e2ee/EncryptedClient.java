@@ -171,13 +171,12 @@ public final class EncryptedClient {
    * positions are the node's claims.
    */
   public Future<MemberPage> members(Hash chat) {
-    return procedures.call(
-        () -> {
-          VerifiedGroup group = groups.readComplete(chat);
-          List<MemberPage.Member> all =
-              group.members(readPositions(chat, group.members().size()), roster.find());
-          return new MemberPageImpl(chat, group.kind(), group.title(), group.heads(), all, null);
-        });
+    return procedures.call(() -> {
+      VerifiedGroup group = groups.readComplete(chat);
+      List<MemberPage.Member> all =
+          group.members(readPositions(chat, group.members().size()), roster.find());
+      return new MemberPageImpl(chat, group.kind(), group.title(), group.heads(), all, null);
+    });
   }
 
   /**
@@ -227,17 +226,15 @@ public final class EncryptedClient {
    */
   public Future<Sent> sendUnencrypted(
       Recipient to, Draft draft, WriteConcern concern, Consumer<Message> onSigned) {
-    return procedures.call(
-        () -> {
-          KeyChanges changes = roster.find();
-          if (to instanceof Recipient.Peer peer) {
-            audiences.requireNotOut(peer.address(), changes);
-          }
-          Draft content = MessageSender.withExpiry(draft, client.nowMs());
-          Receipt receipt =
-              await(client.send(to, content, concern, 0, SendConditions.NONE, onSigned));
-          return new SentImpl(receipt, false, false, List.of());
-        });
+    return procedures.call(() -> {
+      KeyChanges changes = roster.find();
+      if (to instanceof Recipient.Peer peer) {
+        audiences.requireNotOut(peer.address(), changes);
+      }
+      Draft content = MessageSender.withExpiry(draft, client.nowMs());
+      Receipt receipt = await(client.send(to, content, concern, 0, SendConditions.NONE, onSigned));
+      return new SentImpl(receipt, false, false, List.of());
+    });
   }
 
   /** Fails if a message is too long to be encrypted, or as {@link #send} would for lack of keys. */
@@ -252,13 +249,12 @@ public final class EncryptedClient {
 
   /** Does what {@link ParleyClient#renewGroup} does, with an encrypted message to the old group. */
   public Future<Receipt> renewGroup(Hash chat, Set<Address> without) {
-    return procedures.call(
-        () -> {
-          Receipt made = await(client.groups().renew(chat, without));
-          Draft notice = new Content.Moved(made.chat()).toDraft();
-          await(send(new Recipient.Group(chat), notice, WriteConcern.COMMITTED));
-          return made;
-        });
+    return procedures.call(() -> {
+      Receipt made = await(client.groups().renew(chat, without));
+      Draft notice = new Content.Moved(made.chat()).toDraft();
+      await(send(new Recipient.Group(chat), notice, WriteConcern.COMMITTED));
+      return made;
+    });
   }
 
   /**
@@ -288,11 +284,10 @@ public final class EncryptedClient {
    */
   public Future<List<Recipient>> flushKeyExchange() {
     return procedures
-        .call(
-            () -> {
-              exchange.sharer.answerEverywhere();
-              return exchange.requester.reconcileAll();
-            })
+        .call(() -> {
+          exchange.sharer.answerEverywhere();
+          return exchange.requester.reconcileAll();
+        })
         .otherwise(List.of());
   }
 
@@ -341,14 +336,13 @@ public final class EncryptedClient {
 
   /** Lists and decrypts messages of a chat. */
   public Future<ReadPage> messages(Recipient with, MessageFilter filter) {
-    return procedures.call(
-        () -> {
-          await(keys.status());
-          MessagePageImpl page = await(client.recordPage(with, filter));
-          roster.find();
-          MessageReader.Opened opened = reader.read(with, page.records());
-          return new ReadPage(page, opened.messages(), opened.strangers());
-        });
+    return procedures.call(() -> {
+      await(keys.status());
+      MessagePageImpl page = await(client.recordPage(with, filter));
+      roster.find();
+      MessageReader.Opened opened = reader.read(with, page.records());
+      return new ReadPage(page, opened.messages(), opened.strangers());
+    });
   }
 
   /**
@@ -532,11 +526,10 @@ public final class EncryptedClient {
 
   /** Returns a group's disappearing-message timer, after fetching its new ops from the node. */
   public Future<Duration> groupTimer(Hash chat) {
-    return procedures.call(
-        () -> {
-          VerifiedGroup group = groups.read(chat);
-          return group.state().timer(group.history().ops());
-        });
+    return procedures.call(() -> {
+      VerifiedGroup group = groups.read(chat);
+      return group.state().timer(group.history().ops());
+    });
   }
 
   /**
@@ -601,12 +594,11 @@ public final class EncryptedClient {
   }
 
   public Future<Void> markAsBot() {
-    return procedures.run(
-        () -> {
-          if (contacts.bots(List.of(client.address())).isEmpty()) {
-            keys.publishProfile(IdentityBlob::asBot);
-          }
-        });
+    return procedures.run(() -> {
+      if (contacts.bots(List.of(client.address())).isEmpty()) {
+        keys.publishProfile(IdentityBlob::asBot);
+      }
+    });
   }
 
   /** Publishes a bot's menu of commands in its identity, which is not encrypted. */

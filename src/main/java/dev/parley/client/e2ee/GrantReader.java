@@ -234,11 +234,10 @@ final class GrantReader {
     if (isFirstAnswer(message, ring.request)) {
       ring.request = new OwnRequest(ring.request.request(), ring.request.hlc(), true);
     }
-    grant.ifPresent(
-        opened -> {
-          List<Hash> awaits = audience.unknown(opened.seen());
-          opened.keys().forEach(key -> ring.add(key, message.author(), message.key(), awaits));
-        });
+    grant.ifPresent(opened -> {
+      List<Hash> awaits = audience.unknown(opened.seen());
+      opened.keys().forEach(key -> ring.add(key, message.author(), message.key(), awaits));
+    });
   }
 
   /**

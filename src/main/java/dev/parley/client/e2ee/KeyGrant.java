@@ -40,10 +40,9 @@ record KeyGrant(List<Hash> seen, List<ChatKey> keys) {
     Bytes head = new ByteWriter().u8(seen.size()).all(seen).toBytes();
     byte[] text = new ByteWriter().all(keys.stream().map(ChatKey::bytes).toList()).toBytes().view();
     SortedMap<Address, Bytes> boxes = new TreeMap<>();
-    publicKeys.forEach(
-        (reader, publicKey) ->
-            Box.seal(publicKey, info(chat, author, reader, head), text)
-                .ifPresent(box -> boxes.put(reader, box)));
+    publicKeys.forEach((reader, publicKey) ->
+        Box.seal(publicKey, info(chat, author, reader, head), text)
+            .ifPresent(box -> boxes.put(reader, box)));
     ByteWriter control = new ByteWriter().bytes(head);
     boxes.values().forEach(control::sized);
     return boxes.isEmpty()

@@ -111,19 +111,16 @@ final class KeySharer {
     List<Address> requesters = new ArrayList<>();
     for (Message message : messages) {
       KeyRequest.of(Draft.of(message))
-          .ifPresent(
-              request -> {
-                Map<Address, PendingRequest> byUser =
-                    pending.computeIfAbsent(
-                        chat, any -> new BoundedMap<>(EncryptedClient.MAX_READERS));
-                PendingRequest before = byUser.get(message.author());
-                if (before == null || before.hlc < message.hlc()) {
-                  byUser.put(
-                      message.author(),
-                      new PendingRequest(message.author(), message.hlc(), request));
-                  requesters.add(message.author());
-                }
-              });
+          .ifPresent(request -> {
+            Map<Address, PendingRequest> byUser =
+                pending.computeIfAbsent(chat, any -> new BoundedMap<>(EncryptedClient.MAX_READERS));
+            PendingRequest before = byUser.get(message.author());
+            if (before == null || before.hlc < message.hlc()) {
+              byUser.put(
+                  message.author(), new PendingRequest(message.author(), message.hlc(), request));
+              requesters.add(message.author());
+            }
+          });
     }
     return requesters.stream().distinct().toList();
   }

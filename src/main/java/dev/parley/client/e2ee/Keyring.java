@@ -150,13 +150,10 @@ final class Keyring {
   Optional<StoredKey> toWrite(
       Address user, Audience audience, boolean isShared, long nowMs, long retentionMs) {
     return keys.values().stream()
-        .filter(
-            stored ->
-                stored.grant != null
-                    && isCurrent(stored.key, audience, isShared, nowMs, retentionMs))
-        .filter(
-            stored ->
-                usersOf(stored.writers).stream().anyMatch(author -> audience.trusts(user, author)))
+        .filter(stored ->
+            stored.grant != null && isCurrent(stored.key, audience, isShared, nowMs, retentionMs))
+        .filter(stored ->
+            usersOf(stored.writers).stream().anyMatch(author -> audience.trusts(user, author)))
         .max(Comparator.comparingLong(stored -> stored.key.createdMs()));
   }
 
@@ -182,13 +179,12 @@ final class Keyring {
   Map<Hash, ChatKey> keysToShare(Address user, long newSecretMs, Audience audience, long nowMs) {
     Map<Hash, ChatKey> found = new LinkedHashMap<>();
     boolean gave = hasGrantedRecently(user, nowMs);
-    keys.forEach(
-        (id, stored) -> {
-          if (mayShare(stored, user, newSecretMs, audience)
-              && !(gave && contains(stored.given, user))) {
-            found.put(id, stored.key);
-          }
-        });
+    keys.forEach((id, stored) -> {
+      if (mayShare(stored, user, newSecretMs, audience)
+          && !(gave && contains(stored.given, user))) {
+        found.put(id, stored.key);
+      }
+    });
     return found;
   }
 
@@ -251,11 +247,10 @@ final class Keyring {
     Map<Address, Deque<Hash>> bySource = new HashMap<>();
     keys.entrySet().stream()
         .sorted(Comparator.comparing(entry -> !entry.getValue().writers.isEmpty()))
-        .forEach(
-            entry ->
-                bySource
-                    .computeIfAbsent(entry.getValue().source, any -> new ArrayDeque<>())
-                    .add(entry.getKey()));
+        .forEach(entry ->
+            bySource
+                .computeIfAbsent(entry.getValue().source, any -> new ArrayDeque<>())
+                .add(entry.getKey()));
     while (keys.size() > MAX_KEYS) {
       keys.remove(
           Collections.max(bySource.values(), Comparator.comparingInt(Deque::size)).remove());

@@ -72,14 +72,13 @@ final class Keyrings {
   synchronized Keyring save(Hash chat, Consumer<Keyring> change) {
     AtomicReference<Keyring> changed = new AtomicReference<>();
     storeOf(chat)
-        .update(
-            stored -> {
-              changed.set(KeyringCodec.read(chat, stored));
-              change.accept(changed.get());
-              requireNonNull(changed.get()).limit();
-              Bytes written = KeyringCodec.write(changed.get());
-              return written.equals(stored) ? stored : written;
-            });
+        .update(stored -> {
+          changed.set(KeyringCodec.read(chat, stored));
+          change.accept(changed.get());
+          requireNonNull(changed.get()).limit();
+          Bytes written = KeyringCodec.write(changed.get());
+          return written.equals(stored) ? stored : written;
+        });
     cache.put(chat, changed.get());
     return requireNonNull(changed.get());
   }

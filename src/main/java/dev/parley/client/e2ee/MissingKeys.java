@@ -93,12 +93,11 @@ final class MissingKeys {
     Collection<List<Need>> all = byChat.getOrDefault(chat, Map.of()).values();
     return IntStream.range(0, KeyRequest.MAX_IDS)
         .boxed()
-        .flatMap(
-            rank ->
-                all.stream()
-                    .filter(needs -> rank < needs.size())
-                    .map(needs -> needs.get(rank))
-                    .sorted(NEWEST_FIRST))
+        .flatMap(rank ->
+            all.stream()
+                .filter(needs -> rank < needs.size())
+                .map(needs -> needs.get(rank))
+                .sorted(NEWEST_FIRST))
         .map(Need::keyId)
         .distinct()
         .limit(KeyRequest.MAX_IDS)

@@ -89,11 +89,10 @@ public final class OwnKeys {
         .requests()
         .pause(backoffMs)
         .compose(paused -> client.procedures().spawn(this::isAnswered))
-        .compose(
-            isAnswered ->
-                isAnswered
-                    ? Future.succeededFuture()
-                    : retryStatus(Math.min(2 * backoffMs, LAST_RETRY_MS)));
+        .compose(isAnswered ->
+            isAnswered
+                ? Future.succeededFuture()
+                : retryStatus(Math.min(2 * backoffMs, LAST_RETRY_MS)));
   }
 
   private boolean isAnswered() {
@@ -209,9 +208,8 @@ public final class OwnKeys {
   }
 
   private KeyStatus announce(UserSecret secret) {
-    return replaceIdentity(
-        own ->
-            IdentityBlob.parse(own.blob()).orElse(IdentityBlob.EMPTY).withKey(secret.publicKey()));
+    return replaceIdentity(own ->
+        IdentityBlob.parse(own.blob()).orElse(IdentityBlob.EMPTY).withKey(secret.publicKey()));
   }
 
   /**

@@ -57,22 +57,20 @@ final class ReaderLog {
         chat,
         rows -> {
           long nowMs = rows.isEmpty() ? 0 : clock.getAsLong();
-          rows.replaceAll(
-              (user, row) ->
-                  state.membership(user).isMember() ? row : new Row(Access.NONE, row.arrivedMs));
+          rows.replaceAll((user, row) ->
+              state.membership(user).isMember() ? row : new Row(Access.NONE, row.arrivedMs));
           state
               .users()
-              .forEach(
-                  (user, membership) -> {
-                    Row row = rows.get(user);
-                    if (membership.isMember() && (row == null || row.access == Access.NONE)) {
-                      rows.put(user, new Row(Access.READER, nowMs));
-                    } else if (row == null
-                        && !membership.grants().stream().allMatch(state::isIneffectiveJoin)) {
-                      // Records a user who has both joined and left since the last comparison.
-                      rows.put(user, new Row(Access.NONE, nowMs));
-                    }
-                  });
+              .forEach((user, membership) -> {
+                Row row = rows.get(user);
+                if (membership.isMember() && (row == null || row.access == Access.NONE)) {
+                  rows.put(user, new Row(Access.READER, nowMs));
+                } else if (row == null
+                    && !membership.grants().stream().allMatch(state::isIneffectiveJoin)) {
+                  // Records a user who has both joined and left since the last comparison.
+                  rows.put(user, new Row(Access.NONE, nowMs));
+                }
+              });
         });
   }
 
@@ -82,15 +80,14 @@ final class ReaderLog {
     change(
         chat,
         rows ->
-            rows.replaceAll(
-                (user, row) -> {
-                  if (readers.contains(user)) {
-                    return row.access == Access.READER
-                        ? row
-                        : new Row(Access.READER, clock.getAsLong());
-                  }
-                  return row.access == Access.NONE ? row : new Row(Access.EXCLUDED, row.arrivedMs);
-                }));
+            rows.replaceAll((user, row) -> {
+              if (readers.contains(user)) {
+                return row.access == Access.READER
+                    ? row
+                    : new Row(Access.READER, clock.getAsLong());
+              }
+              return row.access == Access.NONE ? row : new Row(Access.EXCLUDED, row.arrivedMs);
+            }));
   }
 
   /** Returns the unreported arrivals of some users, oldest first, and marks them as reported. */
@@ -99,29 +96,27 @@ final class ReaderLog {
     change(
         chat,
         rows ->
-            rows.replaceAll(
-                (user, row) -> {
-                  if (row.arrivedMs == 0 || !users.test(user)) {
-                    return row;
-                  }
-                  taken.put(
-                      user,
-                      new NewReader(
-                          user, Instant.ofEpochMilli(row.arrivedMs), row.access == Access.READER));
-                  return new Row(row.access, 0);
-                }));
+            rows.replaceAll((user, row) -> {
+              if (row.arrivedMs == 0 || !users.test(user)) {
+                return row;
+              }
+              taken.put(
+                  user,
+                  new NewReader(
+                      user, Instant.ofEpochMilli(row.arrivedMs), row.access == Access.READER));
+              return new Row(row.access, 0);
+            }));
     return taken.values().stream().sorted(Comparator.comparing(NewReader::learned)).toList();
   }
 
   private void change(Hash chat, Consumer<Map<Address, Row>> edit) {
     try {
       disk.readers(chat)
-          .update(
-              old -> {
-                Map<Address, Row> rows = decode(old);
-                edit.accept(rows);
-                return encode(rows);
-              });
+          .update(old -> {
+            Map<Address, Row> rows = decode(old);
+            edit.accept(rows);
+            return encode(rows);
+          });
     } catch (StorageException | RefusedException e) {
       // Ignores the failed write, so that a full disk does not prevent chatting. The next
       // comparison finds the same change.

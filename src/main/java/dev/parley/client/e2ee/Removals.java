@@ -86,10 +86,8 @@ final class Removals {
   /** Returns the ids of the ops whose ancestors are all in the list. */
   static Set<Hash> withAllAncestors(List<MemberOp> ops) {
     Map<Hash, List<MemberOp>> children = new HashMap<>();
-    ops.forEach(
-        op ->
-            op.prev()
-                .forEach(id -> children.computeIfAbsent(id, any -> new ArrayList<>(1)).add(op)));
+    ops.forEach(op ->
+        op.prev().forEach(id -> children.computeIfAbsent(id, any -> new ArrayList<>(1)).add(op)));
     Set<Hash> whole = new HashSet<>();
     for (Deque<MemberOp> open = new ArrayDeque<>(ops); !open.isEmpty(); ) {
       MemberOp op = open.pop();

@@ -113,9 +113,8 @@ record ResolvedOps(List<MemberOp> ops, GroupState state, Map<Hash, Integer> dept
     unseen.retainAll(state.limitedOps());
     op.prev().forEach(unseen::remove);
     ops.stream()
-        .filter(
-            old ->
-                state.authorized().contains(old.key()) && !state.limitedOps().contains(old.key()))
+        .filter(old ->
+            state.authorized().contains(old.key()) && !state.limitedOps().contains(old.key()))
         .forEach(old -> old.prev().forEach(unseen::remove));
     return unseen.isEmpty()
         && state.limited().values().stream().noneMatch(link -> target.equals(link.inviter()));
@@ -143,9 +142,8 @@ record ResolvedOps(List<MemberOp> ops, GroupState state, Map<Hash, Integer> dept
     return !hasResigned
         && state.users().values().stream()
             .flatMap(user -> user.grants().stream())
-            .noneMatch(
-                grant ->
-                    grant.hasAuthority() && !grant.isOpen() && rank.isSeniorTo(grant.seniority()));
+            .noneMatch(grant ->
+                grant.hasAuthority() && !grant.isOpen() && rank.isSeniorTo(grant.seniority()));
   }
 
   private GroupState stateAfter(GroupOp op, Seniority place) {

@@ -30,9 +30,8 @@ record Roster(
     List<MemberOp> removals = new ArrayList<>(Removals.firstRevokers(ops, state));
     removals.addAll(Removals.retirements(ops, state, changes::isRetired));
     ops.stream()
-        .filter(
-            op ->
-                state.bans().contains(op.key()) && !state.membership(op.target()).hasRevokedGrant())
+        .filter(op ->
+            state.bans().contains(op.key()) && !state.membership(op.target()).hasRevokedGrant())
         .forEach(removals::add);
     return new Roster(ops, changes, SignedPurge.inForce(ops, state, changes), removals, null);
   }

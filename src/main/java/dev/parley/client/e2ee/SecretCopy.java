@@ -77,11 +77,10 @@ public final class SecretCopy implements DeviceStore {
     }
     if (!copied.equals(device.state().secret())) {
       // Either secret may be the newer one, so the identity published at the node has to decide.
-      device.update(
-          state ->
-              state.secret() == null
-                  ? state.withSecret(requireNonNull(copied), false)
-                  : state.withNext(requireNonNull(copied)).withOwn(state.own().unchecked()));
+      device.update(state ->
+          state.secret() == null
+              ? state.withSecret(requireNonNull(copied), false)
+              : state.withNext(requireNonNull(copied)).withOwn(state.own().unchecked()));
     }
   }
 
@@ -108,14 +107,13 @@ public final class SecretCopy implements DeviceStore {
    */
   @Override
   public Bytes update(UnaryOperator<Bytes> change) {
-    return store.update(
-        before -> {
-          Bytes after = change.apply(before);
-          if (after != before) {
-            copy(DeviceStateJson.read(after));
-          }
-          return after;
-        });
+    return store.update(before -> {
+      Bytes after = change.apply(before);
+      if (after != before) {
+        copy(DeviceStateJson.read(after));
+      }
+      return after;
+    });
   }
 
   @Override

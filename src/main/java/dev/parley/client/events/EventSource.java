@@ -91,14 +91,13 @@ final class EventSource {
     String after = given == null ? progress.cursor(node) : given;
     return PollingFallback.open(requests, node, after, buffered)
         .map(opened -> connected(opened, after))
-        .recover(
-            failure -> {
-              node = nextNode();
-              return untried == 1
-                  ? Future.failedFuture(failure)
-                  : connect(untried - 1)
-                      .recover(next -> Future.failedFuture(isFinal(next) ? failure : next));
-            });
+        .recover(failure -> {
+          node = nextNode();
+          return untried == 1
+              ? Future.failedFuture(failure)
+              : connect(untried - 1)
+                  .recover(next -> Future.failedFuture(isFinal(next) ? failure : next));
+        });
   }
 
   private List<LiveEvent> connected(PollingFallback opened, @Nullable String after) {

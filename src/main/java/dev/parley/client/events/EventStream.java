@@ -92,15 +92,14 @@ public final class EventStream<T> implements ReadStream<T> {
 
   @Override
   public EventStream<T> handler(@Nullable Handler<T> handler) {
-    return onContext(
-        () -> {
-          this.handler = handler;
-          if (handler == null) {
-            release();
-          } else if (released == null) {
-            endWhenClosed();
-          }
-        });
+    return onContext(() -> {
+      this.handler = handler;
+      if (handler == null) {
+        release();
+      } else if (released == null) {
+        endWhenClosed();
+      }
+    });
   }
 
   private void endWhenClosed() {

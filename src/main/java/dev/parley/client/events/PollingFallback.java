@@ -159,13 +159,12 @@ final class PollingFallback {
   private Future<?> probe(Promise<?> silent) {
     return requests
         .status(node)
-        .onSuccess(
-            answered -> {
-              if (!silent.future().isComplete()) {
-                buffered.add(node);
-                silent.tryFail(new HeldBack());
-              }
-            });
+        .onSuccess(answered -> {
+          if (!silent.future().isComplete()) {
+            buffered.add(node);
+            silent.tryFail(new HeldBack());
+          }
+        });
   }
 
   Future<Void> close() {

@@ -53,24 +53,22 @@ final class StandbyCursorRefresher {
 
   private void ask(URI node) {
     PollingFallback.open(requests, node, null, buffered)
-        .onSuccess(
-            stream ->
-                firstCursor(stream, MAX_CHUNKS)
-                    .onSuccess(cursor -> progress.recordStandby(node, cursor))
-                    .onComplete(done -> stream.close()));
+        .onSuccess(stream ->
+            firstCursor(stream, MAX_CHUNKS)
+                .onSuccess(cursor -> progress.recordStandby(node, cursor))
+                .onComplete(done -> stream.close()));
   }
 
   private static Future<String> firstCursor(PollingFallback stream, int chunks) {
     return stream
         .read()
-        .compose(
-            events -> {
-              if (stream.cursor() != null) {
-                return Future.succeededFuture(stream.cursor());
-              }
-              return chunks > 1
-                  ? firstCursor(stream, chunks - 1)
-                  : Future.failedFuture(new UntrustedResponseException("it has no cursor"));
-            });
+        .compose(events -> {
+          if (stream.cursor() != null) {
+            return Future.succeededFuture(stream.cursor());
+          }
+          return chunks > 1
+              ? firstCursor(stream, chunks - 1)
+              : Future.failedFuture(new UntrustedResponseException("it has no cursor"));
+        });
   }
 }

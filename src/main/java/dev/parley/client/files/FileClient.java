@@ -92,15 +92,14 @@ public final class FileClient {
       boolean isEncrypted,
       Function<List<Attachment>, Future<T>> message) {
     List<FileUpload> all = List.copyOf(files);
-    return transfer(
-        () -> {
-          Draft draft = longest(to, all, text).toDraft();
-          if (isEncrypted) {
-            await(encrypted.check(to, draft));
-          }
-          requireAllowed(all, await(client.signedStatus()));
-          return uploader.send(to, all, message);
-        });
+    return transfer(() -> {
+      Draft draft = longest(to, all, text).toDraft();
+      if (isEncrypted) {
+        await(encrypted.check(to, draft));
+      }
+      requireAllowed(all, await(client.signedStatus()));
+      return uploader.send(to, all, message);
+    });
   }
 
   /**

@@ -56,10 +56,9 @@ record FileRequests(ParleyClientImpl client, Recipient chat, Address author, Has
   Future<Void> announce(long size) {
     return client
         .putFile(chat, id, size)
-        .recover(
-            failure ->
-                Future.failedFuture(
-                    failure instanceof UnconfirmedException ? failure.getCause() : failure))
+        .recover(failure ->
+            Future.failedFuture(
+                failure instanceof UnconfirmedException ? failure.getCause() : failure))
         .mapEmpty();
   }
 

@@ -50,14 +50,13 @@ final class PieceReader {
       return Future.succeededFuture();
     }
     return withRetries(node::list)
-        .map(
-            list -> {
-              if (list.bytes().length != Slices.count(file.size()) * Hash.LENGTH) {
-                throw damaged();
-              }
-              download.list = list;
-              return null;
-            });
+        .map(list -> {
+          if (list.bytes().length != Slices.count(file.size()) * Hash.LENGTH) {
+            throw damaged();
+          }
+          download.list = list;
+          return null;
+        });
   }
 
   /** Fetches and decrypts the byte range {@code [from, to)}. */
@@ -110,11 +109,10 @@ final class PieceReader {
 
   private <T> Future<T> withRetries(Supplier<Future<T>> request) {
     return new TransferRetries(node.requests(), download.retryTimeout, PieceReader::isTemporary)
-        .run(
-            () -> {
-              requireWanted();
-              return request.get();
-            })
+        .run(() -> {
+          requireWanted();
+          return request.get();
+        })
         .recover(failure -> Future.failedFuture(explained(failure)));
   }
 

@@ -50,21 +50,19 @@ final class PieceSender {
   }
 
   Future<Void> send() {
-    return retries.run(
-        () -> {
-          upload.requireWanted();
-          return state().compose(this::complete);
-        });
+    return retries.run(() -> {
+      upload.requireWanted();
+      return state().compose(this::complete);
+    });
   }
 
   private Future<State> state() {
     return node.state(Slices.count(size))
-        .recover(
-            failure ->
-                isRefusal(failure, "no_file")
-                    ? node.announce(Pieces.sizeFor(size))
-                        .map(written -> State.empty(Slices.count(size)))
-                    : Future.failedFuture(failure));
+        .recover(failure ->
+            isRefusal(failure, "no_file")
+                ? node.announce(Pieces.sizeFor(size))
+                    .map(written -> State.empty(Slices.count(size)))
+                : Future.failedFuture(failure));
   }
 
   private Future<Void> complete(State state) {

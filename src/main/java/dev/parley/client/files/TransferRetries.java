@@ -34,15 +34,13 @@ final class TransferRetries {
 
   <T> Future<T> run(Supplier<Future<T>> step) {
     AtomicReference<T> result = new AtomicReference<>();
-    return AsyncLoop.repeat(
-            () ->
-                step.get()
-                    .map(
-                        value -> {
-                          result.set(value);
-                          return false;
-                        })
-                    .recover(failure -> pause(failure).map(true)))
+    return AsyncLoop.repeat(() ->
+            step.get()
+                .map(value -> {
+                  result.set(value);
+                  return false;
+                })
+                .recover(failure -> pause(failure).map(true)))
         .map(done -> result.get());
   }
 

@@ -73,13 +73,12 @@ final class UploadJournal {
   void add(SealedFile file, @Nullable Path path, long nowMs) {
     Entry entry = new Entry(file.chat(), source(path), file.cipher().key(), file.id(), nowMs);
     try {
-      change(
-          all -> {
-            if (all.stream().noneMatch(other -> other.id.equals(entry.id))) {
-              all.add(entry);
-            }
-            all.subList(0, Math.max(0, all.size() - MAX_ENTRIES)).clear();
-          });
+      change(all -> {
+        if (all.stream().noneMatch(other -> other.id.equals(entry.id))) {
+          all.add(entry);
+        }
+        all.subList(0, Math.max(0, all.size() - MAX_ENTRIES)).clear();
+      });
     } catch (StorageException e) {
       // Ignores the failed write, so that a full disk does not prevent sending. The upload just
       // cannot be resumed after a restart.
@@ -93,12 +92,11 @@ final class UploadJournal {
   }
 
   private void change(Consumer<List<Entry>> change) {
-    store.update(
-        stored -> {
-          List<Entry> all = decode(stored);
-          change.accept(all);
-          return encode(all);
-        });
+    store.update(stored -> {
+      List<Entry> all = decode(stored);
+      change.accept(all);
+      return encode(all);
+    });
   }
 
   private static Bytes encode(List<Entry> all) {

@@ -229,11 +229,10 @@ public final class GroupClientImpl implements GroupClient {
         encrypts()
             ? ops(chat)
                 .compose(ops -> requests.compute(() -> requireRoom(GroupState.of(ops), target)))
-                .compose(
-                    state ->
-                        role == Role.MEMBER && state.membership(target).isAdmin()
-                            ? sender.awaitTextsOf(chat, target).map(Change.demote(target))
-                            : Future.succeededFuture(Change.add(target, role)))
+                .compose(state ->
+                    role == Role.MEMBER && state.membership(target).isAdmin()
+                        ? sender.awaitTextsOf(chat, target).map(Change.demote(target))
+                        : Future.succeededFuture(Change.add(target, role)))
             // Without the ops, whoever gets the member role may have been an admin.
             : Future.succeededFuture(
                 role == Role.MEMBER ? Change.demote(target) : Change.add(target, role));
@@ -341,11 +340,10 @@ public final class GroupClientImpl implements GroupClient {
    */
   public Future<Receipt> retitle(Hash chat, UnaryOperator<Change> edit) {
     return ops(chat)
-        .map(
-            ops ->
-                GroupState.of(ops)
-                    .titleOp(ops)
-                    .orElseThrow(() -> new UntrustedResponseException("it withholds the group")))
+        .map(ops ->
+            GroupState.of(ops)
+                .titleOp(ops)
+                .orElseThrow(() -> new UntrustedResponseException("it withholds the group")))
         .compose(titled -> sender.send(chat, edit.apply(Change.sameTitle(titled))));
   }
 
@@ -386,12 +384,11 @@ public final class GroupClientImpl implements GroupClient {
     Map<Hash, MemberOp> read = new LinkedHashMap<>();
     known.ops().forEach(op -> read.put(op.key(), op));
     return history(chat, read, known.cursor(), 0)
-        .onSuccess(
-            history ->
-                history.ops().stream()
-                    .filter(op -> op.type() == OpType.CREATE)
-                    .findFirst()
-                    .ifPresent(create -> kinds.put(chat, create.kind())));
+        .onSuccess(history ->
+            history.ops().stream()
+                .filter(op -> op.type() == OpType.CREATE)
+                .findFirst()
+                .ifPresent(create -> kinds.put(chat, create.kind())));
   }
 
   private Future<History> history(Hash chat, Map<Hash, MemberOp> read, String after, int pages) {
@@ -399,19 +396,18 @@ public final class GroupClientImpl implements GroupClient {
         .get(
             "/groups/" + chat + "/ops" + SignedRequests.page(PAGE, after.isEmpty() ? null : after),
             json -> ResponseReader.ops(json, chat))
-        .compose(
-            page -> {
-              page.ops().forEach(op -> read.put(op.key(), op));
-              NodeList nodes = requests.nodes();
-              int lists = nodes.mayHaveSiblings(nodes.current()) ? MAX_LISTING_NODES : 1;
-              if (read.size() > MAX_OPS || pages > lists * MAX_OPS / PAGE) {
-                throw new UntrustedResponseException("it has too many ops");
-              }
-              return page.hasMore()
-                  ? history(chat, read, page.cursor(), pages + 1)
-                  : Future.succeededFuture(
-                      new History(List.copyOf(read.values()), page.heads(), page.cursor()));
-            });
+        .compose(page -> {
+          page.ops().forEach(op -> read.put(op.key(), op));
+          NodeList nodes = requests.nodes();
+          int lists = nodes.mayHaveSiblings(nodes.current()) ? MAX_LISTING_NODES : 1;
+          if (read.size() > MAX_OPS || pages > lists * MAX_OPS / PAGE) {
+            throw new UntrustedResponseException("it has too many ops");
+          }
+          return page.hasMore()
+              ? history(chat, read, page.cursor(), pages + 1)
+              : Future.succeededFuture(
+                  new History(List.copyOf(read.values()), page.heads(), page.cursor()));
+        });
   }
 
   /**
@@ -432,22 +428,21 @@ public final class GroupClientImpl implements GroupClient {
   @Override
   public Future<Receipt> renew(Hash chat, Set<Address> without) {
     return ops(chat)
-        .compose(
-            ops -> {
-              GroupState state = GroupState.of(ops);
-              Map<Address, Role> members =
-                  state.withoutNode().users().entrySet().stream()
-                      .filter(user -> user.getValue().isMember())
-                      .filter(user -> !user.getKey().equals(requests.address()))
-                      .filter(user -> !without.contains(user.getKey()))
-                      .collect(Collectors.toMap(Map.Entry::getKey, user -> user.getValue().role()));
-              return create(
-                  state.requireGroup().kind(),
-                  state.forClients(ops).requireGroup().title(),
-                  members,
-                  settings(ops, state),
-                  GroupInfo.of(state, ops).description());
-            });
+        .compose(ops -> {
+          GroupState state = GroupState.of(ops);
+          Map<Address, Role> members =
+              state.withoutNode().users().entrySet().stream()
+                  .filter(user -> user.getValue().isMember())
+                  .filter(user -> !user.getKey().equals(requests.address()))
+                  .filter(user -> !without.contains(user.getKey()))
+                  .collect(Collectors.toMap(Map.Entry::getKey, user -> user.getValue().role()));
+          return create(
+              state.requireGroup().kind(),
+              state.forClients(ops).requireGroup().title(),
+              members,
+              settings(ops, state),
+              GroupInfo.of(state, ops).description());
+        });
   }
 
   private static Terms settings(List<MemberOp> ops, GroupState state) {

@@ -142,11 +142,10 @@ public final class OpAttempts<T> {
     }
     return signed
         .compose(done -> target.storeAll(chain))
-        .map(
-            stored -> {
-              unseen.retainAll(left);
-              return left;
-            });
+        .map(stored -> {
+          unseen.retainAll(left);
+          return left;
+        });
   }
 
   /** Replaces the first ids in the queue with that of a new configure op which references them. */
@@ -154,10 +153,9 @@ public final class OpAttempts<T> {
     List<Hash> first = Stream.generate(ids::pop).limit(Limits.PREV_OPS).toList();
     return target
         .sign(kind, first, Change.configure(Terms.NONE))
-        .map(
-            op -> {
-              ids.push(op.key());
-              return op;
-            });
+        .map(op -> {
+          ids.push(op.key());
+          return op;
+        });
   }
 }

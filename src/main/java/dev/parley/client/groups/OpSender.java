@@ -102,14 +102,12 @@ public final class OpSender {
     return requests
         .requireOwnTime()
         .compose(agrees -> store.newestText(chat, removed))
-        .compose(
-            hlc ->
-                hlc == 0 ? Future.succeededFuture(0L) : requests.aheadOfNodeMs(Hlc.physicalMs(hlc)))
-        .compose(
-            aheadMs ->
-                aheadMs > MAX_WAIT_MS
-                    ? Future.failedFuture(textsAhead(aheadMs))
-                    : requests.pause(aheadMs));
+        .compose(hlc ->
+            hlc == 0 ? Future.succeededFuture(0L) : requests.aheadOfNodeMs(Hlc.physicalMs(hlc)))
+        .compose(aheadMs ->
+            aheadMs > MAX_WAIT_MS
+                ? Future.failedFuture(textsAhead(aheadMs))
+                : requests.pause(aheadMs));
   }
 
   private static RefusedException textsAhead(long aheadMs) {
@@ -173,16 +171,14 @@ public final class OpSender {
       Function<Signed, MemberOp> create, List<Change> changes, int attempts) {
     return requests
         .sign(create)
-        .compose(
-            first ->
-                chain(first.chat(), first.kind(), List.of(first.key()), changes)
-                    .map(rest -> Stream.concat(Stream.of(first), rest.stream()).toList()))
+        .compose(first ->
+            chain(first.chat(), first.kind(), List.of(first.key()), changes)
+                .map(rest -> Stream.concat(Stream.of(first), rest.stream()).toList()))
         .compose(ops -> postAll(ops, OPS_PER_REQUEST))
-        .recover(
-            failure ->
-                isStale(failure) && attempts > 1
-                    ? create(create, changes, attempts - 1)
-                    : Future.failedFuture(failure));
+        .recover(failure ->
+            isStale(failure) && attempts > 1
+                ? create(create, changes, attempts - 1)
+                : Future.failedFuture(failure));
   }
 
   /** Whether an op was not stored because the group had changed, or its time was wrong. */
@@ -202,21 +198,19 @@ public final class OpSender {
     return requests
         .get(
             "/groups/" + chat + "/invitations?limit=1", json -> RecordJson.hashes(json, "own_adds"))
-        .recover(
-            failure ->
-                failure instanceof ApiException
-                    ? Future.succeededFuture(List.of())
-                    : Future.failedFuture(failure));
+        .recover(failure ->
+            failure instanceof ApiException
+                ? Future.succeededFuture(List.of())
+                : Future.failedFuture(failure));
   }
 
   private Future<OpAttempts.Heads> verifiedHeads(Hash chat, List<Hash> ownAdds) {
     return heads
         .apply(chat)
-        .compose(
-            page ->
-                verifier
-                    .verify(chat, named(page, ownAdds))
-                    .map(ids -> new OpAttempts.Heads(page.kind(), ids)));
+        .compose(page ->
+            verifier
+                .verify(chat, named(page, ownAdds))
+                .map(ids -> new OpAttempts.Heads(page.kind(), ids)));
   }
 
   /**
@@ -288,11 +282,10 @@ public final class OpSender {
     for (Change change : changes) {
       last =
           last.compose(prev -> sign(chat, kind, prev, change))
-              .map(
-                  op -> {
-                    ops.add(op);
-                    return List.of(op.key());
-                  });
+              .map(op -> {
+                ops.add(op);
+                return List.of(op.key());
+              });
     }
     return last.map(ops);
   }

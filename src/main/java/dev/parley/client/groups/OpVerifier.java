@@ -123,14 +123,11 @@ final class OpVerifier {
           .get(
               "/groups/" + chat + "/ops?limit=" + limit + "&ancestors_of=" + String.join(",", ids),
               json -> ResponseReader.plainOps(json, chat))
-          .compose(
-              ops -> {
-                ops.stream()
-                    .filter(op -> !available.containsKey(op.key()))
-                    .forEach(downloaded::add);
-                attempts = visit(ops) ? ATTEMPTS : attempts - 1;
-                return downloadMissing();
-              });
+          .compose(ops -> {
+            ops.stream().filter(op -> !available.containsKey(op.key())).forEach(downloaded::add);
+            attempts = visit(ops) ? ATTEMPTS : attempts - 1;
+            return downloadMissing();
+          });
     }
 
     /**
@@ -139,12 +136,11 @@ final class OpVerifier {
     private Future<Void> finish() {
       Future<Void> kept =
           store == null || downloaded.isEmpty() ? Future.succeededFuture() : store.keep(downloaded);
-      return kept.andThen(
-          result -> {
-            if (result.succeeded()) {
-              visited.stream().limit(CACHED).forEach(id -> complete.add(new OpId(chat, id)));
-            }
-          });
+      return kept.andThen(result -> {
+        if (result.succeeded()) {
+          visited.stream().limit(CACHED).forEach(id -> complete.add(new OpId(chat, id)));
+        }
+      });
     }
   }
 }

@@ -68,15 +68,14 @@ final class UndoPlan {
     List<Hash> prev = newestWithoutAdmin(before.authorized());
     return requests
         .signWithOwnTime(signed -> Change.remove(admin, Role.MEMBER).toOp(chat, kind, prev, signed))
-        .compose(
-            removal -> {
-              GroupState after = with(removal);
-              // Signs again if the admin is still a member: an admin who was added again stays
-              // unless the removal references that add.
-              return after.membership(admin).isMember() && keepAdds(after)
-                  ? sign(before)
-                  : Future.succeededFuture(new Undo(removal, before, after));
-            });
+        .compose(removal -> {
+          GroupState after = with(removal);
+          // Signs again if the admin is still a member: an admin who was added again stays
+          // unless the removal references that add.
+          return after.membership(admin).isMember() && keepAdds(after)
+              ? sign(before)
+              : Future.succeededFuture(new Undo(removal, before, after));
+        });
   }
 
   private GroupState with(MemberOp removal) {

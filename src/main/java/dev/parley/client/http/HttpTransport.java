@@ -171,18 +171,16 @@ public final class HttpTransport {
       String pathAndQuery,
       @Nullable Signed signed,
       byte @Nullable [] body) {
-    return ifOpen(
-        () ->
-            http.send(node, method, pathAndQuery, headers(signed, body), body)
-                .recover(failure -> unreachable(node, failure))
-                .map(
-                    answer -> {
-                      parseDate(answer.date()).ifPresent(confirmedClock::update);
-                      if (signed != null && answer.written() != null) {
-                        wrote(signed.author(), answer.written());
-                      }
-                      return interpret(node, answer);
-                    }));
+    return ifOpen(() ->
+        http.send(node, method, pathAndQuery, headers(signed, body), body)
+            .recover(failure -> unreachable(node, failure))
+            .map(answer -> {
+              parseDate(answer.date()).ifPresent(confirmedClock::update);
+              if (signed != null && answer.written() != null) {
+                wrote(signed.author(), answer.written());
+              }
+              return interpret(node, answer);
+            }));
   }
 
   /** Sends a request whose body, or whose response if it succeeds, is not JSON. */
@@ -190,11 +188,10 @@ public final class HttpTransport {
       URI node, String method, String path, Signed signed, byte @Nullable [] body) {
     Map<String, String> headers = headers(signed, null);
     headers.put(body == null ? "Accept" : "Content-Type", BYTES);
-    return ifOpen(
-        () ->
-            http.transfer(node, method, path, headers, body)
-                .recover(failure -> unreachable(node, failure))
-                .map(answer -> answer.status() / 100 == 2 ? answer.body() : refuse(node, answer)));
+    return ifOpen(() ->
+        http.transfer(node, method, path, headers, body)
+            .recover(failure -> unreachable(node, failure))
+            .map(answer -> answer.status() / 100 == 2 ? answer.body() : refuse(node, answer)));
   }
 
   private byte[] refuse(URI node, Response answer) {
@@ -221,14 +218,13 @@ public final class HttpTransport {
       headers.put("X-Clock-Correction", Long.toString(correctionMs));
     }
     return http.open(node, pathAndQuery, headers, held)
-        .compose(
-            response ->
-                isStream(response)
-                    ? Future.succeededFuture(response)
-                    : VertxHttp.collect(response, MAX_RESPONSE_BYTES)
-                        .timeout(Timeouts.perNode(options).toMillis(), TimeUnit.MILLISECONDS)
-                        .eventually(() -> response.request().reset())
-                        .map(answer -> notStream(node, answer)))
+        .compose(response ->
+            isStream(response)
+                ? Future.succeededFuture(response)
+                : VertxHttp.collect(response, MAX_RESPONSE_BYTES)
+                    .timeout(Timeouts.perNode(options).toMillis(), TimeUnit.MILLISECONDS)
+                    .eventually(() -> response.request().reset())
+                    .map(answer -> notStream(node, answer)))
         .recover(failure -> unreachable(node, failure));
   }
 

@@ -80,13 +80,12 @@ public final class RecordJson {
   /** Encodes the versions of cached identities for a conditional request. */
   public static JsonArray versions(Map<Address, Identity.Version> versions) {
     JsonArray json = new JsonArray();
-    versions.forEach(
-        (user, version) ->
-            json.add(
-                new JsonObject()
-                    .put("address", user.toString())
-                    .put("ts", version.ts())
-                    .put("digest", version.digest().toHex())));
+    versions.forEach((user, version) ->
+        json.add(
+            new JsonObject()
+                .put("address", user.toString())
+                .put("ts", version.ts())
+                .put("digest", version.digest().toHex())));
     return json;
   }
 

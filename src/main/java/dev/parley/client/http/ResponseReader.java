@@ -146,18 +146,17 @@ public final class ResponseReader {
   public static MemberPage members(JsonObject json, Hash chat) {
     List<Member> members =
         objects(json, "members").stream()
-            .<Member>map(
-                item ->
-                    new MemberImpl(
-                        Address.parse(JsonFields.text(item, "address")),
-                        RecordJson.constant(Role.class, JsonFields.text(item, "role"), "role"),
-                        Hlc.parse(JsonFields.text(item, "since"), "since"),
-                        Address.parse(JsonFields.text(item, "added_by")),
-                        item.getString("inviter") == null
-                            ? null
-                            : Address.parse(item.getString("inviter")),
-                        item.getInteger("rank", 0),
-                        read(item, "read")))
+            .<Member>map(item ->
+                new MemberImpl(
+                    Address.parse(JsonFields.text(item, "address")),
+                    RecordJson.constant(Role.class, JsonFields.text(item, "role"), "role"),
+                    Hlc.parse(JsonFields.text(item, "since"), "since"),
+                    Address.parse(JsonFields.text(item, "added_by")),
+                    item.getString("inviter") == null
+                        ? null
+                        : Address.parse(item.getString("inviter")),
+                    item.getInteger("rank", 0),
+                    read(item, "read")))
             .toList();
     return new MemberPageImpl(
         chat,

@@ -73,16 +73,14 @@ public final class Retries {
   <T> Future<T> read(Supplier<Future<T>> request) {
     return request
         .get()
-        .recover(
-            failure ->
-                isTemporary(failure) && hasTime()
-                    ? isPermanent(failure)
-                        .compose(
-                            hopeless ->
-                                hopeless
-                                    ? giveUp(failure)
-                                    : pause(failure).compose(paused -> read(request)))
-                    : Future.failedFuture(failure));
+        .recover(failure ->
+            isTemporary(failure) && hasTime()
+                ? isPermanent(failure)
+                    .compose(hopeless ->
+                        hopeless
+                            ? giveUp(failure)
+                            : pause(failure).compose(paused -> read(request)))
+                : Future.failedFuture(failure));
   }
 
   private static <T> Future<T> giveUp(Throwable failure) {
@@ -103,11 +101,10 @@ public final class Retries {
   <T> Future<T> write(Supplier<Future<T>> request, BooleanSupplier isExpired) {
     return request
         .get()
-        .recover(
-            failure ->
-                (isTemporary(failure) || repeated && isExpired.getAsBoolean()) && hasTime()
-                    ? pause(failure).compose(paused -> write(request, isExpired))
-                    : Future.failedFuture(failure));
+        .recover(failure ->
+            (isTemporary(failure) || repeated && isExpired.getAsBoolean()) && hasTime()
+                ? pause(failure).compose(paused -> write(request, isExpired))
+                : Future.failedFuture(failure));
   }
 
   private boolean hasTime() {

@@ -189,10 +189,9 @@ public final class SignedRequests {
    *     node
    */
   public Future<byte[]> getBytes(String path, Predicate<byte[]> isRight) {
-    return atAnyNode(
-        node ->
-            transfer(node, "GET", path, null)
-                .compose(bytes -> compute(() -> checked(node, bytes, isRight))));
+    return atAnyNode(node ->
+        transfer(node, "GET", path, null)
+            .compose(bytes -> compute(() -> checked(node, bytes, isRight))));
   }
 
   private static byte[] checked(URI node, byte[] bytes, Predicate<byte[]> isRight) {
@@ -239,9 +238,8 @@ public final class SignedRequests {
         node,
         author -> {
           long correctionMs = corrections.getOrDefault(node, Duration.ZERO).toMillis();
-          return compute(
-                  () ->
-                      author.request("GET", path, options.clock().millis() + correctionMs, NO_BODY))
+          return compute(() ->
+                  author.request("GET", path, options.clock().millis() + correctionMs, NO_BODY))
               .compose(signed -> transport.open(node, path, signed, correctionMs, held));
         });
   }
@@ -305,12 +303,11 @@ public final class SignedRequests {
         request(attempts, method, path, signing, json -> parser.apply(json, last.get()));
     return retries()
         .write(() -> atAnyNode(request), attempts::mayRenew)
-        .recover(
-            failure ->
-                attempts.fail(
-                    () -> requireNonNull(last.get()).key(),
-                    () -> requireNonNull(last.get()).signed().originTs(),
-                    failure));
+        .recover(failure ->
+            attempts.fail(
+                () -> requireNonNull(last.get()).key(),
+                () -> requireNonNull(last.get()).signed().originTs(),
+                failure));
   }
 
   /** Signs a record that {@link #post} will send, with a time that no other record has. */
@@ -324,10 +321,9 @@ public final class SignedRequests {
   }
 
   private <R extends SignedRecord> Future<R> sign(LongSupplier time, Function<Signed, R> content) {
-    return read(
-        node ->
-            describe(node)
-                .compose(info -> compute(() -> author(info).record(time.getAsLong(), content))));
+    return read(node ->
+        describe(node)
+            .compose(info -> compute(() -> author(info).record(time.getAsLong(), content))));
   }
 
   /**
@@ -363,12 +359,11 @@ public final class SignedRequests {
             node,
             author ->
                 compute(() -> signing.apply(author))
-                    .compose(
-                        request ->
-                            transport
-                                .send(node, method, path, request.signed(), request.body())
-                                .compose(json -> compute(() -> ResponseReader.read(json, parser)))
-                                .onFailure(failure -> attempts.failed(node, failure))));
+                    .compose(request ->
+                        transport
+                            .send(node, method, path, request.signed(), request.body())
+                            .compose(json -> compute(() -> ResponseReader.read(json, parser)))
+                            .onFailure(failure -> attempts.failed(node, failure))));
   }
 
   private <T> Future<T> read(Function<URI, Future<T>> request) {
@@ -387,17 +382,15 @@ public final class SignedRequests {
   private <T> Future<T> atNode(URI node, int tried, Function<URI, Future<T>> request) {
     return request
         .apply(node)
-        .recover(
-            failure ->
-                Attempts.isFaultOfNode(failure)
-                    ? nodes
-                        .loaded()
-                        .compose(
-                            loaded ->
-                                tried < nodes.all().size()
-                                    ? atNode(nodes.leave(node), tried + 1, request)
-                                    : noneServed(failure))
-                    : Future.failedFuture(failure));
+        .recover(failure ->
+            Attempts.isFaultOfNode(failure)
+                ? nodes
+                    .loaded()
+                    .compose(loaded ->
+                        tried < nodes.all().size()
+                            ? atNode(nodes.leave(node), tried + 1, request)
+                            : noneServed(failure))
+                : Future.failedFuture(failure));
   }
 
   private <T> Future<T> noneServed(Throwable failure) {
@@ -412,22 +405,20 @@ public final class SignedRequests {
         () ->
             attempt
                 .get()
-                .recover(
-                    failure ->
-                        failure instanceof ApiException refusal && learn(node, refusal)
-                            ? attempt.get()
-                            : Future.failedFuture(failure));
+                .recover(failure ->
+                    failure instanceof ApiException refusal && learn(node, refusal)
+                        ? attempt.get()
+                        : Future.failedFuture(failure));
     // Waits for the persisted state, which has the previous process's read-your-writes tokens.
     Future<?> loaded = nodes.loaded().isComplete() ? Future.succeededFuture() : nodes.loaded();
     return describe(node)
         .compose(known -> loaded)
         .compose(ready -> repeated(node, 1, corrected))
-        .andThen(
-            result -> {
-              if (result.succeeded()) {
-                nodes.answered();
-              }
-            });
+        .andThen(result -> {
+          if (result.succeeded()) {
+            nodes.answered();
+          }
+        });
   }
 
   /**
@@ -436,13 +427,12 @@ public final class SignedRequests {
   private <T> Future<T> repeated(URI node, int attempt, Supplier<Future<T>> request) {
     return request
         .get()
-        .recover(
-            failure ->
-                attempt < BALANCER_ATTEMPTS
-                        && nodes.mayHaveSiblings(node)
-                        && Attempts.maySucceedAtSibling(failure)
-                    ? repeated(node, attempt + 1, request)
-                    : Future.failedFuture(failure));
+        .recover(failure ->
+            attempt < BALANCER_ATTEMPTS
+                    && nodes.mayHaveSiblings(node)
+                    && Attempts.maySucceedAtSibling(failure)
+                ? repeated(node, attempt + 1, request)
+                : Future.failedFuture(failure));
   }
 
   private boolean learn(URI node, ApiException refusal) {
@@ -579,11 +569,10 @@ public final class SignedRequests {
    * last time far in the future dates from before a clock correction, and is ignored.
    */
   public long nextTs() {
-    return lastTs.updateAndGet(
-        last -> {
-          long now = nowMs();
-          boolean isAhead = last >= now && last - now < Limits.REQUEST_WINDOW_MS / 2;
-          return isAhead ? last + 1 : now;
-        });
+    return lastTs.updateAndGet(last -> {
+      long now = nowMs();
+      boolean isAhead = last >= now && last - now < Limits.REQUEST_WINDOW_MS / 2;
+      return isAhead ? last + 1 : now;
+    });
   }
 }

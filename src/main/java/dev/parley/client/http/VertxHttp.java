@@ -137,12 +137,11 @@ public final class VertxHttp implements HttpTransport.Http {
       URI node, String path, Map<String, String> headers, Duration held) {
     long timeout = Timeouts.perNode(options).toMillis();
     return request(streams, node, target(node, "GET", path).setConnectTimeout(timeout))
-        .compose(
-            request ->
-                send(hangs.watch(node, request), headers, null)
-                    .map(HttpClientResponse::pause)
-                    .timeout(timeout + held.toMillis(), TimeUnit.MILLISECONDS)
-                    .onFailure(failure -> request.reset()));
+        .compose(request ->
+            send(hangs.watch(node, request), headers, null)
+                .map(HttpClientResponse::pause)
+                .timeout(timeout + held.toMillis(), TimeUnit.MILLISECONDS)
+                .onFailure(failure -> request.reset()));
   }
 
   private static RequestOptions target(URI node, String method, String path) {
@@ -208,24 +207,22 @@ public final class VertxHttp implements HttpTransport.Http {
     Promise<Response> answer = Promise.promise();
     Buffer body = Buffer.buffer();
     response.exceptionHandler(answer::tryFail);
-    response.handler(
-        chunk -> {
-          onChunk.run();
-          if (body.length() + chunk.length() > maxBytes) {
-            answer.tryFail(new UntrustedResponseException("it exceeds the size limit"));
-            response.request().reset();
-          } else {
-            body.appendBuffer(chunk);
-          }
-        });
-    response.endHandler(
-        end ->
-            answer.tryComplete(
-                new Response(
-                    response.statusCode(),
-                    HttpTransport.dateIn(response::getHeader),
-                    response.getHeader(HttpTransport.WRITTEN),
-                    body.getBytes())));
+    response.handler(chunk -> {
+      onChunk.run();
+      if (body.length() + chunk.length() > maxBytes) {
+        answer.tryFail(new UntrustedResponseException("it exceeds the size limit"));
+        response.request().reset();
+      } else {
+        body.appendBuffer(chunk);
+      }
+    });
+    response.endHandler(end ->
+        answer.tryComplete(
+            new Response(
+                response.statusCode(),
+                HttpTransport.dateIn(response::getHeader),
+                response.getHeader(HttpTransport.WRITTEN),
+                body.getBytes())));
     response.resume();
     return answer.future();
   }
@@ -292,25 +289,23 @@ public final class VertxHttp implements HttpTransport.Http {
       probe
           .apply(node)
           .timeout(halfMs(), TimeUnit.MILLISECONDS)
-          .onComplete(
-              answer -> {
-                probed.remove(node);
-                if (answer.cause() instanceof TimeoutException) {
-                  giveUp(node);
-                }
-              });
+          .onComplete(answer -> {
+            probed.remove(node);
+            if (answer.cause() instanceof TimeoutException) {
+              giveUp(node);
+            }
+          });
     }
 
     private void giveUp(URI node) {
       // Suspends hang detection for the next node, since this device's own connection may be the
       // slow part.
       quietUntilNanos = System.nanoTime() + timeout.toNanos();
-      open.forEach(
-          (request, at) -> {
-            if (at.equals(node)) {
-              request.reset(0, new TimeoutException("the request timed out"));
-            }
-          });
+      open.forEach((request, at) -> {
+        if (at.equals(node)) {
+          request.reset(0, new TimeoutException("the request timed out"));
+        }
+      });
     }
   }
 }

@@ -29,14 +29,13 @@ public final class PictureMetadata {
   public static byte[] remove(byte[] file) {
     try {
       return Picture.Format.of(file)
-          .map(
-              format ->
-                  switch (format) {
-                    case PNG -> png(file);
-                    case JPEG -> jpeg(file);
-                    case GIF -> gif(file);
-                    case WEBP -> webp(file);
-                  })
+          .map(format ->
+              switch (format) {
+                case PNG -> png(file);
+                case JPEG -> jpeg(file);
+                case GIF -> gif(file);
+                case WEBP -> webp(file);
+              })
           .orElse(file);
     } catch (IndexOutOfBoundsException e) {
       return file; // The header is truncated, so it is not a picture.

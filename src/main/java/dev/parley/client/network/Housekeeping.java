@@ -169,15 +169,14 @@ public final class Housekeeping {
         .values()
         .stream()
         .filter(adds -> adds.stream().allMatch(add -> endedMs(add) <= nowMs - GRACE_MS))
-        .map(
-            adds ->
-                new Task(
-                    Change.remove(adds.get(0).key(), Role.INVITATION),
-                    adds.stream()
-                        .flatMap(add -> joinsOf(add).stream())
-                        .map(MemberOp::key)
-                        .filter(id -> !named.contains(id))
-                        .toList()));
+        .map(adds ->
+            new Task(
+                Change.remove(adds.get(0).key(), Role.INVITATION),
+                adds.stream()
+                    .flatMap(add -> joinsOf(add).stream())
+                    .map(MemberOp::key)
+                    .filter(id -> !named.contains(id))
+                    .toList()));
   }
 
   private List<MemberOp> joinsOf(LimitedAdd link) {
@@ -225,17 +224,12 @@ public final class Housekeeping {
   private Stream<Task> adminTasks() {
     Seniority own = requireNonNull(state.membership(client.address()).seniorGrant()).seniority();
     return state.users().keySet().stream()
-        .flatMap(
-            user ->
-                state.membership(user).grants().stream()
-                    .filter(
-                        grant ->
-                            grant.hasAuthority()
-                                && !grant.isOpen()
-                                && own.isSeniorTo(grant.seniority()))
-                    .flatMap(
-                        grant ->
-                            terminateAuthority(user, state.revokers().get(grant.seniority().op()))))
+        .flatMap(user ->
+            state.membership(user).grants().stream()
+                .filter(grant ->
+                    grant.hasAuthority() && !grant.isOpen() && own.isSeniorTo(grant.seniority()))
+                .flatMap(grant ->
+                    terminateAuthority(user, state.revokers().get(grant.seniority().op()))))
         .distinct();
   }
 
@@ -248,10 +242,9 @@ public final class Housekeeping {
     Role role = state.membership(admin).role();
     if (role == Role.ADMIN
         || unrevokedLinks()
-            .anyMatch(
-                link ->
-                    link.author().equals(admin)
-                        && joinsOf(link).stream().anyMatch(join -> !named.contains(join.key())))) {
+            .anyMatch(link ->
+                link.author().equals(admin)
+                    && joinsOf(link).stream().anyMatch(join -> !named.contains(join.key())))) {
       return Stream.empty();
     }
     return Stream.of(

@@ -153,11 +153,10 @@ public final class KeyChanges {
   private long replacedAt(Address old) {
     return state.membership(old).grants().stream()
         .filter(grant -> !isJoin(grant))
-        .mapToLong(
-            grant ->
-                grant.removed()
-                    ? grant.until()
-                    : Math.min(grant.until(), firstLinkSince(old, grant.from())))
+        .mapToLong(grant ->
+            grant.removed()
+                ? grant.until()
+                : Math.min(grant.until(), firstLinkSince(old, grant.from())))
         .reduce(firstLinkSince(old, 0), Math::max);
   }
 
@@ -226,11 +225,10 @@ public final class KeyChanges {
    */
   public List<Address> obsoleteAmong(Set<Address> members) {
     return members.stream()
-        .filter(
-            key ->
-                isSuperseded(key)
-                    || people().chain(key).stream()
-                        .anyMatch(next -> !next.equals(key) && members.contains(next)))
+        .filter(key ->
+            isSuperseded(key)
+                || people().chain(key).stream()
+                    .anyMatch(next -> !next.equals(key) && members.contains(next)))
         .toList();
   }
 
@@ -340,12 +338,11 @@ public final class KeyChanges {
         .filter(link -> !link.joined().isEmpty())
         .reduce((older, younger) -> younger)
         .filter(link -> link.joined().size() == 1 && isRetired(old))
-        .map(
-            link -> {
-              Address key = link.joined().iterator().next();
-              boolean isOwnLink = link.admin().equals(old) || link.admin().equals(key);
-              return new NewKey(old, key, isOwnLink ? null : link.admin());
-            })
+        .map(link -> {
+          Address key = link.joined().iterator().next();
+          boolean isOwnLink = link.admin().equals(old) || link.admin().equals(key);
+          return new NewKey(old, key, isOwnLink ? null : link.admin());
+        })
         .orElse(null);
   }
 

@@ -90,15 +90,14 @@ public final class LinkClient {
   }
 
   private Future<LinkPreview> join(JoinLink link, Predicate<Address> succeeds) {
-    return procedures.call(
-        () -> {
-          LinkPreview joined = new Joining(client, link).join(Role.MEMBER, group -> true, succeeds);
-          onJoin.accept(joined, link);
-          if (joined.group() != null) {
-            verifyJoin(joined.group().chat());
-          }
-          return joined;
-        });
+    return procedures.call(() -> {
+      LinkPreview joined = new Joining(client, link).join(Role.MEMBER, group -> true, succeeds);
+      onJoin.accept(joined, link);
+      if (joined.group() != null) {
+        verifyJoin(joined.group().chat());
+      }
+      return joined;
+    });
   }
 
   private void verifyJoin(Hash group) {
@@ -216,15 +215,14 @@ public final class LinkClient {
    * reads the roster, and may fail with {@link ManyJoinsException}.
    */
   public Future<Void> removeInvitees(Link link) {
-    return procedures.run(
-        () -> {
-          Network network = lists.network().orElse(null);
-          if (network != null && network.isAdmin()) {
-            new Removal(client, network, link.address()).removeInvitees(link);
-          } else {
-            revoker.revoke(link, true);
-          }
-        });
+    return procedures.run(() -> {
+      Network network = lists.network().orElse(null);
+      if (network != null && network.isAdmin()) {
+        new Removal(client, network, link.address()).removeInvitees(link);
+      } else {
+        revoker.revoke(link, true);
+      }
+    });
   }
 
   /**

@@ -77,11 +77,10 @@ final class LinkCreator {
     // same link is added again.
     Set<Address> revoked =
         ops.stream()
-            .filter(
-                op ->
-                    op.type() == OpType.REMOVE
-                        && op.role() == Role.INVITATION
-                        && roster.authorized().contains(op.key()))
+            .filter(op ->
+                op.type() == OpType.REMOVE
+                    && op.role() == Role.INVITATION
+                    && roster.authorized().contains(op.key()))
             .map(MemberOp::target)
             .collect(Collectors.toSet());
     long expires =

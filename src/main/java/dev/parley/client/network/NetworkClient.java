@@ -90,11 +90,8 @@ public final class NetworkClient {
     Map<URI, NodeId> usable = new LinkedHashMap<>();
     nodes.stream()
         .filter(node -> node.url() != null && node.peerId() != null)
-        .filter(
-            node ->
-                !node.isThis()
-                    || own.isAtLearnedNode()
-                    || isOtherName(requireNonNull(node.url()), own))
+        .filter(node ->
+            !node.isThis() || own.isAtLearnedNode() || isOtherName(requireNonNull(node.url()), own))
         .filter(node -> isHttps(requireNonNull(node.url())) || !isHttps(own.given().get(0)))
         .limit(NodeList.MAX_NODES)
         .forEach(node -> usable.put(node.url(), node.peerId()));
@@ -121,25 +118,23 @@ public final class NetworkClient {
     Map<Address, Identity> identities =
         await(client.identities(members.stream().map(Member::address).toList()));
     return members.stream()
-        .map(
-            member ->
-                new NetworkMember(
-                    member.address(),
-                    NetworkResponses.name(identities.get(member.address())),
-                    member.role(),
-                    Hlc.physicalMs(member.since()),
-                    member.invitedBy().equals(network.root()) ? null : member.invitedBy()))
+        .map(member ->
+            new NetworkMember(
+                member.address(),
+                NetworkResponses.name(identities.get(member.address())),
+                member.role(),
+                Hlc.physicalMs(member.since()),
+                member.invitedBy().equals(network.root()) ? null : member.invitedBy()))
         .toList();
   }
 
   /** The addresses of all people of the network; empty at a local or open node. */
   public Future<List<Address>> people() {
-    return procedures.call(
-        () ->
-            lists.network().stream()
-                .flatMap(network -> peopleOf(network).stream())
-                .map(Member::address)
-                .toList());
+    return procedures.call(() ->
+        lists.network().stream()
+            .flatMap(network -> peopleOf(network).stream())
+            .map(Member::address)
+            .toList());
   }
 
   private List<Member> peopleOf(Network network) {
@@ -164,19 +159,18 @@ public final class NetworkClient {
    * that have a successor. Admins only.
    */
   public Future<Map<Address, String>> formerNames() {
-    return procedures.call(
-        () -> {
-          String path = "/network/storage?limit=10000&standing=former";
-          StorageUsage usage = await(client.requests().get(path, NetworkResponses::storage));
-          KeyChanges changes =
-              KeyChanges.of(
-                  Removal.orNoneIfFlooded(() -> lists.rosterOps(lists.requireNetwork().id())));
-          return namesOf(
-              usage.authors().stream()
-                  .map(StorageUsage.Author::address)
-                  .filter(key -> changes.nextKey(key).isEmpty())
-                  .toList());
-        });
+    return procedures.call(() -> {
+      String path = "/network/storage?limit=10000&standing=former";
+      StorageUsage usage = await(client.requests().get(path, NetworkResponses::storage));
+      KeyChanges changes =
+          KeyChanges.of(
+              Removal.orNoneIfFlooded(() -> lists.rosterOps(lists.requireNetwork().id())));
+      return namesOf(
+          usage.authors().stream()
+              .map(StorageUsage.Author::address)
+              .filter(key -> changes.nextKey(key).isEmpty())
+              .toList());
+    });
   }
 
   /** Whether a key is an admin or a member of the network. */
@@ -203,11 +197,10 @@ public final class NetworkClient {
   public Future<Boolean> isWaiting() {
     return find()
         .map(false)
-        .recover(
-            failure ->
-                ApiException.isWaiting(failure)
-                    ? Future.succeededFuture(true)
-                    : Future.failedFuture(failure));
+        .recover(failure ->
+            ApiException.isWaiting(failure)
+                ? Future.succeededFuture(true)
+                : Future.failedFuture(failure));
   }
 
   /**
@@ -217,23 +210,22 @@ public final class NetworkClient {
    * granted.
    */
   public Future<Receipt> approve(Address address) {
-    return send(network -> {
-          if (!network.waiting().contains(address)) {
-            throw new RefusedException(NOT_FOUND, address + " does not wait for approval");
-          }
-          return Change.add(address, Role.MEMBER);
-        })
-        .compose(
-            receipt ->
-                procedures
-                    .call(
-                        () -> {
-                          listed.joinNewcomer(address);
-                          return receipt;
-                        })
-                    // The approval is stored, and the newcomer's own client makes up for a missing
-                    // join.
-                    .otherwise(receipt));
+    return send(
+            network -> {
+              if (!network.waiting().contains(address)) {
+                throw new RefusedException(NOT_FOUND, address + " does not wait for approval");
+              }
+              return Change.add(address, Role.MEMBER);
+            })
+        .compose(receipt ->
+            procedures
+                .call(() -> {
+                  listed.joinNewcomer(address);
+                  return receipt;
+                })
+                // The approval is stored, and the newcomer's own client makes up for a missing
+                // join.
+                .otherwise(receipt));
   }
 
   /** The groups that everybody in the network may join, ordered by id. */
@@ -374,11 +366,10 @@ public final class NetworkClient {
   }
 
   private Future<Receipt> send(Function<Network, Change> change) {
-    return procedures.call(
-        () -> {
-          Network network = lists.requireNetwork();
-          return await(client.groups().sender().send(network.id(), change.apply(network)));
-        });
+    return procedures.call(() -> {
+      Network network = lists.requireNetwork();
+      return await(client.groups().sender().send(network.id(), change.apply(network)));
+    });
   }
 
   /**
@@ -400,13 +391,12 @@ public final class NetworkClient {
     if (purge.isEmpty()) {
       return Future.failedFuture(new MalformedException("a purge must name something"));
     }
-    return procedures.call(
-        () -> {
-          Network network = lists.requireNetwork();
-          Purge whole = purge.withChats(lists.unusedGroups(purge.authors()));
-          List<Change> ops = whole.split().stream().map(Change::purge).toList();
-          return await(client.groups().sender().sendAll(network.id(), ops));
-        });
+    return procedures.call(() -> {
+      Network network = lists.requireNetwork();
+      Purge whole = purge.withChats(lists.unusedGroups(purge.authors()));
+      List<Change> ops = whole.split().stream().map(Change::purge).toList();
+      return await(client.groups().sender().sendAll(network.id(), ops));
+    });
   }
 
   /**
@@ -423,11 +413,10 @@ public final class NetworkClient {
    * for a former member, so it can be repeated after a failure.
    */
   public Future<Receipt> removeWithData(Address person, Purge data) {
-    return procedures.call(
-        () -> {
-          removal(person).withSuccessors();
-          return await(purge(data));
-        });
+    return procedures.call(() -> {
+      removal(person).withSuccessors();
+      return await(purge(data));
+    });
   }
 
   /**
@@ -435,24 +424,21 @@ public final class NetworkClient {
    * under earlier keys. An admin can {@link #undo} the deletion for seven days.
    */
   public Future<Receipt> deleteAccount() {
-    return send(
-        network -> {
-          if (client.address().equals(network.root())) {
-            throw new RefusedException(NOT_ALLOWED, "the root key is not an account");
-          }
-          return Change.remove(client.address(), Role.MEMBER)
-              .withTerms(Terms.NONE.with(Term.ERASE));
-        });
+    return send(network -> {
+      if (client.address().equals(network.root())) {
+        throw new RefusedException(NOT_ALLOWED, "the root key is not an account");
+      }
+      return Change.remove(client.address(), Role.MEMBER).withTerms(Terms.NONE.with(Term.ERASE));
+    });
   }
 
   /** Returns the purges and account deletions that are in force, oldest first. */
   public Future<List<SignedPurge>> purges() {
-    return procedures.call(
-        () -> {
-          List<MemberOp> ops = lists.rosterOps(lists.requireNetwork().id());
-          GroupState state = GroupState.of(ops);
-          return SignedPurge.inForce(ops, state, KeyChanges.of(ops, state));
-        });
+    return procedures.call(() -> {
+      List<MemberOp> ops = lists.rosterOps(lists.requireNetwork().id());
+      GroupState state = GroupState.of(ops);
+      return SignedPurge.inForce(ops, state, KeyChanges.of(ops, state));
+    });
   }
 
   /**
@@ -461,14 +447,13 @@ public final class NetworkClient {
    */
   public Future<Receipt> undo(List<Hash> ids) {
     List<Hash> copy = List.copyOf(ids);
-    return procedures.call(
-        () -> {
-          if (copy.isEmpty()
-              || !await(purges()).stream().map(SignedPurge::id).toList().containsAll(copy)) {
-            throw new RefusedException(NOT_FOUND, "no such purge or account deletion is in force");
-          }
-          List<Change> ops = Purge.cancelling(copy).stream().map(Change::purge).toList();
-          return await(client.groups().sender().sendAll(lists.requireNetwork().id(), ops));
-        });
+    return procedures.call(() -> {
+      if (copy.isEmpty()
+          || !await(purges()).stream().map(SignedPurge::id).toList().containsAll(copy)) {
+        throw new RefusedException(NOT_FOUND, "no such purge or account deletion is in force");
+      }
+      List<Change> ops = Purge.cancelling(copy).stream().map(Change::purge).toList();
+      return await(client.groups().sender().sendAll(lists.requireNetwork().id(), ops));
+    });
   }
 }

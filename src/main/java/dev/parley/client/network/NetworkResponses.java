@@ -86,17 +86,16 @@ final class NetworkResponses {
     return status.getValue("other_nodes") == null
         ? List.of()
         : objects(status, "other_nodes").stream()
-            .map(
-                json ->
-                    new NetworkNode(
-                        null,
-                        NodeId.parse(text(json, "peer_id")),
-                        "",
-                        url(json.getString("url")),
-                        List.of(),
-                        false,
-                        false,
-                        0))
+            .map(json ->
+                new NetworkNode(
+                    null,
+                    NodeId.parse(text(json, "peer_id")),
+                    "",
+                    url(json.getString("url")),
+                    List.of(),
+                    false,
+                    false,
+                    0))
             .toList();
   }
 
@@ -166,12 +165,11 @@ final class NetworkResponses {
    */
   static List<Hash> groupsOf(JsonObject json, Address creator) {
     return objects(json, "groups").stream()
-        .map(
-            item ->
-                Ids.groupChat(
-                    creator,
-                    RecordJson.kind(item),
-                    Bytes.of(HexFormat.of().parseHex(text(item, "nonce")))))
+        .map(item ->
+            Ids.groupChat(
+                creator,
+                RecordJson.kind(item),
+                Bytes.of(HexFormat.of().parseHex(text(item, "nonce")))))
         .toList();
   }
 
@@ -180,21 +178,19 @@ final class NetworkResponses {
         number(json, "total", 0),
         number(json, "strangers", 0),
         objects(json, "authors").stream()
-            .map(
-                item ->
-                    new StorageUsage.Author(
-                        address(item, "address"), number(item, "bytes", 0), text(item, "standing")))
+            .map(item ->
+                new StorageUsage.Author(
+                    address(item, "address"), number(item, "bytes", 0), text(item, "standing")))
             .toList(),
         objects(json, "peers").stream()
             // Skips peers without an address: they have another key type, so their id is not a
             // NodeId.
             .filter(item -> item.getValue("address") != null)
-            .map(
-                item ->
-                    new StorageUsage.Peer(
-                        NodeId.parse(text(item, "peer_id")),
-                        number(item, "bytes", 0),
-                        number(item, "stranger_bytes", 0)))
+            .map(item ->
+                new StorageUsage.Peer(
+                    NodeId.parse(text(item, "peer_id")),
+                    number(item, "bytes", 0),
+                    number(item, "stranger_bytes", 0)))
             .toList());
   }
 

@@ -112,9 +112,8 @@ final class Removal {
   private List<Link> ownLinks() {
     if (network.hasNode(target)) {
       List<Address> used = orNoneIfFlooded(() -> linksOfNode(GroupState.of(rosterOps())));
-      return links(
-          link ->
-              used.contains(link.address()) || link.forNodes() && link.joined().contains(target));
+      return links(link ->
+          used.contains(link.address()) || link.forNodes() && link.joined().contains(target));
     } else if (isSelf()) {
       return List.of();
     }
@@ -142,11 +141,10 @@ final class Removal {
 
   private List<Address> linksOfNode(GroupState roster) {
     return roster.limited().values().stream()
-        .filter(
-            add ->
-                add.key().equals(target)
-                    && add.role() == Role.NODE
-                    && roster.limitedOps().contains(add.id()))
+        .filter(add ->
+            add.key().equals(target)
+                && add.role() == Role.NODE
+                && roster.limitedOps().contains(add.id()))
         .map(LimitedAdd::author)
         .toList();
   }
@@ -208,11 +206,8 @@ final class Removal {
             .toList();
     List<Hash> groups =
         lists.listedGroups().stream()
-            .filter(
-                group ->
-                    !group.forEveryone()
-                        && group.creator() != null
-                        && keys.contains(group.creator()))
+            .filter(group ->
+                !group.forEveryone() && group.creator() != null && keys.contains(group.creator()))
             .map(GroupListing::chat)
             .toList();
     return new Purge(List.of(), groups, keys, false);

@@ -64,11 +64,10 @@ public record SignedPurge(Hash id, Address by, long ts, boolean isAccountDeletio
     Map<Address, List<Address>> earlier = changes.people().earlierKeys();
     return state.deletionRequests(op -> GroupOp.of(requireNonNull(byId.get(op)))).stream()
         .filter(leave -> !changes.isRetired(leave.author()))
-        .map(
-            leave ->
-                ofLeave(
-                    requireNonNull(byId.get(leave.id())),
-                    earlier.getOrDefault(leave.author(), List.of())));
+        .map(leave ->
+            ofLeave(
+                requireNonNull(byId.get(leave.id())),
+                earlier.getOrDefault(leave.author(), List.of())));
   }
 
   private static SignedPurge ofLeave(MemberOp leave, List<Address> earlierKeys) {

@@ -42,13 +42,12 @@ public final class Coverage {
    */
   public FetchProgress setProgress(int done, int chats, long reachedMs, long listedMs) {
     return progress(
-        change(
-            state -> {
-              state.done = done;
-              state.chats = chats;
-              state.reachedMs = reachedMs;
-              state.listedMs = listedMs;
-            }));
+        change(state -> {
+          state.done = done;
+          state.chats = chats;
+          state.reachedMs = reachedMs;
+          state.listedMs = listedMs;
+        }));
   }
 
   public FetchProgress progress() {
@@ -92,12 +91,11 @@ public final class Coverage {
 
   private State change(Consumer<State> change) {
     return decode(
-        store.update(
-            stored -> {
-              State state = decode(stored);
-              change.accept(state);
-              return encode(state);
-            }));
+        store.update(stored -> {
+          State state = decode(stored);
+          change.accept(state);
+          return encode(state);
+        }));
   }
 
   private static Bytes encode(State state) {

@@ -115,11 +115,10 @@ final class DeviceDatabase {
   }
 
   void change(Runnable work) {
-    write(
-        () -> {
-          work.run();
-          return null;
-        });
+    write(() -> {
+      work.run();
+      return null;
+    });
   }
 
   /** Runs work in a read transaction, which sees a consistent snapshot. */

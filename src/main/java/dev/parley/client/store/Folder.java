@@ -87,15 +87,14 @@ final class Folder {
 
   /** Changes a document atomically, and returns it. An empty one is deleted. */
   Bytes update(Bytes key, UnaryOperator<Bytes> change) {
-    return database.write(
-        () -> {
-          Bytes before = get(key);
-          Bytes after = change.apply(before);
-          if (!after.equals(before)) {
-            put(database.cipher.tag(name, key), after);
-          }
-          return after;
-        });
+    return database.write(() -> {
+      Bytes before = get(key);
+      Bytes after = change.apply(before);
+      if (!after.equals(before)) {
+        put(database.cipher.tag(name, key), after);
+      }
+      return after;
+    });
   }
 
   private void put(long id, Bytes content) {

@@ -59,11 +59,8 @@ public record FullMessage(Posted posted, List<StoredMessage> attempts, List<Post
     StoredMessage words = isOriginal ? original : row;
     List<StoredMessage> attempts =
         all.stream()
-            .filter(
-                one ->
-                    hasWords(one)
-                        ? Repeats.haveSameContent(one.posted(), words.posted())
-                        : isOriginal)
+            .filter(one ->
+                hasWords(one) ? Repeats.haveSameContent(one.posted(), words.posted()) : isOriginal)
             .toList();
     Posted last =
         attempts.stream()

@@ -90,20 +90,19 @@ public final class History {
    * @return whether anything has changed
    */
   public boolean add(Collection<StoredMessage> messages, ChatFacts facts, long nowMs) {
-    return database.write(
-        () -> {
-          boolean hasChanged = false;
-          for (StoredMessage message : messages) {
-            hasChanged |= add(message, facts, nowMs);
-          }
-          messages.stream()
-              .filter(message -> Responses.in(message.posted().content()).isPresent())
-              .forEach(this::limitResponses);
-          while (hasChanged && database.size() > maxBytes && rows.evict()) {
-            // The loop condition evicts one batch of rows per iteration.
-          }
-          return hasChanged;
-        });
+    return database.write(() -> {
+      boolean hasChanged = false;
+      for (StoredMessage message : messages) {
+        hasChanged |= add(message, facts, nowMs);
+      }
+      messages.stream()
+          .filter(message -> Responses.in(message.posted().content()).isPresent())
+          .forEach(this::limitResponses);
+      while (hasChanged && database.size() > maxBytes && rows.evict()) {
+        // The loop condition evicts one batch of rows per iteration.
+      }
+      return hasChanged;
+    });
   }
 
   private boolean add(StoredMessage arrived, ChatFacts facts, long nowMs) {
@@ -243,13 +242,12 @@ public final class History {
     signed.removeExpired(nowMs);
     Predicate<StoredMessage> isFinal = row -> !awaitsAdmins(row, nowMs);
     List<Recipient> chats =
-        database.read(
-            () ->
-                rows.due(nowMs).stream()
-                    .filter(isFinal)
-                    .map(row -> Recipient.of(row.read().message(), self))
-                    .distinct()
-                    .toList());
+        database.read(() ->
+            rows.due(nowMs).stream()
+                .filter(isFinal)
+                .map(row -> Recipient.of(row.read().message(), self))
+                .distinct()
+                .toList());
     for (Recipient chat : chats) {
       ChatFacts facts = factsOf.apply(chat);
       forEachDue(isFinal.and(isIn(chat.chat(self))), nowMs, row -> eraseIfDue(row, facts, nowMs));
@@ -265,18 +263,17 @@ public final class History {
   public void checkPurged(Hash group, List<Purge> purges, long nowMs) {
     Set<Address> authors =
         purges.stream().flatMap(purge -> purge.authors().stream()).collect(Collectors.toSet());
-    database.change(
-        () -> {
-          if (purges.stream().anyMatch(purge -> purge.chats().contains(group))) {
-            rows.setDueByAuthor(group, null, nowMs);
-          }
-          rows.authorsAmong(group, authors)
-              .forEach(author -> rows.setDueByAuthor(group, author, nowMs));
-          purges.stream()
-              .flatMap(purge -> purge.messages().stream())
-              .flatMap(id -> Stream.ofNullable(anyAttempt(group, id)))
-              .forEach(row -> rows.setDue(row, nowMs));
-        });
+    database.change(() -> {
+      if (purges.stream().anyMatch(purge -> purge.chats().contains(group))) {
+        rows.setDueByAuthor(group, null, nowMs);
+      }
+      rows.authorsAmong(group, authors)
+          .forEach(author -> rows.setDueByAuthor(group, author, nowMs));
+      purges.stream()
+          .flatMap(purge -> purge.messages().stream())
+          .flatMap(id -> Stream.ofNullable(anyAttempt(group, id)))
+          .forEach(row -> rows.setDue(row, nowMs));
+    });
   }
 
   /**
@@ -296,13 +293,12 @@ public final class History {
 
   /** The groups with a delete or a purge that is final now, if it is still in force. */
   public List<Hash> groupsToCheck(long nowMs) {
-    return database.read(
-        () ->
-            rows.due(nowMs).stream()
-                .filter(row -> awaitsAdmins(row, nowMs))
-                .map(StoredMessage::chat)
-                .distinct()
-                .toList());
+    return database.read(() ->
+        rows.due(nowMs).stream()
+            .filter(row -> awaitsAdmins(row, nowMs))
+            .map(StoredMessage::chat)
+            .distinct()
+            .toList());
   }
 
   /** Erases the messages of one of the {@link #groupsToCheck} that were taken down. */
@@ -344,10 +340,8 @@ public final class History {
       Predicate<StoredMessage> which, long nowMs, Consumer<StoredMessage> action) {
     Supplier<List<StoredMessage>> due = () -> rows.due(nowMs).stream().filter(which).toList();
     if (!database.read(due).isEmpty()) {
-      database.change(
-          () ->
-              due.get()
-                  .forEach(row -> skipped.tryRun(row.chat(), row.id(), () -> action.accept(row))));
+      database.change(() ->
+          due.get().forEach(row -> skipped.tryRun(row.chat(), row.id(), () -> action.accept(row))));
     }
   }
 
@@ -355,18 +349,17 @@ public final class History {
   public void eraseDeleted(Recipient with, Address self, SharedSettings settings) {
     Hash chat = with.chat(self);
     Position end = new Position(settings.deletedUpTo(with), -1).next();
-    database.change(
-        () -> {
-          settings.deletedHlcs(with).stream()
-              .flatMap(hlc -> rows.findByHlc(chat, hlc).stream())
-              .filter(row -> settings.isDeleted(with, row.posted().hlc(), row.posted().author()))
-              .forEach(this::removeWithChanges);
-          List<StoredMessage> some;
-          do {
-            some = rows.list(chat, Kind.CHANGE, Position.START, end, true, BATCH);
-            some.forEach(this::removeWithChanges);
-          } while (!some.isEmpty());
-        });
+    database.change(() -> {
+      settings.deletedHlcs(with).stream()
+          .flatMap(hlc -> rows.findByHlc(chat, hlc).stream())
+          .filter(row -> settings.isDeleted(with, row.posted().hlc(), row.posted().author()))
+          .forEach(this::removeWithChanges);
+      List<StoredMessage> some;
+      do {
+        some = rows.list(chat, Kind.CHANGE, Position.START, end, true, BATCH);
+        some.forEach(this::removeWithChanges);
+      } while (!some.isEmpty());
+    });
   }
 
   private void removeWithChanges(StoredMessage row) {
@@ -448,10 +441,9 @@ public final class History {
     Hash id = message.posted().id();
     List<Posted> changes =
         message.ids().stream()
-            .flatMap(
-                one ->
-                    changesOf(row.chat(), one).stream()
-                        .map(change -> one.equals(id) ? change : change.retargeted(id)))
+            .flatMap(one ->
+                changesOf(row.chat(), one).stream()
+                    .map(change -> one.equals(id) ? change : change.retargeted(id)))
             .toList();
     return new FullMessage(message.posted(), message.attempts(), changes);
   }
@@ -563,13 +555,12 @@ public final class History {
 
   /** The late texts that are readable, and that the user has not seen yet. */
   public List<FullMessage> unseen(Hash chat) {
-    return database.read(
-        () ->
-            rows.unseen(chat, BATCH).stream()
-                .filter(row -> !row.needsKeys())
-                .flatMap(row -> tryLoad(row).stream())
-                .filter(one -> one.attempts().stream().allMatch(StoredMessage::isLate))
-                .toList());
+    return database.read(() ->
+        rows.unseen(chat, BATCH).stream()
+            .filter(row -> !row.needsKeys())
+            .flatMap(row -> tryLoad(row).stream())
+            .filter(one -> one.attempts().stream().allMatch(StoredMessage::isLate))
+            .toList());
   }
 
   /**
@@ -586,13 +577,12 @@ public final class History {
 
   /** Marks the late texts as seen. The skipped ones become unread when they are decrypted. */
   public void markSeen(Hash chat, List<StoredMessage> skipped) {
-    database.change(
-        () -> {
-          rows.markSeen(chat);
-          skipped.stream()
-              .flatMap(text -> Stream.ofNullable(rows.get(chat, text.id())))
-              .forEach(rows::markUnseen);
-        });
+    database.change(() -> {
+      rows.markSeen(chat);
+      skipped.stream()
+          .flatMap(text -> Stream.ofNullable(rows.get(chat, text.id())))
+          .forEach(rows::markUnseen);
+    });
   }
 
   /** Whether the node has lost one of the user's messages, and rejects its re-upload. */

@@ -64,10 +64,9 @@ public final class Inventory {
 
   public void add(Hash chat, Collection<Position> positions) {
     long tag = database.cipher.tag(chat);
-    positions.forEach(
-        one ->
-            database.update(
-                "INSERT OR IGNORE INTO inventory VALUES (?, ?, ?)", tag, one.hlc(), one.column()));
+    positions.forEach(one ->
+        database.update(
+            "INSERT OR IGNORE INTO inventory VALUES (?, ?, ?)", tag, one.hlc(), one.column()));
   }
 
   /**

@@ -69,7 +69,8 @@ final class MessageTable {
         """
         WHERE id IN (SELECT id FROM (
           SELECT id, row_number() OVER (PARTITION BY slot ORDER BY stamp DESC) AS rank
-          FROM changes JOIN messages USING (id) WHERE target = ?) WHERE rank <= ?)""",
+          FROM changes JOIN messages USING (id) WHERE target = ?) WHERE rank <= ?)\
+        """,
         cipher.tag(chat, target),
         CHANGES_PER_SLOT);
   }
@@ -263,7 +264,8 @@ final class MessageTable {
         """
         INSERT INTO messages (id, chat, stamp, prefix, kind, author, first_attempt, needs_keys, unseen, content)
         VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10)
-        ON CONFLICT (id) DO UPDATE SET stamp = ?3, kind = ?5, first_attempt = ?7, needs_keys = ?8, content = ?10""",
+        ON CONFLICT (id) DO UPDATE SET stamp = ?3, kind = ?5, first_attempt = ?7, needs_keys = ?8, content = ?10\
+        """,
         id,
         cipher.tag(chat),
         position.hlc(),
@@ -314,9 +316,10 @@ final class MessageTable {
     return 0
         < database.update(
             """
-        DELETE FROM messages WHERE arrival IN (SELECT arrival FROM messages WHERE chat =
-          (SELECT chat FROM messages GROUP BY chat ORDER BY sum(length(content)) DESC)
-          ORDER BY stamp LIMIT ?)""",
+            DELETE FROM messages WHERE arrival IN (SELECT arrival FROM messages WHERE chat =
+              (SELECT chat FROM messages GROUP BY chat ORDER BY sum(length(content)) DESC)
+              ORDER BY stamp LIMIT ?)\
+            """,
             EVICTION_BATCH_SIZE);
   }
 

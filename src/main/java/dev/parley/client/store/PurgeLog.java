@@ -95,10 +95,8 @@ public final class PurgeLog {
       }
     }
     // Saved last, so that a crash repeats the scheduling.
-    due.forEach(
-        purge ->
-            entries.put(
-                purge.id(), new Entry(entryOf(purge).receivedAt, sizeOf(purge.scope()), true)));
+    due.forEach(purge ->
+        entries.put(purge.id(), new Entry(entryOf(purge).receivedAt, sizeOf(purge.scope()), true)));
     document.update(old -> encode(entries));
   }
 
@@ -112,9 +110,8 @@ public final class PurgeLog {
 
   private static Bytes encode(Map<Hash, Entry> entries) {
     CborOutput out = new CborOutput(48 * entries.size());
-    entries.forEach(
-        (id, entry) ->
-            out.bytes(id).uint(entry.receivedAt).uint(entry.size).uint(entry.isScheduled ? 1 : 0));
+    entries.forEach((id, entry) ->
+        out.bytes(id).uint(entry.receivedAt).uint(entry.size).uint(entry.isScheduled ? 1 : 0));
     return Bytes.of(out.toArray());
   }
 

@@ -321,11 +321,10 @@ public final class DeviceSync {
       plain
           .requests()
           .pause(CHECK_AFTER_WRITE_MS)
-          .onComplete(
-              paused -> {
-                isCheckPlanned.set(false);
-                scheduleReupload(0, 0);
-              });
+          .onComplete(paused -> {
+            isCheckPlanned.set(false);
+            scheduleReupload(0, 0);
+          });
     }
   }
 
@@ -449,17 +448,16 @@ public final class DeviceSync {
         .requests()
         .pause(backoffMs)
         .compose(paused -> plain.procedures().spawn(() -> plan != plans.get() || reupload()))
-        .onComplete(
-            result -> {
-              if (plan == plans.get()
-                  && !Boolean.TRUE.equals(result.result())
-                  && !(result.cause() instanceof ClosedException)) {
-                LoggerFactory.getLogger(DeviceSync.class)
-                    .debug("The node is still missing records", result.cause());
-                scheduleReupload(
-                    REUPLOAD_BACKOFF.jittered(failures, SharedRandom.INSTANCE), failures + 1);
-              }
-            });
+        .onComplete(result -> {
+          if (plan == plans.get()
+              && !Boolean.TRUE.equals(result.result())
+              && !(result.cause() instanceof ClosedException)) {
+            LoggerFactory.getLogger(DeviceSync.class)
+                .debug("The node is still missing records", result.cause());
+            scheduleReupload(
+                REUPLOAD_BACKOFF.jittered(failures, SharedRandom.INSTANCE), failures + 1);
+          }
+        });
   }
 
   /** Starts a single-use fetch of the node's conversation list. */

@@ -71,11 +71,10 @@ final class Ingest {
       await(
           client
               .readKeyChanges()
-              .recover(
-                  failure ->
-                      Retries.isTemporary(failure)
-                          ? Future.failedFuture(failure)
-                          : Future.succeededFuture()));
+              .recover(failure ->
+                  Retries.isTemporary(failure)
+                      ? Future.failedFuture(failure)
+                      : Future.succeededFuture()));
     }
   }
 
@@ -89,21 +88,18 @@ final class Ingest {
         opened.stream()
             .filter(read -> isKept(chat, read.record(), facts.group(), settings, nowMs))
             .toList();
-    storage.write(
-        () -> {
-          storage
-              .inventory()
-              .add(
-                  chat.chat(self),
-                  opened.stream().map(read -> Position.of(read.record())).toList());
-          // Stores the signed copies first, so that the history erases them together with any
-          // deleted text.
-          kept.stream()
-              .map(ReadMessage::record)
-              .filter(record -> mayNeedReupload(record, nowMs))
-              .forEach(storage.signed()::put);
-          return store(chat, kept, facts, inTransaction);
-        });
+    storage.write(() -> {
+      storage
+          .inventory()
+          .add(chat.chat(self), opened.stream().map(read -> Position.of(read.record())).toList());
+      // Stores the signed copies first, so that the history erases them together with any
+      // deleted text.
+      kept.stream()
+          .map(ReadMessage::record)
+          .filter(record -> mayNeedReupload(record, nowMs))
+          .forEach(storage.signed()::put);
+      return store(chat, kept, facts, inTransaction);
+    });
     shareTimer(chat, kept);
   }
 
@@ -194,11 +190,10 @@ final class Ingest {
     while (!waiting.isEmpty()) {
       List<Message> records =
           waiting.stream()
-              .filter(
-                  one ->
-                      storage
-                          .skipped()
-                          .test(one.chat(), one.id(), () -> isWorthDecrypting(one.read(), expiry)))
+              .filter(one ->
+                  storage
+                      .skipped()
+                      .test(one.chat(), one.id(), () -> isWorthDecrypting(one.read(), expiry)))
               .map(one -> one.read().record())
               .toList();
       if (!records.isEmpty()) {

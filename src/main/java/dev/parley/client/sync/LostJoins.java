@@ -78,11 +78,10 @@ final class LostJoins {
    */
   Optional<Hash> network() {
     return Optional.ofNullable(client.knownNetwork())
-        .or(
-            () ->
-                Optional.of(joinedNetwork.read())
-                    .filter(id -> !id.isEmpty())
-                    .map(id -> Hash.of(id.view())));
+        .or(() ->
+            Optional.of(joinedNetwork.read())
+                .filter(id -> !id.isEmpty())
+                .map(id -> Hash.of(id.view())));
   }
 
   /**

@@ -39,10 +39,9 @@ final class OpsToReupload {
     Set<Hash> revokers = Set.copyOf(state.revokers().values());
     List<MemberOp> wanted =
         missing.stream()
-            .filter(
-                op ->
-                    revokers.contains(op.key())
-                        || state.authorized().contains(op.key()) && (isAdmin || !plan.isJoin(op)))
+            .filter(op ->
+                revokers.contains(op.key())
+                    || state.authorized().contains(op.key()) && (isAdmin || !plan.isJoin(op)))
             .sorted(Comparator.comparingLong(op -> op.signed().originTs()))
             .toList();
     return plan.inUnits(plan.withAncestors(wanted));

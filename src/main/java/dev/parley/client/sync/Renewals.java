@@ -101,12 +101,11 @@ final class Renewals {
    */
   static List<ReadMessage> textAndEdits(Hash pin, List<ReadMessage> renewed) {
     return renewed.stream()
-        .filter(
-            read ->
-                read.record().key().equals(pin)
-                    || read.record().directive().erases().isEmpty()
-                        && read.content() instanceof Content.Edit edit
-                        && edit.target().equals(pin))
+        .filter(read ->
+            read.record().key().equals(pin)
+                || read.record().directive().erases().isEmpty()
+                    && read.content() instanceof Content.Edit edit
+                    && edit.target().equals(pin))
         .toList();
   }
 

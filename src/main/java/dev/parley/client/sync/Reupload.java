@@ -141,16 +141,15 @@ final class Reupload {
             .toList();
     Map<Hash, String> refused = sync.api.reupload("messages", units);
 
-    sync.storage.write(
-        () -> {
-          for (Message copy : copies) {
-            if (FINAL.contains(refused.getOrDefault(copy.key(), ""))) {
-              signed.remove(copy);
-            }
-            signed.setRefused(copy, refused.containsKey(copy.key()));
-          }
-          return null;
-        });
+    sync.storage.write(() -> {
+      for (Message copy : copies) {
+        if (FINAL.contains(refused.getOrDefault(copy.key(), ""))) {
+          signed.remove(copy);
+        }
+        signed.setRefused(copy, refused.containsKey(copy.key()));
+      }
+      return null;
+    });
 
     return FINAL.containsAll(refused.values());
   }

@@ -117,11 +117,10 @@ final class DemosServers implements Extension.Servers {
   private Future<Void> serve(String role, DemosVerticle server, SocketOptions sockets) {
     return vertx
         .deployVerticle(server)
-        .onSuccess(
-            deployment -> {
-              deployments.add(deployment);
-              listeners.put(role, new Listener("ws", sockets.host(), server.port()));
-            })
+        .onSuccess(deployment -> {
+          deployments.add(deployment);
+          listeners.put(role, new Listener("ws", sockets.host(), server.port()));
+        })
         .recover(failure -> explained(role, failure))
         .mapEmpty();
   }
@@ -142,17 +141,14 @@ final class DemosServers implements Extension.Servers {
     }
     return mail.undeploy(vertx)
         // Tolerates verticles that a closing Vert.x has already undeployed.
-        .recover(
-            failure ->
-                failure instanceof IllegalStateException
-                    ? Future.succeededFuture()
-                    : Future.failedFuture(failure))
-        .eventually(
-            () ->
-                vertx.executeBlocking(
-                    () -> {
-                      requireNonNull(mail).close();
-                      return null;
-                    }));
+        .recover(failure ->
+            failure instanceof IllegalStateException
+                ? Future.succeededFuture()
+                : Future.failedFuture(failure))
+        .eventually(() ->
+            vertx.executeBlocking(() -> {
+              requireNonNull(mail).close();
+              return null;
+            }));
   }
 }

@@ -57,15 +57,14 @@ public final class DirectClient {
     String address = addresses.next().getHostAddress();
     return client
         .connect(port, address)
-        .transform(
-            dialled -> {
-              if (dialled.succeeded()) {
-                return DirectHandshake.on(vertx, dialled.result(), false, options);
-              }
-              return addresses.hasNext()
-                  ? tryNext(addresses)
-                  : Future.failedFuture(unreachable(address, dialled.cause()));
-            });
+        .transform(dialled -> {
+          if (dialled.succeeded()) {
+            return DirectHandshake.on(vertx, dialled.result(), false, options);
+          }
+          return addresses.hasNext()
+              ? tryNext(addresses)
+              : Future.failedFuture(unreachable(address, dialled.cause()));
+        });
   }
 
   private static DirectException unreachable(String address, Throwable failure) {

@@ -40,11 +40,10 @@ final class DirectHello {
     session
         .vertx()
         .executeBlocking(() -> theirs.holds(proof))
-        .onSuccess(
-            holds ->
-                session.emit(
-                    holds
-                        ? new DirectEvent.Proven(proof.address())
-                        : new DirectEvent.NotProven(proof.address())));
+        .onSuccess(holds ->
+            session.emit(
+                holds
+                    ? new DirectEvent.Proven(proof.address())
+                    : new DirectEvent.NotProven(proof.address())));
   }
 }

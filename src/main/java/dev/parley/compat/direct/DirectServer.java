@@ -73,10 +73,9 @@ public final class DirectServer {
     DirectHandshake.on(vertx, socket, true, options)
         .onComplete(done -> exchanging.remove(socket))
         .onSuccess(this::begin)
-        .onFailure(
-            failure ->
-                LOG.debug(
-                    "no session peer={} reason={}", socket.remoteAddress(), failure.getMessage()));
+        .onFailure(failure ->
+            LOG.debug(
+                "no session peer={} reason={}", socket.remoteAddress(), failure.getMessage()));
   }
 
   private void begin(DirectSession session) {

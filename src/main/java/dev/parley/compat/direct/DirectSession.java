@@ -93,11 +93,10 @@ public final class DirectSession {
 
   /** Sets the event handler and starts reading. */
   public DirectSession handler(Handler<DirectEvent> handler) {
-    onContext(
-        () -> {
-          this.handler = handler;
-          return resumeReading();
-        });
+    onContext(() -> {
+      this.handler = handler;
+      return resumeReading();
+    });
     return this;
   }
 
@@ -113,11 +112,10 @@ public final class DirectSession {
   }
 
   public void resume() {
-    onContext(
-        () -> {
-          paused = false;
-          return resumeReading();
-        });
+    onContext(() -> {
+      paused = false;
+      return resumeReading();
+    });
   }
 
   /** The safety code: 40 digits, equal on both sides if there is no man in the middle. */

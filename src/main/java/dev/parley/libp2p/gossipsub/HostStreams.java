@@ -151,13 +151,12 @@ final class HostStreams implements PeerListener, RouterHost {
   private void dial(PeerId peer) {
     dials++;
     host.connect(peer)
-        .onComplete(
-            done -> {
-              dials--;
-              if (done.failed()) {
-                LOG.debug("{} cannot be dialled: {}", peer, done.cause().getMessage());
-              }
-            });
+        .onComplete(done -> {
+          dials--;
+          if (done.failed()) {
+            LOG.debug("{} cannot be dialled: {}", peer, done.cause().getMessage());
+          }
+        });
   }
 
   void close() {

@@ -152,9 +152,8 @@ final class LazyPush {
     topic
         .mesh()
         .takeWithheld()
-        .forEach(
-            (peer, ids) ->
-                announce(topic, ids.stream().filter(id -> cache.has(id, peer)).toList(), peer));
+        .forEach((peer, ids) ->
+            announce(topic, ids.stream().filter(id -> cache.has(id, peer)).toList(), peer));
   }
 
   private void announce(JoinedTopic topic, List<MessageId> latest, Peer peer) {

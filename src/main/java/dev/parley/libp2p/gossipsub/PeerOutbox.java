@@ -253,14 +253,13 @@ final class PeerOutbox {
   private void writeControl(RpcWriter writer) {
     subscriptions.forEach(
         (topic, subscribe) -> writer.subscription(JoinedTopic.bytes(topic), subscribe));
-    meshChanges.forEach(
-        (topic, prune) -> {
-          if (prune == null) {
-            writer.graft(topic);
-          } else {
-            writer.prune(topic, prune.backoffSeconds, prune.peers);
-          }
-        });
+    meshChanges.forEach((topic, prune) -> {
+      if (prune == null) {
+        writer.graft(topic);
+      } else {
+        writer.prune(topic, prune.backoffSeconds, prune.peers);
+      }
+    });
     if (!unwanted.isEmpty()) {
       writer.dontWant(unwanted);
     }

@@ -104,15 +104,14 @@ final class PeerStreams implements PeerLink {
     opening = true;
     connection
         .open(Protocol.IDS)
-        .onComplete(
-            opened -> {
-              opening = false;
-              if (opened.succeeded()) {
-                opened(opened.result());
-              } else {
-                failed(connection, opened.cause());
-              }
-            });
+        .onComplete(opened -> {
+          opening = false;
+          if (opened.succeeded()) {
+            opened(opened.result());
+          } else {
+            failed(connection, opened.cause());
+          }
+        });
   }
 
   private void opened(Stream stream) {
@@ -209,11 +208,10 @@ final class PeerStreams implements PeerLink {
     framed.dropHandler(() -> router.rpcDropped(peer));
     framed.skipLonger(GossipLimits.LARGEST_RPC, length -> router.tooLong(peer, length));
     stream.exceptionHandler(failure -> LOG.debug("the stream from {} failed", id, failure));
-    stream.closeHandler(
-        cause -> {
-          inbound.remove(connection, framed);
-          framed.reset();
-        });
+    stream.closeHandler(cause -> {
+      inbound.remove(connection, framed);
+      framed.reset();
+    });
     if (paused) {
       framed.pause();
     }

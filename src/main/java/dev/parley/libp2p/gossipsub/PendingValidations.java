@@ -99,14 +99,13 @@ final class PendingValidations {
         || isCrowded()) {
       pause(peer);
     }
-    judgement.onComplete(
-        done -> {
-          if (loop.isHere()) {
-            settle(entry, result(judgement));
-          } else {
-            loop.execute(() -> settle(entry, result(judgement)));
-          }
-        });
+    judgement.onComplete(done -> {
+      if (loop.isHere()) {
+        settle(entry, result(judgement));
+      } else {
+        loop.execute(() -> settle(entry, result(judgement)));
+      }
+    });
   }
 
   private static Future<Validation> judge(EncodedMessage message) {

@@ -46,14 +46,13 @@ final class Promises {
     while (lists.hasNext()) {
       List<Promise> promises = lists.next();
       int before = promises.size();
-      promises.removeIf(
-          promise -> {
-            boolean late = promise.due <= now;
-            if (late) {
-              broken.accept(promise.peer);
-            }
-            return late;
-          });
+      promises.removeIf(promise -> {
+        boolean late = promise.due <= now;
+        if (late) {
+          broken.accept(promise.peer);
+        }
+        return late;
+      });
       count -= before - promises.size();
       if (promises.isEmpty()) {
         lists.remove();

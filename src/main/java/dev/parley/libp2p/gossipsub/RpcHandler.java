@@ -128,11 +128,10 @@ final class RpcHandler {
         peer.hold();
       }
       deferring = true;
-      loop.execute(
-          () -> {
-            deferring = false;
-            take(peer, rpc, to);
-          });
+      loop.execute(() -> {
+        deferring = false;
+        take(peer, rpc, to);
+      });
       return;
     }
     if (acceptsRpcsFrom(peer)) {

@@ -154,10 +154,9 @@ final class Topics {
 
   void heartbeat(long now) {
     left.values()
-        .removeIf(
-            backoffs -> {
-              backoffs.expire(now);
-              return backoffs.size() == 0;
-            });
+        .removeIf(backoffs -> {
+          backoffs.expire(now);
+          return backoffs.size() == 0;
+        });
   }
 }

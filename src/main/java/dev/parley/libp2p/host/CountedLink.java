@@ -52,15 +52,14 @@ final class CountedLink implements RawConnection, ForwardingDuplex {
 
   @Override
   public void reader(Consumer<ByteBuf> reader) {
-    link.reader(
-        bytes -> {
-          int before = bytes.readerIndex();
-          try {
-            reader.accept(bytes);
-          } finally {
-            received(bytes.readerIndex() - before);
-          }
-        });
+    link.reader(bytes -> {
+      int before = bytes.readerIndex();
+      try {
+        reader.accept(bytes);
+      } finally {
+        received(bytes.readerIndex() - before);
+      }
+    });
   }
 
   @Override

@@ -95,11 +95,10 @@ final class Guests {
     guest.admitted().onComplete(done -> guests.remove(guest));
     connection.restrictTo(guest);
     admissionPolicy.arrived(guest);
-    connection.start(
-        (closed, cause) -> {
-          gater.leave(closed.remoteAddress());
-          guest.closed();
-        });
+    connection.start((closed, cause) -> {
+      gater.leave(closed.remoteAddress());
+      guest.closed();
+    });
     return guest.admitted();
   }
 

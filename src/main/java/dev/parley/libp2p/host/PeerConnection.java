@@ -100,12 +100,11 @@ final class PeerConnection implements Connection {
     if (started) {
       return;
     }
-    session.closeHandler(
-        cause -> {
-          closing = true;
-          requireNonNull(closeHandler).accept(this, cause);
-          closed.tryComplete();
-        });
+    session.closeHandler(cause -> {
+      closing = true;
+      requireNonNull(closeHandler).accept(this, cause);
+      closed.tryComplete();
+    });
     session.streamHandler(this::accept);
   }
 

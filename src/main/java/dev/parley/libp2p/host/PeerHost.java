@@ -396,11 +396,10 @@ public final class PeerHost implements Host, Connections.Watcher {
       guests.close(guest -> true, "the host closes");
       Loop.Timer timeoutTimer = loop.schedule(GOODBYE_MILLIS, closed::tryComplete);
       Future.join(inbound.close(), connections.closeAll("the host closes"))
-          .onComplete(
-              done -> {
-                timeoutTimer.cancel();
-                closed.tryComplete();
-              });
+          .onComplete(done -> {
+            timeoutTimer.cancel();
+            closed.tryComplete();
+          });
     }
     return closed.future();
   }

@@ -14,12 +14,11 @@ final class WatchedDuplex implements ForwardingDuplex {
 
   WatchedDuplex(Duplex duplex, Runnable onGone) {
     this.duplex = duplex;
-    duplex.closeHandler(
-        cause -> {
-          gone = true;
-          onGone.run();
-          closeHandler.accept(cause);
-        });
+    duplex.closeHandler(cause -> {
+      gone = true;
+      onGone.run();
+      closeHandler.accept(cause);
+    });
   }
 
   @Override

@@ -162,15 +162,14 @@ public final class Identify {
     Promise<Void> over = Promise.promise();
     Loop.Timer timeout = loop.schedule(options.timeoutMillis(), stream::reset);
     stream.exceptionHandler(failure -> {});
-    stream.closeHandler(
-        cause -> {
-          timeout.cancel();
-          if (cause == null) {
-            over.tryComplete();
-          } else {
-            over.tryFail(cause);
-          }
-        });
+    stream.closeHandler(cause -> {
+      timeout.cancel();
+      if (cause == null) {
+        over.tryComplete();
+      } else {
+        over.tryFail(cause);
+      }
+    });
     stream.handler(unasked -> stream.reset());
     new FramedStream(stream, FramedStream.Prefix.VARINT, IdentifyMessage.MAX_FRAME)
         .write(Buffer.buffer(message));

@@ -78,9 +78,8 @@ public final class ObservedAddresses {
     long now = loop.now();
     observations
         .entrySet()
-        .removeIf(
-            entry ->
-                now - entry.getValue().at() > LIFETIME_MILLIS && !isConnected.test(entry.getKey()));
+        .removeIf(entry ->
+            now - entry.getValue().at() > LIFETIME_MILLIS && !isConnected.test(entry.getKey()));
     List<Multiaddr> agreed = new ArrayList<>(2);
     add(agreed, AddressProtocol.IP4, listening);
     add(agreed, AddressProtocol.IP6, listening);

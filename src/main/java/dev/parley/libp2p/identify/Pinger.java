@@ -184,14 +184,13 @@ final class Pinger {
   private void finish(Question question) {
     question.timeout.cancel();
     asked = null;
-    loop.execute(
-        () -> {
-          if (asked == null && (stream != null || !waiting.isEmpty())) {
-            askNext();
-          } else if (asked == null) {
-            gone.accept(this);
-          }
-        });
+    loop.execute(() -> {
+      if (asked == null && (stream != null || !waiting.isEmpty())) {
+        askNext();
+      } else if (asked == null) {
+        gone.accept(this);
+      }
+    });
   }
 
   private void drop() {

@@ -118,11 +118,10 @@ final class KademliaClient {
               .failureHandler(this::fail);
       stream.exceptionHandler(this::fail);
       stream.endHandler(end -> fail(ended()));
-      stream.closeHandler(
-          cause -> {
-            frames.reset();
-            streamClosed(cause);
-          });
+      stream.closeHandler(cause -> {
+        frames.reset();
+        streamClosed(cause);
+      });
       byte[] request = KademliaMessage.findNode(name).encode();
       counters.sentBytes += request.length;
       frames.write(Buffer.buffer(request));

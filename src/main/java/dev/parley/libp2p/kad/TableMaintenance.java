@@ -139,12 +139,11 @@ final class TableMaintenance {
     bootstrapDialer.retryOneSeed();
     lookUp(host.peerId().bytes())
         .compose(found -> refreshBuckets(0))
-        .onComplete(
-            outcome -> {
-              refreshing = null;
-              refreshed(wasAlone);
-              done.complete();
-            });
+        .onComplete(outcome -> {
+          refreshing = null;
+          refreshed(wasAlone);
+          done.complete();
+        });
     return done.future();
   }
 

@@ -49,11 +49,10 @@ final class TcpListener implements Transport.Listener {
     Promise<TcpListener> promise = Promise.promise();
     context
         .executeBlocking(() -> SocketNames.reachable(socket))
-        .onComplete(
-            found -> {
-              reachable = found.succeeded() ? found.result() : reachable;
-              promise.complete(this);
-            });
+        .onComplete(found -> {
+          reachable = found.succeeded() ? found.result() : reachable;
+          promise.complete(this);
+        });
     return promise.future();
   }
 

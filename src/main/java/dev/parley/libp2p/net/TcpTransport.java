@@ -162,20 +162,16 @@ public final class TcpTransport implements Transport {
         .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, ChannelLink.UNSENT)
         .childHandler(new Accepting(channel -> accept(channel, accepted)))
         .bind(socket)
-        .addListener(
-            (ChannelFuture bound) ->
-                context.execute(
-                    () -> {
-                      if (bound.isSuccess()) {
-                        promise.complete(new TcpListener(bound.channel(), context));
-                      } else {
-                        promise.fail(
-                            PortUnavailableException.diagnose(
-                                socket.getAddress().getHostAddress(),
-                                socket.getPort(),
-                                bound.cause()));
-                      }
-                    }));
+        .addListener((ChannelFuture bound) ->
+            context.execute(() -> {
+              if (bound.isSuccess()) {
+                promise.complete(new TcpListener(bound.channel(), context));
+              } else {
+                promise.fail(
+                    PortUnavailableException.diagnose(
+                        socket.getAddress().getHostAddress(), socket.getPort(), bound.cause()));
+              }
+            }));
     return promise.future().compose(TcpListener::refreshAddresses).map(listener -> listener);
   }
 

@@ -162,14 +162,13 @@ final class WebSocketDial extends ChannelInboundHandlerAdapter {
     add(handler);
     handler
         .handshakeFuture()
-        .addListener(
-            done -> {
-              if (done.isSuccess()) {
-                upgrade();
-              } else {
-                fail(done.cause());
-              }
-            });
+        .addListener(done -> {
+          if (done.isSuccess()) {
+            upgrade();
+          } else {
+            fail(done.cause());
+          }
+        });
   }
 
   private void upgrade() {

@@ -84,17 +84,16 @@ public final class WebSocketListener implements Transport.Listener {
     context
         .eventLoop()
         .register(upgrade.channel())
-        .addListener(
-            registered -> {
-              if (registered.isSuccess()) {
-                waiting.add(upgrade);
-                context.dispatch(this::answerWaiting);
-              } else {
-                // Only frees the backlog slot, since Netty has closed the channel that failed to
-                // register.
-                unanswered.decrementAndGet();
-              }
-            });
+        .addListener(registered -> {
+          if (registered.isSuccess()) {
+            waiting.add(upgrade);
+            context.dispatch(this::answerWaiting);
+          } else {
+            // Only frees the backlog slot, since Netty has closed the channel that failed to
+            // register.
+            unanswered.decrementAndGet();
+          }
+        });
   }
 
   private void answerWaiting() {

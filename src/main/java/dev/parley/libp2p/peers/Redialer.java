@@ -70,11 +70,10 @@ public final class Redialer {
     dialling = true;
     waitFromNow();
     return connect(addresses)
-        .andThen(
-            done -> {
-              dialling = false;
-              failures = done.succeeded() ? 0 : failures + 1;
-            });
+        .andThen(done -> {
+          dialling = false;
+          failures = done.succeeded() ? 0 : failures + 1;
+        });
   }
 
   /** Dials TCP before WebSocket, since it is cheaper and needs no proxy. */
@@ -87,9 +86,8 @@ public final class Redialer {
     Loop.Timer late = host.loop().schedule(WEB_SOCKET_DELAY_MILLIS, () -> connectAny(webSocket));
     return connectAny(tcp)
         .onComplete(done -> late.cancel())
-        .recover(
-            first ->
-                connectAny(webSocket).recover(second -> Future.failedFuture(both(first, second))));
+        .recover(first ->
+            connectAny(webSocket).recover(second -> Future.failedFuture(both(first, second))));
   }
 
   private Future<Connection> connectAny(Collection<Multiaddr> addresses) {

@@ -71,11 +71,10 @@ public final class RememberedPeers implements PeerListener {
     RememberedPeers remembered = new RememberedPeers(host, file, disk, options);
     host.addListener(remembered);
     remembered.tending = host.loop().every(options.saveMillis(), remembered::maintain);
-    disk.execute(
-        () -> {
-          List<Entry> loaded = file.load();
-          host.loop().execute(() -> remembered.loaded(loaded));
-        });
+    disk.execute(() -> {
+      List<Entry> loaded = file.load();
+      host.loop().execute(() -> remembered.loaded(loaded));
+    });
     return remembered;
   }
 
@@ -231,11 +230,10 @@ public final class RememberedPeers implements PeerListener {
     Promise<Void> done = Promise.promise();
     changed = false;
     writing = true;
-    disk.execute(
-        () -> {
-          Throwable failure = tryToSave(written);
-          host.loop().execute(() -> written(failure, done));
-        });
+    disk.execute(() -> {
+      Throwable failure = tryToSave(written);
+      host.loop().execute(() -> written(failure, done));
+    });
     return done.future();
   }
 

@@ -117,11 +117,10 @@ public final class FramedStream {
   /** Sets the handler for a half-close by the peer at a message boundary. */
   public FramedStream endHandler(Handler<Void> handler) {
     this.endHandler = handler;
-    stream.endHandler(
-        end -> {
-          ended = true;
-          deliver();
-        });
+    stream.endHandler(end -> {
+      ended = true;
+      deliver();
+    });
     return this;
   }
 

@@ -57,11 +57,10 @@ final class RequestServer {
     timer = loop.schedule(options.timeoutMillis(), this::check);
     stream.closeHandler(this::closed);
     stream.drainHandler(room -> progress());
-    framed.endHandler(
-        end -> {
-          ended = true;
-          progress();
-        });
+    framed.endHandler(end -> {
+      ended = true;
+      progress();
+    });
     framed.handler(this::asked);
     return done.future();
   }
@@ -92,13 +91,11 @@ final class RequestServer {
       return answer;
     }
     Promise<Buffer> onLoop = Promise.promise();
-    answer.onComplete(
-        done ->
-            loop.execute(
-                () -> {
-                  onLoop.handle(done);
-                  progress();
-                }));
+    answer.onComplete(done ->
+        loop.execute(() -> {
+          onLoop.handle(done);
+          progress();
+        }));
     return onLoop.future();
   }
 

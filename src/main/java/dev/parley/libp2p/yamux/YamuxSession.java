@@ -217,12 +217,11 @@ public final class YamuxSession {
   /** Closes the session once the last stream has finished after a GO_AWAY. */
   private void closeWhenIdle() {
     if (inboundLimiter.isOver() && streams.size() == 0) {
-      loop.execute(
-          () -> {
-            if (streams.size() == 0) {
-              close(null);
-            }
-          });
+      loop.execute(() -> {
+        if (streams.size() == 0) {
+          close(null);
+        }
+      });
     }
   }
 

@@ -50,12 +50,11 @@ public final class BackupSchedule {
   private final Warnings warnings;
   private final BooleanSupplier isEmpty;
   private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          task -> {
-            Thread daemon = new Thread(task, "parley-backup");
-            daemon.setDaemon(true);
-            return daemon;
-          });
+      Executors.newSingleThreadScheduledExecutor(task -> {
+        Thread daemon = new Thread(task, "parley-backup");
+        daemon.setDaemon(true);
+        return daemon;
+      });
 
   private final AtomicBoolean isRosterChanged = new AtomicBoolean();
 

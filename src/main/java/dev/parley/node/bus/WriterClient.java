@@ -131,17 +131,16 @@ public final class WriterClient {
           .eventBus()
           .<Outcomes>request(address, submission, timeout)
           .map(Message::body)
-          .onComplete(
-              answer -> {
-                inFlight -= waiting.size();
-                for (int i = 0; i < waiting.size(); i++) {
-                  if (answer.succeeded()) {
-                    waiting.get(i).complete(answer.result().outcomes().get(i));
-                  } else {
-                    waiting.get(i).fail(answer.cause());
-                  }
-                }
-              });
+          .onComplete(answer -> {
+            inFlight -= waiting.size();
+            for (int i = 0; i < waiting.size(); i++) {
+              if (answer.succeeded()) {
+                waiting.get(i).complete(answer.result().outcomes().get(i));
+              } else {
+                waiting.get(i).fail(answer.cause());
+              }
+            }
+          });
     }
   }
 }

@@ -78,11 +78,10 @@ public final class CertificateVerticle extends VerticleBase {
             vertx, "https://" + listener.url().getRawAuthority(), listener.formerUrls());
     return listen(redirect)
         .compose(port -> worker.executeBlocking(() -> load(redirect, port)))
-        .onSuccess(
-            loaded -> {
-              source = loaded;
-              timer = vertx.setPeriodic(1, TICK_MS, id -> tick());
-            });
+        .onSuccess(loaded -> {
+          source = loaded;
+          timer = vertx.setPeriodic(1, TICK_MS, id -> tick());
+        });
   }
 
   /** Starts the HTTP redirect server, and returns its port; 0 if the node runs without it. */
@@ -92,15 +91,14 @@ public final class CertificateVerticle extends VerticleBase {
     }
     return redirect
         .listen(options.host(), options.redirectPort())
-        .otherwise(
-            failure -> {
-              LOG.info(
-                  "http:// is not redirected to HTTPS, since the node cannot listen on port {}: {}."
-                      + " HTTPS works without that port",
-                  options.redirectPort(),
-                  FailureText.of(failure));
-              return 0;
-            });
+        .otherwise(failure -> {
+          LOG.info(
+              "http:// is not redirected to HTTPS, since the node cannot listen on port {}: {}."
+                  + " HTTPS works without that port",
+              options.redirectPort(),
+              FailureText.of(failure));
+          return 0;
+        });
   }
 
   private CertificateSource load(RedirectServer redirect, int redirectPort) {

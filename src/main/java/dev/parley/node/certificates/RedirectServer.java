@@ -82,11 +82,10 @@ final class RedirectServer {
     connections.add(connection);
     long timer = vertx.setTimer(CONNECTION_MS, id -> connection.close());
     connection.exceptionHandler(ignored -> {});
-    connection.closeHandler(
-        closed -> {
-          vertx.cancelTimer(timer);
-          connections.remove(connection);
-        });
+    connection.closeHandler(closed -> {
+      vertx.cancelTimer(timer);
+      connections.remove(connection);
+    });
   }
 
   private void answer(HttpServerRequest request) {

@@ -58,13 +58,12 @@ final class RejoiningClusterManager extends InfinispanClusterManager {
 
   @Override
   public void join(Completable<Void> promise) {
-    super.join(
-        (joined, failure) -> {
-          if (failure == null) {
-            timer = vertx.setPeriodic(CHECK_EVERY_MS, tick -> check());
-          }
-          promise.complete(joined, failure);
-        });
+    super.join((joined, failure) -> {
+      if (failure == null) {
+        timer = vertx.setPeriodic(CHECK_EVERY_MS, tick -> check());
+      }
+      promise.complete(joined, failure);
+    });
   }
 
   /**
@@ -191,17 +190,16 @@ final class RejoiningClusterManager extends InfinispanClusterManager {
   @Override
   public void leave(Completable<Void> promise) {
     vertx.cancelTimer(timer);
-    super.leave(
-        (left, failure) ->
-            new Thread(
-                    () -> {
-                      try {
-                        caches.stop();
-                      } finally {
-                        promise.complete(left, failure);
-                      }
-                    },
-                    "parley-leave-cluster")
-                .start());
+    super.leave((left, failure) ->
+        new Thread(
+                () -> {
+                  try {
+                    caches.stop();
+                  } finally {
+                    promise.complete(left, failure);
+                  }
+                },
+                "parley-leave-cluster")
+            .start());
   }
 }

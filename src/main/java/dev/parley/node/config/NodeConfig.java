@@ -223,15 +223,14 @@ public record NodeConfig(
     for (String name : environment.keySet()) {
       if (name.startsWith(VARIABLE) && !variables.contains(name)) {
         SpellingSuggestion.typo(name, variables)
-            .ifPresent(
-                meant -> {
-                  throw new InvalidSettingException(
-                      String.format(
-                          Locale.ROOT,
-                          "%s (environment) is not a setting; did you mean %s?",
-                          name,
-                          meant));
-                });
+            .ifPresent(meant -> {
+              throw new InvalidSettingException(
+                  String.format(
+                      Locale.ROOT,
+                      "%s (environment) is not a setting; did you mean %s?",
+                      name,
+                      meant));
+            });
       }
     }
   }

@@ -246,13 +246,12 @@ public final class Settings {
 
   /** Applies the declared aliases that are set and not blank. */
   void readVariableAliases(Map<String, String> environment) {
-    variableAliases.forEach(
-        (name, variable) -> {
-          String value = environment.getOrDefault(variable, "");
-          if (!value.isBlank()) {
-            put(name, value, variable);
-          }
-        });
+    variableAliases.forEach((name, variable) -> {
+      String value = environment.getOrDefault(variable, "");
+      if (!value.isBlank()) {
+        put(name, value, variable);
+      }
+    });
   }
 
   /** Returns the names of the settings read so far. */

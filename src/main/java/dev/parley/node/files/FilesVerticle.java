@@ -145,16 +145,15 @@ public final class FilesVerticle extends VerticleBase {
   private Future<FileBytes> await(LiveFile file, int index) {
     Promise<Boolean> arrival = waiters.add(file.ref(), index);
     return read(file, index)
-        .compose(
-            found -> {
-              if (found.bytes() != null) {
-                return Future.succeededFuture(found);
-              }
-              want(new FileWanted(file, index));
-              return arrival
-                  .future()
-                  .compose(arrived -> arrived ? read(file, index) : Future.succeededFuture(found));
-            })
+        .compose(found -> {
+          if (found.bytes() != null) {
+            return Future.succeededFuture(found);
+          }
+          want(new FileWanted(file, index));
+          return arrival
+              .future()
+              .compose(arrived -> arrived ? read(file, index) : Future.succeededFuture(found));
+        })
         .onComplete(answered -> arrival.tryComplete(false));
   }
 
@@ -174,14 +173,13 @@ public final class FilesVerticle extends VerticleBase {
     queuedBytes += bytes;
     return workers
         .executeBlocking(work, false)
-        .andThen(
-            done -> {
-              queuedBytes -= bytes;
-              if (--queued == 0 && stopping) {
-                drained.tryComplete();
-              }
-              scheduleSync();
-            });
+        .andThen(done -> {
+          queuedBytes -= bytes;
+          if (--queued == 0 && stopping) {
+            drained.tryComplete();
+          }
+          scheduleSync();
+        });
   }
 
   private void scheduleSync() {

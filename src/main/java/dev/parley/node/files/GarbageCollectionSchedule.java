@@ -112,15 +112,14 @@ final class GarbageCollectionSchedule {
     isBusy = true;
     nextShard = to;
     task = worker.executeBlocking(() -> run(refs, from, to, count), false);
-    task.onComplete(
-        done -> {
-          isBusy = false;
-          if (from < to && to == FileDirectory.SHARDS) {
-            long now = System.nanoTime();
-            restedNanos = now + REST * (now - beganNanos);
-          }
-          next();
-        });
+    task.onComplete(done -> {
+      isBusy = false;
+      if (from < to && to == FileDirectory.SHARDS) {
+        long now = System.nanoTime();
+        restedNanos = now + REST * (now - beganNanos);
+      }
+      next();
+    });
   }
 
   private @Nullable Void run(List<FileRef> refs, int from, int to, boolean count) {

@@ -42,15 +42,14 @@ final class Waiters {
     count++;
     long timer = vertx.setTimer(waitMs, late -> arrived.tryComplete(false));
     Future<Boolean> done = arrived.future();
-    done.onComplete(
-        result -> {
-          vertx.cancelTimer(timer);
-          count--;
-          List<Promise<Boolean>> others = waiting.get(place);
-          if (others.remove(arrived) && others.isEmpty()) {
-            waiting.remove(place);
-          }
-        });
+    done.onComplete(result -> {
+      vertx.cancelTimer(timer);
+      count--;
+      List<Promise<Boolean>> others = waiting.get(place);
+      if (others.remove(arrived) && others.isEmpty()) {
+        waiting.remove(place);
+      }
+    });
     return arrived;
   }
 

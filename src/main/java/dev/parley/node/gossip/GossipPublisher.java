@@ -132,15 +132,13 @@ final class GossipPublisher {
   private void publish(Domain domain, byte[] message, int records) {
     requireNonNull(topics.get(DomainGossip.of(domain).topic()))
         .publish(Buffer.buffer(message))
-        .onSuccess(
-            peers -> {
-              counters.published++;
-              counters.announced += records;
-            })
-        .onFailure(
-            failure -> {
-              counters.dropped += records;
-              LOG.debug("{} records were not published: {}", records, failure.getMessage());
-            });
+        .onSuccess(peers -> {
+          counters.published++;
+          counters.announced += records;
+        })
+        .onFailure(failure -> {
+          counters.dropped += records;
+          LOG.debug("{} records were not published: {}", records, failure.getMessage());
+        });
   }
 }

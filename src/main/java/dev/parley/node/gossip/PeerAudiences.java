@@ -91,11 +91,10 @@ final class PeerAudiences {
     audience.refreshAt = now() + REFRESH_MILLIS;
     Requests.request(host, origin, PROTOCOL, Buffer.buffer(), REQUEST)
         .otherwise(Buffer.buffer())
-        .onSuccess(
-            ids -> {
-              audience.sortedIds = sorted(ids);
-              audience.expiresAt = now() + EXPIRY_MILLIS;
-            });
+        .onSuccess(ids -> {
+          audience.sortedIds = sorted(ids);
+          audience.expiresAt = now() + EXPIRY_MILLIS;
+        });
   }
 
   private static long[] sorted(Buffer answer) {

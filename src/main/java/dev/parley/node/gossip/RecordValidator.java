@@ -80,14 +80,13 @@ final class RecordValidator {
         // Copy the payload on the worker, so that a queued message is in memory only once.
         .run(() -> decoder.decode(message.data().getBytes()))
         .compose(Supplier::get)
-        .recover(
-            failure -> {
-              if (failure instanceof MalformedException) {
-                return Future.succeededFuture(Validation.REJECT);
-              }
-              report(failure);
-              return Future.succeededFuture(Validation.IGNORE);
-            })
+        .recover(failure -> {
+          if (failure instanceof MalformedException) {
+            return Future.succeededFuture(Validation.REJECT);
+          }
+          report(failure);
+          return Future.succeededFuture(Validation.IGNORE);
+        })
         .onSuccess(this::count);
   }
 
@@ -169,11 +168,10 @@ final class RecordValidator {
         verifier
             .store(records, peer, received.data().length())
             .onSuccess(outcomes -> stored(outcomes, arrivedNanos))
-            .onFailure(
-                failure -> {
-                  counters.dropped += records.size();
-                  LOG.debug("{} records were not stored: {}", records.size(), failure.getMessage());
-                });
+            .onFailure(failure -> {
+              counters.dropped += records.size();
+              LOG.debug("{} records were not stored: {}", records.size(), failure.getMessage());
+            });
     if (!shouldForward(records)) {
       return Future.succeededFuture(Validation.IGNORE);
     }
@@ -183,11 +181,10 @@ final class RecordValidator {
     // Wait for the store's outcomes, since only the store knows which records are purged.
     return outcome
         .otherwise(List.of())
-        .map(
-            outcomes ->
-                outcomes.stream().anyMatch(one -> one.refusal() == Refusal.PURGED)
-                    ? Validation.IGNORE
-                    : forward(records, received));
+        .map(outcomes ->
+            outcomes.stream().anyMatch(one -> one.refusal() == Refusal.PURGED)
+                ? Validation.IGNORE
+                : forward(records, received));
   }
 
   private Validation forward(List<Verified> records, PubSubMessage received) {

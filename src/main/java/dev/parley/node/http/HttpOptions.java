@@ -124,12 +124,11 @@ public record HttpOptions(
   }
 
   public HttpOptions listenOn(String host, int port) {
-    return with(
-        copy -> {
-          copy.listens = true;
-          copy.host = host;
-          copy.port = port;
-        });
+    return with(copy -> {
+      copy.listens = true;
+      copy.host = host;
+      copy.port = port;
+    });
   }
 
   /**
@@ -153,11 +152,10 @@ public record HttpOptions(
   }
 
   public HttpOptions withRates(RateLimit perAddress, RateLimit perIp) {
-    return with(
-        copy -> {
-          copy.perAddress = perAddress;
-          copy.perIp = perIp;
-        });
+    return with(copy -> {
+      copy.perAddress = perAddress;
+      copy.perIp = perIp;
+    });
   }
 
   public HttpOptions withOperations(OperationsListener operations) {

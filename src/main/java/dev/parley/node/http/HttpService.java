@@ -89,9 +89,8 @@ public final class HttpService {
   private Future<HttpService> open() {
     return Future.succeededFuture()
         .compose(begun -> listen())
-        .compose(
-            deployed ->
-                Future.join(factory.backgroundVerticles().stream().map(this::deploy).toList()))
+        .compose(deployed ->
+            Future.join(factory.backgroundVerticles().stream().map(this::deploy).toList()))
         .compose(deployed -> openOperations())
         .map(this)
         .recover(failure -> close().transform(closed -> Future.failedFuture(failure)));
@@ -106,9 +105,8 @@ public final class HttpService {
         addressIf(options.https().isOn(), options.https().host(), options.https().port());
     DeploymentOptions instances = new DeploymentOptions().setInstances(options.instances());
     return Future.all(plain, secure)
-        .compose(
-            resolved ->
-                vertx.deployVerticle(() -> verticle(plain.result(), secure.result()), instances))
+        .compose(resolved ->
+            vertx.deployVerticle(() -> verticle(plain.result(), secure.result()), instances))
         .onSuccess(deployments::add)
         .mapEmpty();
   }

@@ -28,9 +28,8 @@ final class MonitoringVerticle extends VerticleBase {
     server =
         vertx
             .createHttpServer(ConnectionSettings.serverOptions(options.limits()))
-            .connectionHandler(
-                connection ->
-                    ConnectionSettings.apply(connection, options.limits(), factory.metrics()))
+            .connectionHandler(connection ->
+                ConnectionSettings.apply(connection, options.limits(), factory.metrics()))
             .invalidRequestHandler(pipeline::refuseInvalid)
             .requestHandler(
                 EndpointRouter.forServer(vertx, pipeline.endpoints(), pipeline::handle));

@@ -103,13 +103,12 @@ final class MountedApi {
     }
 
     Future<Void> close() {
-      context.runOnContext(
-          turn -> {
-            if (instances.remove(context.context(), this)) {
-              streams.stop();
-              stopped.complete();
-            }
-          });
+      context.runOnContext(turn -> {
+        if (instances.remove(context.context(), this)) {
+          streams.stop();
+          stopped.complete();
+        }
+      });
       return stopped.future();
     }
   }

@@ -149,11 +149,10 @@ public final class HealthMonitor {
   private String risksInWords() {
     return recoveryChecks.stream()
         .filter(check -> check.risk() == RecoveryCheck.Risk.WARNING)
-        .map(
-            check ->
-                check.topic() == RecoveryCheck.Topic.ROOT_KEY
-                    ? "an unsaved root key"
-                    : "a single point of failure")
+        .map(check ->
+            check.topic() == RecoveryCheck.Topic.ROOT_KEY
+                ? "an unsaved root key"
+                : "a single point of failure")
         .distinct()
         .collect(Collectors.joining(" and "));
   }

@@ -249,9 +249,8 @@ public final class NetworkMetrics {
   private static boolean isEqual(Peer peer) {
     return !peer.domains().isEmpty()
         && peer.domains().stream()
-            .allMatch(
-                known ->
-                    known.equalAt() > 0 && known.missingHere() == 0 && known.missingThere() == 0);
+            .allMatch(known ->
+                known.equalAt() > 0 && known.missingHere() == 0 && known.missingThere() == 0);
   }
 
   private static double count(NetworkState all, Predicate<Peer> which) {

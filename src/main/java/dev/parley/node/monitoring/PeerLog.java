@@ -24,14 +24,13 @@ final class PeerLog {
   void add(long nowMs, NetworkState state) {
     Map<String, Peer> now = new HashMap<>();
     state.peers().forEach(peer -> now.put(peer.id(), peer));
-    connected.forEach(
-        (id, peer) -> {
-          // Skip peers that never synced: they only connected for a query.
-          boolean wasCompared = !peer.domains().isEmpty();
-          if (wasCompared && !now.containsKey(id)) {
-            lost.put(id, new PeerView(peer, nowMs));
-          }
-        });
+    connected.forEach((id, peer) -> {
+      // Skip peers that never synced: they only connected for a query.
+      boolean wasCompared = !peer.domains().isEmpty();
+      if (wasCompared && !now.containsKey(id)) {
+        lost.put(id, new PeerView(peer, nowMs));
+      }
+    });
     connected = now;
     lost.keySet().removeAll(now.keySet());
     state.discovery().blocked().stream().map(Blocked::id).forEach(lost::remove);

@@ -31,9 +31,8 @@ final class PoolCheck {
         .filter(node -> !network.discovery().pool().contains(node.peerId()))
         .findFirst()
         .map(PoolCheck::outside)
-        .or(
-            () ->
-                Optional.of(RecoveryCheck.ok(Topic.POOL, "The public nodes are in one pool.", 0)));
+        .or(() ->
+            Optional.of(RecoveryCheck.ok(Topic.POOL, "The public nodes are in one pool.", 0)));
   }
 
   private static RecoveryCheck outside(RecoveryState.Node node) {

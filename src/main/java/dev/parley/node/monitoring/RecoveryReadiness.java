@@ -134,12 +134,10 @@ public final class RecoveryReadiness {
             .collect(Collectors.toMap(NetworkState.Contact::id, NetworkState.Contact::equalAt));
     return requireNonNull(roster).nodes().stream()
         .filter(other -> !other.address().equals(self))
-        .map(
-            other -> {
-              long time = equalAt.getOrDefault(other.peerId(), 0L);
-              return new Replica(
-                  other.name(), time, riskOf(time, connected.contains(other.peerId())));
-            })
+        .map(other -> {
+          long time = equalAt.getOrDefault(other.peerId(), 0L);
+          return new Replica(other.name(), time, riskOf(time, connected.contains(other.peerId())));
+        })
         .sorted(Comparator.comparing(Replica::risk).reversed().thenComparing(Replica::equalAt))
         .toList();
   }

@@ -169,14 +169,12 @@ final class BootstrapPeers implements PeerListener {
   /** Returns why the last dial failed, by the id or URL of each peer that is not connected. */
   Map<String, String> dialErrors() {
     Map<String, String> errors = new LinkedHashMap<>();
-    targets.forEach(
-        (peer, target) -> {
-          if (target.failure != null && host.connection(peer) == null) {
-            errors.put(
-                peer.toString(),
-                isDetailed(target) ? FailureText.of(target.failure) : "see the log");
-          }
-        });
+    targets.forEach((peer, target) -> {
+      if (target.failure != null && host.connection(peer) == null) {
+        errors.put(
+            peer.toString(), isDetailed(target) ? FailureText.of(target.failure) : "see the log");
+      }
+    });
     for (Target target : unidentified) {
       if (target.failure != null) {
         errors.put(
@@ -234,12 +232,11 @@ final class BootstrapPeers implements PeerListener {
   /** Bootstrap peers at whose address another peer id answered. */
   Map<PeerId, PeerId> replaced() {
     Map<PeerId, PeerId> found = new LinkedHashMap<>();
-    targets.forEach(
-        (peer, target) -> {
-          if (target.otherPeer != null) {
-            found.put(peer, target.otherPeer);
-          }
-        });
+    targets.forEach((peer, target) -> {
+      if (target.otherPeer != null) {
+        found.put(peer, target.otherPeer);
+      }
+    });
     return found;
   }
 
@@ -251,9 +248,8 @@ final class BootstrapPeers implements PeerListener {
   /** Returns why the last dial to some bootstrap peer was denied. */
   @Nullable String denial() {
     return Stream.concat(targets.values().stream(), unidentified.stream())
-        .filter(
-            target ->
-                target.failure instanceof Libp2pException known && known.reason() == Reason.DENIED)
+        .filter(target ->
+            target.failure instanceof Libp2pException known && known.reason() == Reason.DENIED)
         .map(target -> target.failure.getMessage())
         .findFirst()
         .orElse(null);
@@ -336,12 +332,11 @@ final class BootstrapPeers implements PeerListener {
     boolean hasOthers = ConnectionSummary.of(host).areEnough();
     // Iterate over copies, since a dial that fails synchronously may modify the collections.
     new LinkedHashMap<>(targets)
-        .forEach(
-            (peer, target) -> {
-              if (host.connection(peer) == null && target.isDue(now, hasOthers)) {
-                dial(peer, target);
-              }
-            });
+        .forEach((peer, target) -> {
+          if (host.connection(peer) == null && target.isDue(now, hasOthers)) {
+            dial(peer, target);
+          }
+        });
     List.copyOf(unidentified).stream()
         .filter(target -> target.isDue(now, hasOthers))
         .forEach(this::identify);

@@ -115,11 +115,10 @@ final class Discovery implements PeerListener {
 
   private static Executor disk(Vertx vertx) {
     return task ->
-        vertx.executeBlocking(
-            () -> {
-              task.run();
-              return null;
-            });
+        vertx.executeBlocking(() -> {
+          task.run();
+          return null;
+        });
   }
 
   @Override
@@ -146,10 +145,9 @@ final class Discovery implements PeerListener {
   /** Whether a peer on another machine is connected that no operator has named. */
   boolean hasUnnamedPeer() {
     return host.connections().stream()
-        .anyMatch(
-            connection ->
-                !Reach.isLoopback(connection.remoteAddress())
-                    && !bootstrap.contains(connection.remotePeer()));
+        .anyMatch(connection ->
+            !Reach.isLoopback(connection.remoteAddress())
+                && !bootstrap.contains(connection.remotePeer()));
   }
 
   /** Sets a private node's check for whether dials to another roster node are failing. */
@@ -188,11 +186,10 @@ final class Discovery implements PeerListener {
     Loop.Timer timeout = host.loop().schedule(MAX_WRITE_MILLIS, done::tryComplete);
     requireNonNull(remembered)
         .close()
-        .onComplete(
-            written -> {
-              timeout.cancel();
-              done.tryComplete();
-            });
+        .onComplete(written -> {
+          timeout.cancel();
+          done.tryComplete();
+        });
     return done.future();
   }
 }

@@ -72,17 +72,16 @@ final class LastSeenPeers implements PeerListener {
     host.connections().forEach(connection -> seen.put(connection.remotePeer(), verifier.nowMs()));
     Map<String, PeerBytes.Total> totals = verifier.peerBytes().lastDay();
     List<NetworkState.Contact> contacts = new ArrayList<>();
-    seen.forEach(
-        (peer, time) -> {
-          PeerBytes.Total total = totals.getOrDefault(peer.toString(), NOTHING);
-          contacts.add(
-              new NetworkState.Contact(
-                  peer.toString(),
-                  time,
-                  equalAt.getOrDefault(peer, 0L),
-                  total.bytes(),
-                  total.strangerBytes()));
-        });
+    seen.forEach((peer, time) -> {
+      PeerBytes.Total total = totals.getOrDefault(peer.toString(), NOTHING);
+      contacts.add(
+          new NetworkState.Contact(
+              peer.toString(),
+              time,
+              equalAt.getOrDefault(peer, 0L),
+              total.bytes(),
+              total.strangerBytes()));
+    });
     return contacts;
   }
 }

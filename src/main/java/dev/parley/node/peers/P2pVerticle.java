@@ -228,14 +228,13 @@ public final class P2pVerticle extends VerticleBase {
   public Future<Void> caughtUp() {
     Promise<Void> done = Promise.promise();
     host.loop()
-        .execute(
-            () -> {
-              if (privatePeers != null && privatePeers.isOnlyNode()) {
-                done.complete();
-              } else {
-                peers.sync().firstSync().onComplete(done);
-              }
-            });
+        .execute(() -> {
+          if (privatePeers != null && privatePeers.isOnlyNode()) {
+            done.complete();
+          } else {
+            peers.sync().firstSync().onComplete(done);
+          }
+        });
     return done.future();
   }
 

@@ -192,21 +192,17 @@ final class PeerCommands {
     }
     saving = true;
     return vertx
-        .executeBlocking(
-            () -> {
-              next.save(file);
-              return peer.toString();
-            })
+        .executeBlocking(() -> {
+          next.save(file);
+          return peer.toString();
+        })
         .onComplete(done -> saving = false)
-        .onSuccess(
-            saved -> {
-              peers = next;
-              apply.run();
-            })
-        .recover(
-            failure ->
-                refused(
-                    Refused.UNAVAILABLE, "cannot write " + file + ": " + FailureText.of(failure)));
+        .onSuccess(saved -> {
+          peers = next;
+          apply.run();
+        })
+        .recover(failure ->
+            refused(Refused.UNAVAILABLE, "cannot write " + file + ": " + FailureText.of(failure)));
   }
 
   private static <T> Future<T> refused(Refused why, String detail) {

@@ -64,11 +64,10 @@ final class PeerFinder {
     }
     candidates(now).stream()
         .limit(Math.min(MAX_DIALS, now.missing()))
-        .forEach(
-            peer -> {
-              host.addressBook().add(peer.peer(), peer.addresses(), LIFETIME_MILLIS);
-              host.connect(peer.peer());
-            });
+        .forEach(peer -> {
+          host.addressBook().add(peer.peer(), peer.addresses(), LIFETIME_MILLIS);
+          host.connect(peer.peer());
+        });
     if (host.loop().now() >= nextLookup) {
       search();
     }
@@ -83,9 +82,8 @@ final class PeerFinder {
       }
     }
     Collections.shuffle(candidates, host.loop().random());
-    candidates.sort(
-        (left, right) ->
-            Boolean.compare(isInDialledNetwork(left, now), isInDialledNetwork(right, now)));
+    candidates.sort((left, right) ->
+        Boolean.compare(isInDialledNetwork(left, now), isInDialledNetwork(right, now)));
     return candidates;
   }
 

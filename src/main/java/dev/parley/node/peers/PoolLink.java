@@ -291,12 +291,11 @@ public final class PoolLink implements Pool, PeerListener {
       Requests.request(host.loop(), connection, PROTOCOL, next.request(), REQUESTS)
           .map(Buffer::toJsonObject)
           .onFailure(failure -> drop(failure.getMessage()))
-          .onComplete(
-              done -> {
-                inFlight--;
-                next.answer().complete(done.result());
-                sendNext();
-              });
+          .onComplete(done -> {
+            inFlight--;
+            next.answer().complete(done.result());
+            sendNext();
+          });
     }
 
     void drop(@Nullable String reason) {

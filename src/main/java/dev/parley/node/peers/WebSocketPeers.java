@@ -36,16 +36,15 @@ public record WebSocketPeers(Host host, WebSocketListener listener, WebSocketAcc
   public Future<Void> close() {
     Promise<Void> closed = Promise.promise();
     host.loop()
-        .execute(
-            () -> {
-              listener.close();
-              List<Future<Void>> closing =
-                  host.connections().stream()
-                      .filter(one -> !one.isInitiator() && one.remoteAddress().isWebSocket())
-                      .map(one -> one.close("the node stops"))
-                      .toList();
-              Future.join(closing).onComplete(done -> closed.complete());
-            });
+        .execute(() -> {
+          listener.close();
+          List<Future<Void>> closing =
+              host.connections().stream()
+                  .filter(one -> !one.isInitiator() && one.remoteAddress().isWebSocket())
+                  .map(one -> one.close("the node stops"))
+                  .toList();
+          Future.join(closing).onComplete(done -> closed.complete());
+        });
     return closed.future();
   }
 }

@@ -40,11 +40,10 @@ final class LimitedQueue<T> {
       first.remove();
       running++;
       task.apply(subject)
-          .onComplete(
-              done -> {
-                running--;
-                next();
-              });
+          .onComplete(done -> {
+            running--;
+            next();
+          });
     }
     starting = false;
   }

@@ -115,10 +115,8 @@ public final class PushApi {
         push.subscriptions().of(user(call)).stream()
             .filter(one -> one.id().equals(call.requireParameter()))
             .findAny()
-            .orElseThrow(
-                () ->
-                    HttpError.because(
-                        ErrorCode.NOT_FOUND, "you have no subscription with this id"));
+            .orElseThrow(() ->
+                HttpError.because(ErrorCode.NOT_FOUND, "you have no subscription with this id"));
     call.then(push.tests().send(to), outcome -> call.answer(200, json(to, outcome)));
   }
 

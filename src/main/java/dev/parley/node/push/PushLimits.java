@@ -80,13 +80,12 @@ final class PushLimits {
 
   /** Returns the users whose deferred push may be sent now. */
   List<Address> release(long nowMs) {
-    deferred.forEach(
-        (user, waiting) -> {
-          if (!due.contains(user)
-              && waiting.keySet().stream().anyMatch(source -> tryTake(source, nowMs))) {
-            due.add(user);
-          }
-        });
+    deferred.forEach((user, waiting) -> {
+      if (!due.contains(user)
+          && waiting.keySet().stream().anyMatch(source -> tryTake(source, nowMs))) {
+        due.add(user);
+      }
+    });
     return List.copyOf(due).stream().filter(user -> trySettle(user, nowMs)).toList();
   }
 

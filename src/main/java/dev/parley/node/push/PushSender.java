@@ -154,14 +154,13 @@ final class PushSender {
   private Future<?> attempt(Subscription to) {
     int retries = unschedule(to);
     return post(to)
-        .onSuccess(
-            outcome -> {
-              if (outcome.isTemporary() && retries < MAX_RETRIES) {
-                schedule(to, retryDelayMs(outcome, retries), retries + 1);
-              } else {
-                push.failures().record(to.host(), outcome);
-              }
-            });
+        .onSuccess(outcome -> {
+          if (outcome.isTemporary() && retries < MAX_RETRIES) {
+            schedule(to, retryDelayMs(outcome, retries), retries + 1);
+          } else {
+            push.failures().record(to.host(), outcome);
+          }
+        });
   }
 
   private long retryDelayMs(PushOutcome outcome, int retries) {
@@ -188,13 +187,12 @@ final class PushSender {
         .compose(this::connect)
         .compose(PushSender::exchange)
         .otherwise(PushOutcome.UNREACHABLE)
-        .onSuccess(
-            outcome -> {
-              metrics.count(outcome.result());
-              if (outcome.result() == Result.GONE) {
-                push.subscriptions().remove(to.user(), to.id());
-              }
-            });
+        .onSuccess(outcome -> {
+          metrics.count(outcome.result());
+          if (outcome.result() == Result.GONE) {
+            push.subscriptions().remove(to.user(), to.id());
+          }
+        });
   }
 
   /**
@@ -257,10 +255,8 @@ final class PushSender {
   /** Reads a response, of whose body only the start is kept. */
   private static Future<PushOutcome> outcomeOf(HttpClientResponse response) {
     Buffer start = Buffer.buffer();
-    response.handler(
-        chunk ->
-            start.appendBuffer(
-                chunk, 0, Math.min(chunk.length(), MAX_REASON_BYTES - start.length())));
+    response.handler(chunk ->
+        start.appendBuffer(chunk, 0, Math.min(chunk.length(), MAX_REASON_BYTES - start.length())));
     String seconds = String.valueOf(response.getHeader("Retry-After"));
     long retryAfterMs =
         seconds.matches("[0-9]{1,6}") ? TimeUnit.SECONDS.toMillis(Long.parseLong(seconds)) : 0;

@@ -80,21 +80,19 @@ final class AdminLinks {
 
   private Future<Void> renew(URI url) {
     return OpWriter.ofRoot(node, network)
-        .compose(
-            root -> {
-              if (root == null) {
-                LOG.warn(
-                    "this node cannot appoint the first admin without {}. Put the file back and"
-                        + " restart, or use the key with `parley network`",
-                    RootKeyFile.in(node.data()));
-                return Future.succeededFuture();
-              }
-              // Appoint after revoking, since a join may have raced with the revocation.
-              return revokeFirst(root)
-                  .compose(revoked -> appointAll(root))
-                  .compose(
-                      done -> file.awaitsAdmin() ? create(root, url) : Future.succeededFuture());
-            });
+        .compose(root -> {
+          if (root == null) {
+            LOG.warn(
+                "this node cannot appoint the first admin without {}. Put the file back and"
+                    + " restart, or use the key with `parley network`",
+                RootKeyFile.in(node.data()));
+            return Future.succeededFuture();
+          }
+          // Appoint after revoking, since a join may have raced with the revocation.
+          return revokeFirst(root)
+              .compose(revoked -> appointAll(root))
+              .compose(done -> file.awaitsAdmin() ? create(root, url) : Future.succeededFuture());
+        });
   }
 
   /**
@@ -105,17 +103,15 @@ final class AdminLinks {
     if (!isCheckWaiting) {
       isCheckWaiting = true;
       nextCheck =
-          inTurn(
-              () -> {
-                isCheckWaiting = false;
-                return reader
-                    .rosterOps(new RosterQuery.JoinsOfNewAdmins())
-                    .compose(
-                        joins ->
-                            joins.isEmpty() && !file.awaitsAdmin()
-                                ? Future.succeededFuture()
-                                : appointAll());
-              });
+          inTurn(() -> {
+            isCheckWaiting = false;
+            return reader
+                .rosterOps(new RosterQuery.JoinsOfNewAdmins())
+                .compose(joins ->
+                    joins.isEmpty() && !file.awaitsAdmin()
+                        ? Future.succeededFuture()
+                        : appointAll());
+          });
     }
     return nextCheck;
   }
@@ -128,14 +124,13 @@ final class AdminLinks {
   private Future<Void> appointAll(OpWriter root) {
     return reader
         .rosterOps(new RosterQuery.JoinsOfNewAdmins())
-        .compose(
-            joins ->
-                joins.isEmpty()
-                    ? endFirst(root)
-                    : reader
-                        .record(Domain.MEMBERS, joins.get(0))
-                        .compose(join -> appoint(root, ((MemberOp) join).target()))
-                        .compose(appointed -> appointAll(root)));
+        .compose(joins ->
+            joins.isEmpty()
+                ? endFirst(root)
+                : reader
+                    .record(Domain.MEMBERS, joins.get(0))
+                    .compose(join -> appoint(root, ((MemberOp) join).target()))
+                    .compose(appointed -> appointAll(root)));
   }
 
   private Future<Void> inTurn(Supplier<Future<Void>> step) {
@@ -151,11 +146,10 @@ final class AdminLinks {
     return reader
         .ask(new Query.InvitationOf(file.firstLink(), null))
         .map(offer -> offer.network() == null ? null : offer.network().invitation())
-        .compose(
-            first ->
-                first == null || first.state() == Invitation.State.REVOKED || first.used() > 0
-                    ? Future.succeededFuture()
-                    : root.revoke(first.address(), joins -> {}));
+        .compose(first ->
+            first == null || first.state() == Invitation.State.REVOKED || first.used() > 0
+                ? Future.succeededFuture()
+                : root.revoke(first.address(), joins -> {}));
   }
 
   private Future<Void> create(OpWriter root, URI url) {
@@ -186,23 +180,21 @@ final class AdminLinks {
     }
     return reader
         .rosterOps(new RosterQuery.AddOfFirstAdmin())
-        .compose(
-            adds ->
-                adds.isEmpty()
-                    ? Future.succeededFuture()
-                    : revokeFirst(root)
-                        .compose(revoked -> save(file.done()))
-                        .compose(saved -> publish(null)));
+        .compose(adds ->
+            adds.isEmpty()
+                ? Future.succeededFuture()
+                : revokeFirst(root)
+                    .compose(revoked -> save(file.done()))
+                    .compose(saved -> publish(null)));
   }
 
   private Future<Void> publish(@Nullable JoinLink current) {
     link = current;
     return node.vertx()
-        .executeBlocking(
-            () -> {
-              writeOrDelete(node.data().resolve(FILE), current);
-              return null;
-            });
+        .executeBlocking(() -> {
+          writeOrDelete(node.data().resolve(FILE), current);
+          return null;
+        });
   }
 
   /**
@@ -223,11 +215,10 @@ final class AdminLinks {
 
   private Future<Void> save(NetworkFile changed) {
     return node.vertx()
-        .<Void>executeBlocking(
-            () -> {
-              changed.write(node.data());
-              return null;
-            })
+        .<Void>executeBlocking(() -> {
+          changed.write(node.data());
+          return null;
+        })
         .onSuccess(written -> file = changed);
   }
 }

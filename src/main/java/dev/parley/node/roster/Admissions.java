@@ -44,13 +44,12 @@ final class Admissions {
       throw new IllegalArgumentException(user + " is a node of the network, not a user");
     }
     return OpWriter.ofRoot(node, network)
-        .compose(
-            root -> {
-              if (root == null) {
-                throw new IllegalStateException(
-                    "this node cannot admit a user without " + RootKeyFile.in(node.data()));
-              }
-              return root.add(user, Role.MEMBER, Terms.NONE);
-            });
+        .compose(root -> {
+          if (root == null) {
+            throw new IllegalStateException(
+                "this node cannot admit a user without " + RootKeyFile.in(node.data()));
+          }
+          return root.add(user, Role.MEMBER, Terms.NONE);
+        });
   }
 }

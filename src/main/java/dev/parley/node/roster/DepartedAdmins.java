@@ -53,24 +53,22 @@ final class DepartedAdmins {
         .compose(adds -> confirmed.containsAll(adds) ? Future.succeededFuture() : end(adds))
         .onFailure(
             e -> LOG.warn("cannot revoke the authority of a former admin: {}", e.getMessage()))
-        .onComplete(
-            done -> {
-              isRunning = false;
-              if (runsAgain) {
-                check();
-              }
-            });
+        .onComplete(done -> {
+          isRunning = false;
+          if (runsAgain) {
+            check();
+          }
+        });
   }
 
   private Future<Void> end(List<Hash> adds) {
     return OpWriter.ofRoot(node, network)
-        .compose(
-            root ->
-                root == null
-                    ? Future.succeededFuture()
-                    : renewPoster(root)
-                        .transform(tried -> root.make(Change.configure(Terms.NONE)))
-                        .onSuccess(done -> confirmed = adds));
+        .compose(root ->
+            root == null
+                ? Future.succeededFuture()
+                : renewPoster(root)
+                    .transform(tried -> root.make(Change.configure(Terms.NONE)))
+                    .onSuccess(done -> confirmed = adds));
   }
 
   /**
@@ -92,13 +90,12 @@ final class DepartedAdmins {
     return reader
         .record(Domain.MEMBERS, add)
         .map(MemberOp.class::cast)
-        .compose(
-            op -> {
-              long expires = op.terms().number(Term.EXPIRES).orElse(0);
-              return root.add(
-                  op.target(),
-                  Role.INVITATION,
-                  Terms.NONE.with(Term.EXPIRES, expires).with(Term.APPROVAL));
-            });
+        .compose(op -> {
+          long expires = op.terms().number(Term.EXPIRES).orElse(0);
+          return root.add(
+              op.target(),
+              Role.INVITATION,
+              Terms.NONE.with(Term.EXPIRES, expires).with(Term.APPROVAL));
+        });
   }
 }

@@ -53,11 +53,10 @@ final class EndedLinks {
         .roster()
         .compose(
             roster -> peers.currentState(STATE_TIMEOUT_MS).map(state -> isInSync(roster, state)))
-        .compose(
-            inSync ->
-                inSync
-                    ? reader.confirmedTimeMs().compose(nowMs -> revoke(root, null, nowMs))
-                    : Future.succeededFuture());
+        .compose(inSync ->
+            inSync
+                ? reader.confirmedTimeMs().compose(nowMs -> revoke(root, null, nowMs))
+                : Future.succeededFuture());
   }
 
   /**
@@ -71,17 +70,14 @@ final class EndedLinks {
   private Future<Void> revoke(OpWriter root, @Nullable Address after, long nowMs) {
     return reader
         .ask(new Query.Invitations(root.address(), network, PAGE, after))
-        .compose(
-            page -> {
-              List<Invitation> ended =
-                  page.invitations().stream()
-                      .filter(link -> link.author().equals(root.address()) && hasEnded(link, nowMs))
-                      .toList();
-              Future<Void> done = AsyncLoop.forEach(ended, link -> revokeWithinBudget(root, link));
-              return page.next() == null
-                  ? done
-                  : done.compose(all -> revoke(root, page.next(), nowMs));
-            });
+        .compose(page -> {
+          List<Invitation> ended =
+              page.invitations().stream()
+                  .filter(link -> link.author().equals(root.address()) && hasEnded(link, nowMs))
+                  .toList();
+          Future<Void> done = AsyncLoop.forEach(ended, link -> revokeWithinBudget(root, link));
+          return page.next() == null ? done : done.compose(all -> revoke(root, page.next(), nowMs));
+        });
   }
 
   private static boolean hasEnded(Invitation link, long nowMs) {
@@ -94,10 +90,9 @@ final class EndedLinks {
    */
   private Future<Void> revokeWithinBudget(OpWriter root, Invitation link) {
     return root.revoke(link.address(), joins -> budget.spend(joins, node.clock().millis()))
-        .recover(
-            failure ->
-                failure instanceof ManyJoinsException
-                    ? Future.succeededFuture()
-                    : Future.failedFuture(failure));
+        .recover(failure ->
+            failure instanceof ManyJoinsException
+                ? Future.succeededFuture()
+                : Future.failedFuture(failure));
   }
 }

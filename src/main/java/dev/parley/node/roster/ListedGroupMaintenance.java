@@ -110,17 +110,16 @@ final class ListedGroupMaintenance {
     peers
         .currentState(STATE_TIMEOUT_MS)
         .compose(state -> state.catchingUp() ? Future.succeededFuture() : pass())
-        .onComplete(
-            done -> {
-              isRunning = false;
-              if (done.failed()) {
-                isAllChanged = true;
-                report(done.cause());
-              }
-              if (isAllChanged || !changed.isEmpty()) {
-                alarm.within(runsAgain ? DELAY_MS : RETRY_MS);
-              }
-            });
+        .onComplete(done -> {
+          isRunning = false;
+          if (done.failed()) {
+            isAllChanged = true;
+            report(done.cause());
+          }
+          if (isAllChanged || !changed.isEmpty()) {
+            alarm.within(runsAgain ? DELAY_MS : RETRY_MS);
+          }
+        });
   }
 
   private Future<Void> pass() {
@@ -130,21 +129,19 @@ final class ListedGroupMaintenance {
     changed.clear();
     return reader
         .ask(query)
-        .compose(
-            maintenance -> {
-              changed.addAll(maintenance.later());
-              // A failure in one group does not abort the others.
-              return AsyncLoop.forEach(
-                  maintenance.tasks(),
-                  task ->
-                      carryOut(task)
-                          .otherwise(
-                              failure -> {
-                                changed.add(task.chat());
-                                report(failure);
-                                return null;
-                              }));
-            });
+        .compose(maintenance -> {
+          changed.addAll(maintenance.later());
+          // A failure in one group does not abort the others.
+          return AsyncLoop.forEach(
+              maintenance.tasks(),
+              task ->
+                  carryOut(task)
+                      .otherwise(failure -> {
+                        changed.add(task.chat());
+                        report(failure);
+                        return null;
+                      }));
+        });
   }
 
   private Future<Void> carryOut(Task task) {

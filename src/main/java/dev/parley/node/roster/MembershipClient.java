@@ -38,17 +38,14 @@ public final class MembershipClient {
    */
   public Future<NodeMembership> await(MembershipOptions options, AccessPolicy exposure) {
     return ask()
-        .recover(
-            silent -> {
-              LOG.info(
-                  "waiting for the process with the role store, which decides the access mode");
-              return askUntil(any -> true);
-            })
-        .map(
-            membership -> {
-              exposure.requireFit(options, membership.access());
-              return membership;
-            });
+        .recover(silent -> {
+          LOG.info("waiting for the process with the role store, which decides the access mode");
+          return askUntil(any -> true);
+        })
+        .map(membership -> {
+          exposure.requireFit(options, membership.access());
+          return membership;
+        });
   }
 
   /** Completes when the store has restarted with another access or network. */
@@ -65,12 +62,11 @@ public final class MembershipClient {
                 ASK_EVERY_MS,
                 tick ->
                     ask()
-                        .onSuccess(
-                            answer -> {
-                              if (wanted.test(answer)) {
-                                found.tryComplete(answer);
-                              }
-                            }));
+                        .onSuccess(answer -> {
+                          if (wanted.test(answer)) {
+                            found.tryComplete(answer);
+                          }
+                        }));
     return found.future().andThen(done -> node.vertx().cancelTimer(timer));
   }
 
@@ -87,9 +83,8 @@ public final class MembershipClient {
         .eventBus()
         .request(joins(node), null)
         .<Void>mapEmpty()
-        .recover(
-            failure ->
-                Future.failedFuture(
-                    Refusal.UNAVAILABLE.toException("the node could not finish the join")));
+        .recover(failure ->
+            Future.failedFuture(
+                Refusal.UNAVAILABLE.toException("the node could not finish the join")));
   }
 }

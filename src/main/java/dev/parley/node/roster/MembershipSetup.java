@@ -45,11 +45,10 @@ public final class MembershipSetup {
   public Future<NetworkFile> run(AccessPolicy exposure, SigningKey key) {
     return node.vertx()
         .executeBlocking(() -> decide(exposure, key))
-        .compose(
-            file ->
-                options.join() == null
-                    ? Future.succeededFuture(file)
-                    : new NodeJoin(node, key, options.join()).run(file));
+        .compose(file ->
+            options.join() == null
+                ? Future.succeededFuture(file)
+                : new NodeJoin(node, key, options.join()).run(file));
   }
 
   private NetworkFile decide(AccessPolicy exposure, SigningKey key) {

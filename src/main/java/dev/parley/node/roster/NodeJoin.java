@@ -85,12 +85,11 @@ final class NodeJoin {
         .look(link)
         .compose(preview -> client.node().map(host -> asking(preview, host)))
         .compose(this::save)
-        .compose(
-            asking ->
-                links
-                    .joinAsNode(link)
-                    .recover(failure -> undoIfRefused(failure, before))
-                    .compose(joined -> save(asking.done())))
+        .compose(asking ->
+            links
+                .joinAsNode(link)
+                .recover(failure -> undoIfRefused(failure, before))
+                .compose(joined -> save(asking.done())))
         .onSuccess(joined -> LOG.info("joined the private network at {}", link.node()));
   }
 
@@ -166,11 +165,10 @@ final class NodeJoin {
 
   private Future<NetworkFile> save(NetworkFile file) {
     return node.vertx()
-        .executeBlocking(
-            () -> {
-              file.write(node.data());
-              return file;
-            });
+        .executeBlocking(() -> {
+          file.write(node.data());
+          return file;
+        });
   }
 
   private Future<NetworkFile> goOn(NetworkFile saved, Throwable failure) {

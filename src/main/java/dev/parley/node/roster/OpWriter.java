@@ -112,10 +112,8 @@ final class OpWriter implements OpAttempts.Target<Void> {
   @Override
   public Future<MemberOp> sign(ChatKind kind, Collection<Hash> prev, Change change) {
     return node.vertx()
-        .executeBlocking(
-            () ->
-                author.record(
-                    node.clock().millis(), signed -> change.toOp(chat, kind, prev, signed)));
+        .executeBlocking(() ->
+            author.record(node.clock().millis(), signed -> change.toOp(chat, kind, prev, signed)));
   }
 
   @Override
@@ -126,17 +124,14 @@ final class OpWriter implements OpAttempts.Target<Void> {
   private Future<Void> store(MemberOp op, Source source, int attempts) {
     return new WriterClient(node.vertx(), node.addresses(), source, 1)
         .submit(op, true)
-        .compose(
-            outcome -> {
-              if (outcome.refusal() == Refusal.GROUP_BUSY && attempts > 1) {
-                return node.vertx()
-                    .timer(RETRY_MS)
-                    .compose(over -> store(op, source, attempts - 1));
-              }
-              return outcome.refusal() == null
-                  ? Future.succeededFuture()
-                  : Future.failedFuture(new Refused(outcome));
-            });
+        .compose(outcome -> {
+          if (outcome.refusal() == Refusal.GROUP_BUSY && attempts > 1) {
+            return node.vertx().timer(RETRY_MS).compose(over -> store(op, source, attempts - 1));
+          }
+          return outcome.refusal() == null
+              ? Future.succeededFuture()
+              : Future.failedFuture(new Refused(outcome));
+        });
   }
 
   @Override

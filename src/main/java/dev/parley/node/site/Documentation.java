@@ -29,9 +29,8 @@ public final class Documentation {
     List<Article> articles = new ArrayList<>(List.of(index.render("")));
     index
         .chapters()
-        .forEach(
-            (name, chapter) ->
-                articles.add(MarkdownPage.read(name, target, generated).render(chapter)));
+        .forEach((name, chapter) ->
+            articles.add(MarkdownPage.read(name, target, generated).render(chapter)));
     return List.copyOf(articles);
   }
 }

@@ -93,14 +93,13 @@ final class MarkdownPage {
             .escapeHtml(true)
             .sanitizeUrls(true)
             .nodeRendererFactory(CodeRenderer::new)
-            .attributeProviderFactory(
-                context ->
-                    (node, tag, attributes) -> {
-                      if (anchors.containsKey(node)) {
-                        attributes.put("id", anchors.get(node));
-                      }
-                      languages.describe(node, tag, attributes);
-                    })
+            .attributeProviderFactory(context ->
+                (node, tag, attributes) -> {
+                  if (anchors.containsKey(node)) {
+                    attributes.put("id", anchors.get(node));
+                  }
+                  languages.describe(node, tag, attributes);
+                })
             .build();
     List<Section> sections = sections();
     return new Article(

@@ -82,15 +82,13 @@ public final class WebClientVerticle extends VerticleBase {
             .requestHandler(EndpointRouter.forServer(vertx, served, this::handle));
     return vertx
         .executeBlocking(() -> Pages.load(pageCode).selfHosted())
-        .compose(
-            loaded -> {
-              new PagesApi(vertx, loaded, true, null).addTo(pages);
-              return server
-                  .listen(options.port(), HOST)
-                  .recover(
-                      failure ->
-                          PortUnavailableException.diagnose(vertx, HOST, options.port(), failure));
-            });
+        .compose(loaded -> {
+          new PagesApi(vertx, loaded, true, null).addTo(pages);
+          return server
+              .listen(options.port(), HOST)
+              .recover(failure ->
+                  PortUnavailableException.diagnose(vertx, HOST, options.port(), failure));
+        });
   }
 
   @Override

@@ -433,11 +433,10 @@ public final class ApiWiring implements ApiFactory {
         access
             .members()
             .isOutsider(reader, user)
-            .onSuccess(
-                isOutsider -> {
-                  if (!isOutsider) {
-                    memberClocks.report(user, skewMs);
-                  }
-                });
+            .onSuccess(isOutsider -> {
+              if (!isOutsider) {
+                memberClocks.report(user, skewMs);
+              }
+            });
   }
 }

@@ -31,12 +31,11 @@ public final class Closers {
   Future<String> deploy(Vertx vertx, Deployable verticle) {
     return vertx
         .deployVerticle(verticle)
-        .andThen(
-            id -> {
-              if (id.succeeded()) {
-                add(() -> vertx.undeploy(id.result()));
-              }
-            });
+        .andThen(id -> {
+          if (id.succeeded()) {
+            add(() -> vertx.undeploy(id.result()));
+          }
+        });
   }
 
   public boolean isClosing() {

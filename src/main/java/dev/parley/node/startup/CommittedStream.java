@@ -128,11 +128,10 @@ final class CommittedStream implements ReadStream<SignedMessage> {
 
   /** Delivers the remaining messages, and ends. The future completes on the caller's context. */
   Future<Void> finish() {
-    context.runOnContext(
-        turn -> {
-          finishing = true;
-          wake();
-        });
+    context.runOnContext(turn -> {
+      finishing = true;
+      wake();
+    });
     long timeout =
         vertx.setTimer(
             FINISH_MILLIS,

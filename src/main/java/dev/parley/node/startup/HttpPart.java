@@ -84,21 +84,19 @@ public final class HttpPart implements NodePart {
     }
     return vertx
         .executeBlocking(this::readFormerUrls)
-        .compose(
-            read -> {
-              formerUrls = read;
-              return vertx.executeBlocking(() -> TurnSettings.loadSecret(options.turn()));
-            })
+        .compose(read -> {
+          formerUrls = read;
+          return vertx.executeBlocking(() -> TurnSettings.loadSecret(options.turn()));
+        })
         .compose(this::open)
         .recover(failure -> Future.failedFuture(explain(failure)))
-        .compose(
-            opened -> {
-              service = opened;
-              logCapacity();
-              closers.add(service::close);
-              closers.add(p2p::closeWebSockets);
-              return vertx.executeBlocking(this::writeUrl);
-            })
+        .compose(opened -> {
+          service = opened;
+          logCapacity();
+          closers.add(service::close);
+          closers.add(p2p::closeWebSockets);
+          return vertx.executeBlocking(this::writeUrl);
+        })
         .compose(written -> keepCertificates(closers))
         .compose(kept -> answerWarnings());
   }
@@ -191,11 +189,10 @@ public final class HttpPart implements NodePart {
             options.membership().url());
     return vertx
         .executeBlocking(() -> new ApiWiring(vertx, all, node, options.clock(), meters))
-        .compose(
-            wired -> {
-              api = wired;
-              return HttpService.open(vertx, http, meters, wired);
-            });
+        .compose(wired -> {
+          api = wired;
+          return HttpService.open(vertx, http, meters, wired);
+        });
   }
 
   /**

@@ -72,11 +72,10 @@ public final class MetricsSection implements GeneratedSection {
             .matcher(line)
             .results()
             .filter(label -> !label.group(1).equals("le"))
-            .forEach(
-                label ->
-                    labels
-                        .computeIfAbsent(label.group(1), name -> new LinkedHashSet<>())
-                        .add(label.group(2)));
+            .forEach(label ->
+                labels
+                    .computeIfAbsent(label.group(1), name -> new LinkedHashSet<>())
+                    .add(label.group(2)));
       }
     }
     end(row);
@@ -88,13 +87,12 @@ public final class MetricsSection implements GeneratedSection {
       return;
     }
     markdown.append(row);
-    labels.forEach(
-        (label, values) -> {
-          markdown.append('`').append(label).append("` ");
-          if (values.size() > 1 && values.size() <= LISTED_VALUES) {
-            markdown.append("(").append(String.join(", ", values)).append(") ");
-          }
-        });
+    labels.forEach((label, values) -> {
+      markdown.append('`').append(label).append("` ");
+      if (values.size() > 1 && values.size() <= LISTED_VALUES) {
+        markdown.append("(").append(String.join(", ", values)).append(") ");
+      }
+    });
     markdown.append("|\n");
     labels.clear();
   }

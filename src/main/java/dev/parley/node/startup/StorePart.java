@@ -92,12 +92,11 @@ public final class StorePart implements NodePart {
     Addresses addresses = key.node().addresses();
     return requireNoOtherStore()
         .compose(alone -> setup.run(Exposure.exposure(options), key.signingKey()))
-        .compose(
-            file -> {
-              membership = file.membership();
-              founder = new MembershipVerticle(key.node(), file, key.signingKey());
-              return vertx.executeBlocking(() -> open(setup, closers));
-            })
+        .compose(file -> {
+          membership = file.membership();
+          founder = new MembershipVerticle(key.node(), file, key.signingKey());
+          return vertx.executeBlocking(() -> open(setup, closers));
+        })
         .compose(opened -> openedStore().deploy(vertx, addresses))
         .compose(deployed -> closers.deploy(vertx, files(addresses)))
         .map(deployed -> scheduleBackups(closers))
@@ -110,16 +109,15 @@ public final class StorePart implements NodePart {
     return vertx
         .eventBus()
         .request(key.node().addresses().reader(), new Query.Stats(), soon)
-        .transform(
-            answer ->
-                answer.failed()
-                    ? Future.succeededFuture()
-                    : Future.failedFuture(
-                        new CannotStartException(
-                            CannotStartException.Reason.ALREADY_RUNNING,
-                            "another node with the key "
-                                + options.keyFile()
-                                + " keeps records in this process or cluster")));
+        .transform(answer ->
+            answer.failed()
+                ? Future.succeededFuture()
+                : Future.failedFuture(
+                    new CannotStartException(
+                        CannotStartException.Reason.ALREADY_RUNNING,
+                        "another node with the key "
+                            + options.keyFile()
+                            + " keeps records in this process or cluster")));
   }
 
   private @Nullable Void open(MembershipSetup setup, Closers closers) {
@@ -169,12 +167,11 @@ public final class StorePart implements NodePart {
     MembershipClient client = new MembershipClient(key.node());
     return client
         .await(options.membership(), Exposure.exposure(options))
-        .map(
-            learned -> {
-              membership = learned;
-              client.changed(learned).onSuccess(changed -> stopBecauseOf(changed, closers));
-              return null;
-            });
+        .map(learned -> {
+          membership = learned;
+          client.changed(learned).onSuccess(changed -> stopBecauseOf(changed, closers));
+          return null;
+        });
   }
 
   private static void stopBecauseOf(NodeMembership changed, Closers closers) {

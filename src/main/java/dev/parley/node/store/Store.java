@@ -214,24 +214,21 @@ public final class Store implements AutoCloseable {
     return vertx
         .deployVerticle(writer, Workers.options(addresses.writer(), 1))
         .onSuccess(deployments::add)
-        .compose(
-            id ->
-                vertx.deployVerticle(
-                    () -> new ReaderVerticle(addresses, reads, sync),
-                    Workers.options(addresses.reader(), options.readers())))
+        .compose(id ->
+            vertx.deployVerticle(
+                () -> new ReaderVerticle(addresses, reads, sync),
+                Workers.options(addresses.reader(), options.readers())))
         .onSuccess(deployments::add)
-        .compose(
-            id ->
-                vertx.deployVerticle(
-                    new EventVerticle(addresses, database, clock),
-                    Workers.options(addresses.events(), 1)))
+        .compose(id ->
+            vertx.deployVerticle(
+                new EventVerticle(addresses, database, clock),
+                Workers.options(addresses.events(), 1)))
         .onSuccess(deployments::add)
-        .compose(
-            id ->
-                vertx.deployVerticle(
-                    new IntegrityVerticle(
-                        database, addresses, clock.nowMs(), IntegrityVerticle.FIRST_ROUND_MS),
-                    Workers.options(addresses.reader() + ".integrity", 1)))
+        .compose(id ->
+            vertx.deployVerticle(
+                new IntegrityVerticle(
+                    database, addresses, clock.nowMs(), IntegrityVerticle.FIRST_ROUND_MS),
+                Workers.options(addresses.reader() + ".integrity", 1)))
         .onSuccess(deployments::add)
         .mapEmpty();
   }

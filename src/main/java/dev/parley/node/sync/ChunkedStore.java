@@ -63,11 +63,10 @@ final class ChunkedStore implements RequestWindow.Source {
     return Future.succeededFuture(
         replica
             .store(domain, chunk)
-            .map(
-                result -> {
-                  stored = stored.plus(result);
-                  listener.accept(result);
-                  return null;
-                }));
+            .map(result -> {
+              stored = stored.plus(result);
+              listener.accept(result);
+              return null;
+            }));
   }
 }

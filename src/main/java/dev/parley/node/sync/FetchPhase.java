@@ -70,11 +70,10 @@ final class FetchPhase implements RequestWindow.Source {
             .workers()
             .run(() -> ShortKeys.without(requested, records, context.domain(), context.salt()));
     Future<Void> stored = storing.run(() -> store(records));
-    return rest.map(
-        keys -> {
-          requested = keys.length < requested.length ? keys : NONE;
-          return stored;
-        });
+    return rest.map(keys -> {
+      requested = keys.length < requested.length ? keys : NONE;
+      return stored;
+    });
   }
 
   private Future<Void> store(List<byte[]> records) {

@@ -79,9 +79,8 @@ final class RangeSync {
     Future<SyncResponse.Digests> all = channel.ask(new SyncRequest.Digests(domain, List.of(kept)));
     return hello
         .compose(greeted -> begin(cutoffMs, kept, greeted, all))
-        .compose(
-            compared ->
-                AsyncLoop.whileTrue(() -> !tasks.isEmpty() && !stats.isOverdue(), this::runNext))
+        .compose(compared ->
+            AsyncLoop.whileTrue(() -> !tasks.isEmpty() && !stats.isOverdue(), this::runNext))
         .compose(done -> finish());
   }
 
@@ -110,15 +109,14 @@ final class RangeSync {
     }
     return channel
         .ask(new SyncRequest.Cutoff(domain))
-        .compose(
-            theirs -> {
-              Range both = compared.since(theirs.cutoffMs());
-              if (both.equals(compared)) {
-                return Future.succeededFuture();
-              }
-              tasks = new RangeTasks();
-              return compare(List.of(RangeTask.compare(both, false)));
-            });
+        .compose(theirs -> {
+          Range both = compared.since(theirs.cutoffMs());
+          if (both.equals(compared)) {
+            return Future.succeededFuture();
+          }
+          tasks = new RangeTasks();
+          return compare(List.of(RangeTask.compare(both, false)));
+        });
   }
 
   private Future<SyncReport> finish() {
@@ -172,14 +170,11 @@ final class RangeSync {
   private Future<Void> compare(List<RangeTask> batch, Future<SyncResponse.Digests> theirs) {
     return context
         .read(new SyncQuery.Digests(domain, ranges(batch)))
-        .compose(
-            own ->
-                theirs.map(
-                    answer -> {
-                      addDifferences(
-                          batch, ShortDigests.of(own.digests(), nonce), answer.digests());
-                      return null;
-                    }));
+        .compose(own ->
+            theirs.map(answer -> {
+              addDifferences(batch, ShortDigests.of(own.digests(), nonce), answer.digests());
+              return null;
+            }));
   }
 
   private void addDifferences(

@@ -69,9 +69,8 @@ public final class SiblingPositions {
     EventQuery query = new EventQuery.OlderPosition(Limits.LIVE_EDGE_MS);
     return bus.<EventQuery.Position>request(addresses.events(), query)
         .map(Message::body)
-        .map(
-            own ->
-                Buffer.buffer(own.cursor() == null ? "" : own.cursor() + " " + own.timestampMs()));
+        .map(own ->
+            Buffer.buffer(own.cursor() == null ? "" : own.cursor() + " " + own.timestampMs()));
   }
 
   /**

@@ -73,12 +73,11 @@ final class SketchCache {
   void expire(long nowMs) {
     entries
         .values()
-        .removeIf(
-            entry -> {
-              boolean expired = entry.expiresAt < nowMs;
-              elements -= expired ? entry.size() : 0;
-              return expired;
-            });
+        .removeIf(entry -> {
+          boolean expired = entry.expiresAt < nowMs;
+          elements -= expired ? entry.size() : 0;
+          return expired;
+        });
   }
 
   /** The size of all cached sketches together. */

@@ -49,14 +49,13 @@ final class SketchPhase {
     Future<SyncResponse.Sketch> symbols = ask(0, first);
     return context
         .read(new SyncQuery.ShortKeys(context.domain(), ranges, context.salt()))
-        .compose(
-            own -> {
-              if (own.more()) {
-                throw Unavailable.changed();
-              }
-              peeler = new PeelingDecoder(new Sketch(own.shortKeys()));
-              return symbols.compose(answer -> peel(answer, first));
-            })
+        .compose(own -> {
+          if (own.more()) {
+            throw Unavailable.changed();
+          }
+          peeler = new PeelingDecoder(new Sketch(own.shortKeys()));
+          return symbols.compose(answer -> peel(answer, first));
+        })
         .compose(done -> exchange());
   }
 
@@ -68,16 +67,15 @@ final class SketchPhase {
     return context
         .workers()
         .run(() -> add(answer.symbols(), count))
-        .compose(
-            wanted -> {
-              int next = (int) Math.min(wanted, maxSymbols - requireNonNull(peeler).received());
-              if (wanted == 0) {
-                return Future.succeededFuture();
-              } else if (next <= 0) {
-                throw Unavailable.changed();
-              }
-              return ask(peeler.received(), next).compose(more -> peel(more, next));
-            });
+        .compose(wanted -> {
+          int next = (int) Math.min(wanted, maxSymbols - requireNonNull(peeler).received());
+          if (wanted == 0) {
+            return Future.succeededFuture();
+          } else if (next <= 0) {
+            throw Unavailable.changed();
+          }
+          return ask(peeler.received(), next).compose(more -> peel(more, next));
+        });
   }
 
   /** Runs on a worker and returns how many more symbols are needed. */

@@ -268,17 +268,16 @@ public final class Sync implements PeerListener {
         preparation.apply(peer.peer()).compose(prepared -> positions.apply(peer.peer()));
     session
         .run(protocol, position.mapEmpty())
-        .onComplete(
-            done -> {
-              sessions.remove(peer.peer());
-              if (done.succeeded()) {
-                position.result().accept(session.completeBeforeMs());
-                succeeded(session);
-              } else {
-                failed(session, done.cause());
-              }
-              startSessions();
-            });
+        .onComplete(done -> {
+          sessions.remove(peer.peer());
+          if (done.succeeded()) {
+            position.result().accept(session.completeBeforeMs());
+            succeeded(session);
+          } else {
+            failed(session, done.cause());
+          }
+          startSessions();
+        });
   }
 
   private void succeeded(SyncSession session) {

@@ -112,11 +112,10 @@ final class SyncProtocol {
     while (queue.served < SERVED && !queue.waiting.isEmpty()) {
       queue.served++;
       serve(queue.waiting.poll(), peer)
-          .onComplete(
-              closed -> {
-                queue.served--;
-                serveNext(peer, queue);
-              });
+          .onComplete(closed -> {
+            queue.served--;
+            serveNext(peer, queue);
+          });
     }
     if (queue.served == 0) {
       queues.remove(peer, queue);

@@ -166,10 +166,8 @@ final class SyncServer {
             pushed.domain(),
             pushed.records(),
             chunk -> shared.received().accept(peer, chunk))
-        .map(
-            done ->
-                new SyncResponse.Push(
-                    done.stored(), done.known(), all - done.stored() - done.known()));
+        .map(done ->
+            new SyncResponse.Push(done.stored(), done.known(), all - done.stored() - done.known()));
   }
 
   private SyncResponse.Hello greet(SyncRequest.Hello hello) {
@@ -230,20 +228,17 @@ final class SyncServer {
     Bytes saltOfKeys = salt;
     return replica
         .ask(new SyncQuery.ShortKeys(asked.domain(), inSpan(asked.domain(), asked.ranges()), salt))
-        .compose(
-            found -> {
-              if (found.more()) {
-                return Future.succeededFuture(TOO_MANY);
-              }
-              Sketch sketch = new Sketch(found.shortKeys());
-              // Cache the sketch only if no new Hello has changed the salt meanwhile.
-              if (saltOfKeys.equals(salt)) {
-                shared
-                    .sketches()
-                    .put(session, asked.domain(), asked.ranges(), sketch, replica.nowMs());
-              }
-              return symbols(asked, sketch);
-            });
+        .compose(found -> {
+          if (found.more()) {
+            return Future.succeededFuture(TOO_MANY);
+          }
+          Sketch sketch = new Sketch(found.shortKeys());
+          // Cache the sketch only if no new Hello has changed the salt meanwhile.
+          if (saltOfKeys.equals(salt)) {
+            shared.sketches().put(session, asked.domain(), asked.ranges(), sketch, replica.nowMs());
+          }
+          return symbols(asked, sketch);
+        });
   }
 
   private Future<SyncResponse> symbols(SyncRequest.Sketch asked, Sketch sketch) {

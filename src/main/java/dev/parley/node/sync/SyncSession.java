@@ -138,11 +138,10 @@ final class SyncSession implements SessionStats.Listener {
     edgeMs = 0;
     RangeSync sync = protocol.sync(channel, domain, this);
     return sync.run()
-        .transform(
-            done -> {
-              compared(sync.report(), done.cause());
-              return Future.succeededFuture();
-            });
+        .transform(done -> {
+          compared(sync.report(), done.cause());
+          return Future.succeededFuture();
+        });
   }
 
   private void compared(SyncReport report, @Nullable Throwable cause) {

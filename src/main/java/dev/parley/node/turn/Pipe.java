@@ -75,13 +75,12 @@ final class Pipe extends ChannelInboundHandlerAdapter {
     }
     ChannelPromise written = target.newPromise();
     lastWrite =
-        written.addListener(
-            done -> {
-              unsent -= bytes;
-              if (!done.isSuccess()) {
-                target.close();
-              }
-            });
+        written.addListener(done -> {
+          unsent -= bytes;
+          if (!done.isSuccess()) {
+            target.close();
+          }
+        });
     connected.addListener(done -> target.writeAndFlush(data, written));
   }
 
@@ -98,14 +97,13 @@ final class Pipe extends ChannelInboundHandlerAdapter {
       Future<?> timeout =
           context.executor().schedule(close, halfClosed.toMillis(), TimeUnit.MILLISECONDS);
       source.closeFuture().addListener(closed -> timeout.cancel(false));
-      lastWrite.addListener(
-          written -> {
-            if (written.isSuccess() && !source.isOutputShutdown()) {
-              ((DuplexChannel) target).shutdownOutput();
-            } else {
-              source.close();
-            }
-          });
+      lastWrite.addListener(written -> {
+        if (written.isSuccess() && !source.isOutputShutdown()) {
+          ((DuplexChannel) target).shutdownOutput();
+        } else {
+          source.close();
+        }
+      });
     }
   }
 

@@ -90,25 +90,24 @@ public final class TurnForwarder implements PortSharing {
             .connect(backend);
     Channel server = connecting.channel();
     client.pipeline().addLast(new Pipe(connecting, limits.request())).fireChannelRead(first);
-    connecting.addListener(
-        done -> {
-          if (done.isSuccess()) {
-            isBackendDown.set(false);
-            server
-                .pipeline()
-                .addLast(
-                    new ReadTimeoutHandler(IDLE_SECONDS),
-                    new Pipe(client.newSucceededFuture(), limits.request()));
-            client.config().setAutoRead(server.isWritable());
-          } else {
-            if (client.isOpen() && !isBackendDown.getAndSet(true)) {
-              LOG.warn(
-                  "calls cannot be relayed, because turn.backend is unreachable: {}",
-                  done.cause().getMessage());
-            }
-            client.close();
-          }
-        });
+    connecting.addListener(done -> {
+      if (done.isSuccess()) {
+        isBackendDown.set(false);
+        server
+            .pipeline()
+            .addLast(
+                new ReadTimeoutHandler(IDLE_SECONDS),
+                new Pipe(client.newSucceededFuture(), limits.request()));
+        client.config().setAutoRead(server.isWritable());
+      } else {
+        if (client.isOpen() && !isBackendDown.getAndSet(true)) {
+          LOG.warn(
+              "calls cannot be relayed, because turn.backend is unreachable: {}",
+              done.cause().getMessage());
+        }
+        client.close();
+      }
+    });
   }
 
   private synchronized boolean acquire(Object ip) {

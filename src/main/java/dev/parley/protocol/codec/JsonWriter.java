@@ -155,13 +155,12 @@ public final class JsonWriter {
 
   /** Writes a pre-encoded JSON value. */
   public JsonWriter json(Bytes value) {
-    return write(
-        () -> {
-          // The generator takes no raw bytes, so it writes only the separator.
-          generator.writeRawValue("");
-          generator.flush();
-          out.write(value.view());
-        });
+    return write(() -> {
+      // The generator takes no raw bytes, so it writes only the separator.
+      generator.writeRawValue("");
+      generator.flush();
+      out.write(value.view());
+    });
   }
 
   public int size() {

@@ -297,11 +297,10 @@ final class GroupResolver {
     Map<Hash, LimitedAdd> adds = new LinkedHashMap<>();
     limited
         .adds()
-        .forEach(
-            (index, add) -> {
-              Revoker revoker = revoked.get(index);
-              adds.put(add.id(), revoker == null ? add : add.revokedAt(revoker.op().hlc(), false));
-            });
+        .forEach((index, add) -> {
+          Revoker revoker = revoked.get(index);
+          adds.put(add.id(), revoker == null ? add : add.revokedAt(revoker.op().hlc(), false));
+        });
     return adds;
   }
 }

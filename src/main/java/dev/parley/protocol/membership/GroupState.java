@@ -79,11 +79,10 @@ public record GroupState(
   private Predicate<MemberOp> maySet(Collection<MemberOp> ops) {
     Address node =
         ops.stream()
-            .filter(
-                op ->
-                    op.type() == OpType.CREATE
-                        && authorized.contains(op.key())
-                        && requireNonNull(group).isListed())
+            .filter(op ->
+                op.type() == OpType.CREATE
+                    && authorized.contains(op.key())
+                    && requireNonNull(group).isListed())
             .map(MemberOp::author)
             .findAny()
             .orElse(null);

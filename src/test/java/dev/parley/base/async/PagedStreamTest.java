@@ -69,10 +69,9 @@ class PagedStreamTest {
     RuntimeException failure = new IllegalStateException();
     stream
         .exceptionHandler(seen::add)
-        .handler(
-            item -> {
-              throw failure;
-            });
+        .handler(item -> {
+          throw failure;
+        });
     requests.get(0).complete(List.of("a", "b"));
 
     assertThat(seen).containsExactly(failure);

@@ -97,17 +97,15 @@ class BadUpdateTest {
     HttpServer server =
         vertx
             .createHttpServer()
-            .requestHandler(
-                request ->
-                    request
-                        .body()
-                        .onSuccess(
-                            body -> {
-                              String text = textOf(body.toJsonObject());
-                              delivered.add(text);
-                              int status = text.matches("[0-9]+") ? Integer.parseInt(text) : 200;
-                              request.response().setStatusCode(status).end();
-                            }));
+            .requestHandler(request ->
+                request
+                    .body()
+                    .onSuccess(body -> {
+                      String text = textOf(body.toJsonObject());
+                      delivered.add(text);
+                      int status = text.matches("[0-9]+") ? Integer.parseInt(text) : 200;
+                      request.response().setStatusCode(status).end();
+                    }));
     int port = await(server.listen(0, "127.0.0.1")).actualPort();
     call("setWebhook", JsonObject.of("url", "http://127.0.0.1:" + port));
     bot.encrypted().plain().procedures().start(() -> webhook.run(api::call));

@@ -328,14 +328,12 @@ class ButtonsIT {
                 "must begin with https://",
             "{\"inline_keyboard\":[[null]]}", "label must have 1 to",
             "{\"inline_keyboard\":[1]}", "must be a JSON array");
-    refusals.forEach(
-        (markup, reason) ->
-            assertThat(
-                    bot.attempt(
-                            "sendMessage", "chat_id", chat, "text", "no", "reply_markup", markup)
-                        .getString("description"))
-                .startsWith("Bad Request")
-                .contains(reason));
+    refusals.forEach((markup, reason) ->
+        assertThat(
+                bot.attempt("sendMessage", "chat_id", chat, "text", "no", "reply_markup", markup)
+                    .getString("description"))
+            .startsWith("Bad Request")
+            .contains(reason));
 
     bot.call(
         "sendMessage",
@@ -382,19 +380,17 @@ class ButtonsIT {
     HttpServer server =
         vertx
             .createHttpServer()
-            .requestHandler(
-                request ->
-                    request
-                        .body()
-                        .onSuccess(
-                            body -> {
-                              Consumer<HttpServerResponse> now = respond;
-                              delivered.add(
-                                  Map.entry(
-                                      request.path() + " " + request.getHeader(SECRET_HEADER),
-                                      body.toJsonObject()));
-                              now.accept(request.response());
-                            }));
+            .requestHandler(request ->
+                request
+                    .body()
+                    .onSuccess(body -> {
+                      Consumer<HttpServerResponse> now = respond;
+                      delivered.add(
+                          Map.entry(
+                              request.path() + " " + request.getHeader(SECRET_HEADER),
+                              body.toJsonObject()));
+                      now.accept(request.response());
+                    }));
     return "http://127.0.0.1:" + await(server.listen(0, "127.0.0.1")).actualPort() + "/updates";
   }
 
@@ -417,10 +413,9 @@ class ButtonsIT {
     write("second");
 
     await()
-        .until(
-            () ->
-                delivered.size() >= 2
-                    && bot.call("getWebhookInfo").getInteger("pending_update_count") == 2);
+        .until(() ->
+            delivered.size() >= 2
+                && bot.call("getWebhookInfo").getInteger("pending_update_count") == 2);
     assertThat(bot.call("getWebhookInfo").getString("last_error_message")).contains("307");
     assertThat(bot.attempt("getUpdates").getInteger("error_code")).isEqualTo(409);
     assertThat(bot.log()).contains("webhook is delayed").doesNotContain("/updates");
@@ -461,14 +456,13 @@ class ButtonsIT {
     StringBuilder form = new StringBuilder();
     call.copy()
         .put("text", "as a form")
-        .forEach(
-            field ->
-                form.append(
-                    "--b\r\nContent-Disposition: form-data; name=\""
-                        + field.getKey()
-                        + "\"\r\n\r\n"
-                        + field.getValue()
-                        + "\r\n"));
+        .forEach(field ->
+            form.append(
+                "--b\r\nContent-Disposition: form-data; name=\""
+                    + field.getKey()
+                    + "\"\r\n\r\n"
+                    + field.getValue()
+                    + "\r\n"));
     respond =
         response ->
             response
@@ -503,10 +497,8 @@ class ButtonsIT {
     String api = bot.api() + "/bot" + token;
     assertThat(RunningBot.request(api + "/getWebhookInfo", null).body()).contains("\"url\":\"\"");
     await()
-        .untilAsserted(
-            () ->
-                assertThat(RunningBot.request(api + "/getUpdates", null).body())
-                    .contains("secret"));
+        .untilAsserted(() ->
+            assertThat(RunningBot.request(api + "/getUpdates", null).body()).contains("secret"));
     assertThat(delivered).isEmpty();
   }
 }

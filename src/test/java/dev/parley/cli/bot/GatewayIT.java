@@ -259,9 +259,8 @@ class GatewayIT {
     bot.call("sendMessage", "chat_id", person, "text", "between us");
     Recipient dialog = new Recipient.Peer(answer.author());
     await()
-        .until(
-            () ->
-                !await(ada.messages(dialog, MessageFilter.latest(1))).page().messages().isEmpty());
+        .until(() ->
+            !await(ada.messages(dialog, MessageFilter.latest(1))).page().messages().isEmpty());
     assertThat(bot.call("getChat", "chat_id", person).getString("first_name")).isEqualTo("Ada");
   }
 
@@ -451,10 +450,9 @@ class GatewayIT {
     ChatClientImpl mara = club.person("Mara", Role.MEMBER);
     await(mara.network().joinListed(alerts.chat()));
     await()
-        .untilAsserted(
-            () ->
-                assertThat(read(mara))
-                    .map(ChatMessage::text)
-                    .containsExactly("of a bot", "of a person"));
+        .untilAsserted(() ->
+            assertThat(read(mara))
+                .map(ChatMessage::text)
+                .containsExactly("of a bot", "of a person"));
   }
 }

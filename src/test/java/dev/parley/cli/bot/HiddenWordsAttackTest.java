@@ -52,13 +52,12 @@ class HiddenWordsAttackTest {
     gateway = new EmbeddedGateway(vertx, bot, storage, key, club.clock);
     AtomicBoolean isReady = new AtomicBoolean();
     bot.events()
-        .handler(
-            event -> {
-              gateway.add(event);
-              if (event instanceof ChatEvent.Other it && it.event() instanceof LiveEvent.Ready) {
-                isReady.set(true);
-              }
-            });
+        .handler(event -> {
+          gateway.add(event);
+          if (event instanceof ChatEvent.Other it && it.event() instanceof LiveEvent.Ready) {
+            isReady.set(true);
+          }
+        });
     await().untilTrue(isReady);
   }
 
@@ -105,10 +104,8 @@ class HiddenWordsAttackTest {
     assertThat(updates())
         .map(update -> update.getJsonObject("message").getJsonObject("reply_to_message"))
         .hasSize(3)
-        .allSatisfy(
-            quoted ->
-                assertThat(quoted.fieldNames())
-                    .containsExactly("message_id", "date", "chat", "from"));
+        .allSatisfy(quoted ->
+            assertThat(quoted.fieldNames()).containsExactly("message_id", "date", "chat", "from"));
   }
 
   @Test

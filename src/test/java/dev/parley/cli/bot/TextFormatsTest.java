@@ -92,10 +92,9 @@ class TextFormatsTest {
   @Test
   void deep_nesting_is_refused() {
     Map.of("html", "<b>", "v2", "[", "hook", "{\"blocks\":[")
-        .forEach(
-            (format, opening) ->
-                assertThatThrownBy(() -> read(format, opening.repeat(100_000)))
-                    .isInstanceOf(CallRefused.class));
+        .forEach((format, opening) ->
+            assertThatThrownBy(() -> read(format, opening.repeat(100_000)))
+                .isInstanceOf(CallRefused.class));
   }
 
   @Test

@@ -70,13 +70,12 @@ class MessageLookupTest {
       ChatMessage message = lookup.file("");
       link.await(link.chat().files().withdraw(self, List.of(message.files().get(0))));
 
-      assertThatThrownBy(
-              () ->
-                  lookup.save(
-                      message,
-                      home,
-                      new ProgressLines(new PrintWriter(new StringWriter())),
-                      (file, path) -> {}))
+      assertThatThrownBy(() ->
+              lookup.save(
+                  message,
+                  home,
+                  new ProgressLines(new PrintWriter(new StringWriter())),
+                  (file, path) -> {}))
           .hasMessageContaining("does not have a.txt");
 
       assertThat(home.resolve("b.txt")).hasBinaryContent(new byte[] {2});

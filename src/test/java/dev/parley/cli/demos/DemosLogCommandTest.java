@@ -51,16 +51,14 @@ class DemosLogCommandTest {
     await(mail.deploy(vertx, addresses));
     MailClient client = new MailClient(vertx, addresses, 100);
     await(
-        Future.<Object>future(
-            done ->
-                vertx.runOnContext(
-                    turn ->
-                        Future.all(
-                                client.post(letter("signaling", "ann\u001b[2J"), true, 10),
-                                client.post(letter("l2ps:one", "ann"), true, 10),
-                                client.post(letter("l2ps:one", "eve"), true, 10))
-                            .<Object>mapEmpty()
-                            .onComplete(done))));
+        Future.<Object>future(done ->
+            vertx.runOnContext(turn ->
+                Future.all(
+                        client.post(letter("signaling", "ann\u001b[2J"), true, 10),
+                        client.post(letter("l2ps:one", "ann"), true, 10),
+                        client.post(letter("l2ps:one", "eve"), true, 10))
+                    .<Object>mapEmpty()
+                    .onComplete(done))));
   }
 
   @AfterEach

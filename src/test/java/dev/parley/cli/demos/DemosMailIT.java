@@ -182,10 +182,9 @@ class DemosMailIT {
       assertThat(texts(as(server, i, "listen", "--json", "--count", "1")))
           .containsExactly("message 0");
     }
-    atOnce(
-        i ->
-            assertThat(texts(as(server, i, "listen", "--json", "--seconds", "5")))
-                .containsExactly("message 1", "message 2", "message 3", "to myself"));
+    atOnce(i ->
+        assertThat(texts(as(server, i, "listen", "--json", "--seconds", "5")))
+            .containsExactly("message 1", "message 2", "message 3", "to myself"));
   }
 
   private Result as(String server, int who, String action, String... more) {
@@ -209,11 +208,9 @@ class DemosMailIT {
                 .containsExactly("message 0");
       }
     }
-    atOnce(
-        i ->
-            assertThat(texts(onL2ps(server, i, "listen", "--json", "--seconds", "5")))
-                .isEqualTo(
-                    IntStream.range(i % 4 == 3 ? 1 : 0, MESSAGES).mapToObj(MESSAGE).toList()));
+    atOnce(i ->
+        assertThat(texts(onL2ps(server, i, "listen", "--json", "--seconds", "5")))
+            .isEqualTo(IntStream.range(i % 4 == 3 ? 1 : 0, MESSAGES).mapToObj(MESSAGE).toList()));
   }
 
   private static void atOnce(IntConsumer everybody) {

@@ -23,27 +23,28 @@ class NetworkViewTest {
             String.format(
                 Locale.ROOT,
                 """
-            node  %s  version 0.1.0
-                  /ip4/192.0.2.1/tcp/4001
-                  2 peers, 1 in the mesh, 1 in sync at the last comparison
+                node  %s  version 0.1.0
+                      /ip4/192.0.2.1/tcp/4001
+                      2 peers, 1 in the mesh, 1 in sync at the last comparison
 
-            [node]                 score     rtt message    member     identity   read
-              |
-              +==> ..iPg7pVjtwaa    12.5    35ms =3s        =3s        =3s        =3s
-              |     /ip4/192.0.2.2/tcp/4001  parley/0.1.0
-              |
-              +--< ..iPg7pVjtwbb    12.5    35ms ?          ?          ?          ?
-                    /ip4/192.0.2.2/tcp/4001  parley/0.1.0
+                [node]                 score     rtt message    member     identity   read
+                  |
+                  +==> ..iPg7pVjtwaa    12.5    35ms =3s        =3s        =3s        =3s
+                  |     /ip4/192.0.2.2/tcp/4001  parley/0.1.0
+                  |
+                  +--< ..iPg7pVjtwbb    12.5    35ms ?          ?          ?          ?
+                        /ip4/192.0.2.2/tcp/4001  parley/0.1.0
 
-              == in the mesh   -- connected only   > dialled by this node   < by the peer
-              =3s in sync 3 s ago   -7 +2 missing here and there   ? never compared
+                  == in the mesh   -- connected only   > dialled by this node   < by the peer
+                  =3s in sync 3 s ago   -7 +2 missing here and there   ? never compared
 
-            records 96 new from peers, 3 duplicates
-            gossip  out 10 messages of 25 records, in 1.2k messages of 90k records
-                    0 rejected, 1 ignored, 0 dropped; commits p50 0.9ms, p99 14ms
-            sync    30 sessions, 0 failed; 2 records in, 5 out, 0 refused; 51kB, 61 trips
-            files   2 incomplete, 30MB missing; 700kB in, 50kB out, 0 wrong pieces
-            known   4 peers, 3 in the routing table; kademlia: server""",
+                records 96 new from peers, 3 duplicates
+                gossip  out 10 messages of 25 records, in 1.2k messages of 90k records
+                        0 rejected, 1 ignored, 0 dropped; commits p50 0.9ms, p99 14ms
+                sync    30 sessions, 0 failed; 2 records in, 5 out, 0 refused; 51kB, 61 trips
+                files   2 incomplete, 30MB missing; 700kB in, 50kB out, 0 wrong pieces
+                known   4 peers, 3 in the routing table; kademlia: server\
+                """,
                 NAME));
   }
 
@@ -128,20 +129,20 @@ class NetworkViewTest {
             String.format(
                 Locale.ROOT,
                 """
-            {"peer_id": "%s", "version": "0.1.0", "addresses": ["/ip4/192.0.2.1/tcp/4001/p2p/%s"],
-             "warnings": [],
-             "network": {"catching_up": false,
-              "gossip": {"published": 10, "announced": 25, "received": 1234, "records": 90000,
-               "rejected": 0, "ignored": 1, "dropped": 0, "reconnects": 0, "commit_p50_us": 900,
-               "commit_p99_us": 14800},
-              "sync": {"sessions": 30, "failures": 0, "equal": 118, "missing_here": 2,
-               "missing_there": 5, "stored": 2, "refused": 0, "pushed": 5, "bytes": 51200,
-               "round_trips": 61, "signature_checks": 92},
-              "files": {"missing": 2, "missing_bytes": 30000000, "fetched_bytes": 700000,
-               "served_bytes": 50000, "wrong_pieces": 0},
-              "received": {"stored": 96, "duplicates": 3},
-              "discovery": {"known": 4, "routing_table": 3, "mode": "server"}}}
-            """,
+                {"peer_id": "%s", "version": "0.1.0", "addresses": ["/ip4/192.0.2.1/tcp/4001/p2p/%s"],
+                 "warnings": [],
+                 "network": {"catching_up": false,
+                  "gossip": {"published": 10, "announced": 25, "received": 1234, "records": 90000,
+                   "rejected": 0, "ignored": 1, "dropped": 0, "reconnects": 0, "commit_p50_us": 900,
+                   "commit_p99_us": 14800},
+                  "sync": {"sessions": 30, "failures": 0, "equal": 118, "missing_here": 2,
+                   "missing_there": 5, "stored": 2, "refused": 0, "pushed": 5, "bytes": 51200,
+                   "round_trips": 61, "signature_checks": 92},
+                  "files": {"missing": 2, "missing_bytes": 30000000, "fetched_bytes": 700000,
+                   "served_bytes": 50000, "wrong_pieces": 0},
+                  "received": {"stored": 96, "duplicates": 3},
+                  "discovery": {"known": 4, "routing_table": 3, "mode": "server"}}}
+                """,
                 NAME,
                 NAME))
         .put("peers", count)

@@ -66,10 +66,9 @@ class PrivateNodesTest {
 
   private void awaitHeadline(String headline) {
     await()
-        .untilAsserted(
-            () ->
-                assertThat(new InProcessCli().run("doctor", "--data", data).out())
-                    .startsWith(headline));
+        .untilAsserted(() ->
+            assertThat(new InProcessCli().run("doctor", "--data", data).out())
+                .startsWith(headline));
   }
 
   @Test

@@ -74,9 +74,8 @@ class PublicUrlCheckTest {
                 vertx
                     .createHttpServer()
                     .webSocketHandler(socket -> socket.exceptionHandler(closed -> {}))
-                    .requestHandler(
-                        request ->
-                            request.response().end(JsonObject.of("peer_id", peerId).encode()))
+                    .requestHandler(request ->
+                        request.response().end(JsonObject.of("peer_id", peerId).encode()))
                     .listen(0, "127.0.0.1"))
             .actualPort();
     Logger log = (Logger) LoggerFactory.getLogger("io.vertx.core");
@@ -146,14 +145,13 @@ class PublicUrlCheckTest {
         + await(
                 vertx
                     .createHttpServer()
-                    .requestHandler(
-                        request -> {
-                          if (request.headers().contains("Sec-WebSocket-Key")) {
-                            answer.handle(request.response().setChunked(true));
-                          } else {
-                            request.response().end(JsonObject.of("peer_id", peerId).encode());
-                          }
-                        })
+                    .requestHandler(request -> {
+                      if (request.headers().contains("Sec-WebSocket-Key")) {
+                        answer.handle(request.response().setChunked(true));
+                      } else {
+                        request.response().end(JsonObject.of("peer_id", peerId).encode());
+                      }
+                    })
                     .listen(0, "127.0.0.1"))
             .actualPort();
   }

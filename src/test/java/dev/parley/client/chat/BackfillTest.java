@@ -186,16 +186,15 @@ class BackfillTest {
     HttpServer liar =
         all.vertx
             .createHttpServer()
-            .requestHandler(
-                request -> {
-                  if (request.path().contains(ben.dialog.path())) {
-                    request
-                        .response()
-                        .end("{\"messages\":[],\"next\":\"" + next.decrementAndGet() + "\"}");
-                  } else {
-                    pass(http, request);
-                  }
-                });
+            .requestHandler(request -> {
+              if (request.path().contains(ben.dialog.path())) {
+                request
+                    .response()
+                    .end("{\"messages\":[],\"next\":\"" + next.decrementAndGet() + "\"}");
+              } else {
+                pass(http, request);
+              }
+            });
     URI url = URI.create("http://127.0.0.1:" + await(liar.listen(0, "127.0.0.1")).actualPort());
     ChatClientImpl client =
         ChatClientImpl.create(
@@ -209,16 +208,13 @@ class BackfillTest {
   private void pass(HttpClient http, HttpServerRequest request) {
     request
         .body()
-        .compose(
-            body ->
-                http.request(request.method(), all.node.url().getPort(), "127.0.0.1", request.uri())
-                    .compose(
-                        passed -> {
-                          passed.headers().addAll(request.headers());
-                          return passed.send(body);
-                        }))
-        .compose(
-            answer ->
-                answer.body().compose(request.response().setStatusCode(answer.statusCode())::end));
+        .compose(body ->
+            http.request(request.method(), all.node.url().getPort(), "127.0.0.1", request.uri())
+                .compose(passed -> {
+                  passed.headers().addAll(request.headers());
+                  return passed.send(body);
+                }))
+        .compose(answer ->
+            answer.body().compose(request.response().setStatusCode(answer.statusCode())::end));
   }
 }

@@ -121,11 +121,10 @@ class BadRecordTest {
     assertThat(log)
         .filteredOn(event -> event.getFormattedMessage().contains(bad.toString()))
         .singleElement()
-        .satisfies(
-            event -> {
-              assertThat(event.getFormattedMessage()).contains(chat.toString());
-              assertThat(event.getThrowableProxy().getStackTraceElementProxyArray()).isNotEmpty();
-            });
+        .satisfies(event -> {
+          assertThat(event.getFormattedMessage()).contains(chat.toString());
+          assertThat(event.getThrowableProxy().getStackTraceElementProxyArray()).isNotEmpty();
+        });
   }
 
   @Test
@@ -143,11 +142,10 @@ class BadRecordTest {
     assertThat(bob.storage.history().has(chat, good)).isTrue();
     assertThat(bob.inbox())
         .singleElement()
-        .satisfies(
-            row -> {
-              assertThat(row.last().text()).isEqualTo("good");
-              assertThat(row.unread()).isOne();
-            });
+        .satisfies(row -> {
+          assertThat(row.last().text()).isEqualTo("good");
+          assertThat(row.unread()).isOne();
+        });
   }
 
   @Test
@@ -197,13 +195,12 @@ class BadRecordTest {
                 reader
                     .view()
                     .facts(with)
-                    .withRetirements(
-                        (author, hlc) -> {
-                          if (hlc == bad) {
-                            throw new IllegalStateException("injected");
-                          }
-                          return false;
-                        }),
+                    .withRetirements((author, hlc) -> {
+                      if (hlc == bad) {
+                        throw new IllegalStateException("injected");
+                      }
+                      return false;
+                    }),
             reader.nowMs());
 
     assertThat(view.rows(crew, History.Range.NEWEST_FIRST, 9).all())
@@ -323,10 +320,9 @@ class BadRecordTest {
     TestStorage.repair(bob.storage);
     await(outbox.retry());
     await()
-        .untilAsserted(
-            () ->
-                assertThat(alice.reads(crew))
-                    .map(ChatMessage::text)
-                    .containsExactlyInAnyOrder("before", "waits"));
+        .untilAsserted(() ->
+            assertThat(alice.reads(crew))
+                .map(ChatMessage::text)
+                .containsExactlyInAnyOrder("before", "waits"));
   }
 }

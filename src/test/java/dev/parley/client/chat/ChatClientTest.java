@@ -116,11 +116,10 @@ class ChatClientTest {
     List<ChatMessage> seen = new CopyOnWriteArrayList<>();
     bob.chat
         .incoming()
-        .handler(
-            message -> {
-              seen.add(message);
-              bob.chat.reply(message, "You said: " + message.text());
-            });
+        .handler(message -> {
+          seen.add(message);
+          bob.chat.reply(message, "You said: " + message.text());
+        });
 
     // The stream tells nothing of its connection, so Alice writes until it is there.
     await().until(() -> alice.says(bob.dialog, "hi") != null && !seen.isEmpty());
@@ -134,12 +133,10 @@ class ChatClientTest {
     Hash last = alice.says(bob.dialog, "bye");
 
     await()
-        .untilAsserted(
-            () ->
-                assertThat(alice.reads(bob.dialog))
-                    .anyMatch(
-                        read ->
-                            read.text().equals("You said: bye") && read.quote().id().equals(last)));
+        .untilAsserted(() ->
+            assertThat(alice.reads(bob.dialog))
+                .anyMatch(
+                    read -> read.text().equals("You said: bye") && read.quote().id().equals(last)));
     assertThat(seen).extracting(ChatMessage::text).containsOnly("hi", "bye");
   }
 
@@ -165,13 +162,12 @@ class ChatClientTest {
     ReadStream<ChatEvent> events = bob.chat.events(cursor).pause();
 
     events
-        .handler(
-            event -> {
-              if (event instanceof ChatEvent.Received received) {
-                texts.add(received.message().text());
-              }
-              events.fetch(1);
-            })
+        .handler(event -> {
+          if (event instanceof ChatEvent.Received received) {
+            texts.add(received.message().text());
+          }
+          events.fetch(1);
+        })
         .fetch(1);
 
     await().untilAsserted(() -> assertThat(texts).containsExactly("one", "two", "three"));

@@ -159,10 +159,9 @@ class DeletedAccountTest {
     for (File file : filesOfNodes("")) {
       String content = latin1(Files.readAllBytes(file.toPath()));
       if (records.stream()
-          .anyMatch(
-              record ->
-                  content.contains(
-                      latin1(record.signed().requireSignature().view()).substring(8, 40)))) {
+          .anyMatch(record ->
+              content.contains(
+                  latin1(record.signed().requireSignature().view()).substring(8, 40)))) {
         found.add(file);
       }
     }
@@ -176,11 +175,10 @@ class DeletedAccountTest {
   private void awaitOnlyInUndoFiles(List<SignedRecord> records) {
     await()
         .ignoreExceptionsInstanceOf(NoSuchFileException.class)
-        .untilAsserted(
-            () ->
-                assertThat(filesWith(records))
-                    .hasSize(2)
-                    .allMatch(file -> file.getName().endsWith(".undo")));
+        .untilAsserted(() ->
+            assertThat(filesWith(records))
+                .hasSize(2)
+                .allMatch(file -> file.getName().endsWith(".undo")));
   }
 
   @Test
@@ -262,23 +260,21 @@ class DeletedAccountTest {
     Hash undo = await(ada.network().undo(List.of(deletion))).key();
 
     await()
-        .untilAsserted(
-            () ->
-                assertThat(events)
-                    .filteredOn(GroupChangeImpl.class::isInstance)
-                    .map(event -> ((GroupChangeImpl) event).op().key())
-                    .contains(deletion, undo));
+        .untilAsserted(() ->
+            assertThat(events)
+                .filteredOn(GroupChangeImpl.class::isInstance)
+                .map(event -> ((GroupChangeImpl) event).op().key())
+                .contains(deletion, undo));
     await(listener.close());
   }
 
   @Test
   void a_newcomer_reads_what_others_have_encrypted_with_her_chat_key() {
     await()
-        .until(
-            () ->
-                !await(dora.encrypted().readGroup(general.chat()))
-                    .membership(oldDora.address())
-                    .isMember());
+        .until(() ->
+            !await(dora.encrypted().readGroup(general.chat()))
+                .membership(oldDora.address())
+                .isMember());
     post(dora, "question");
     assertThat(texts(ada, general)).contains("question");
     await(ada.send(general, Outgoing.of("answer").withConcern(WriteConcern.COMMITTED)));
@@ -292,16 +288,15 @@ class DeletedAccountTest {
     await(eve.network().autoJoin());
 
     await()
-        .untilAsserted(
-            () -> {
-              for (ChatClientImpl user : List.of(eve, ada)) {
-                messages(user, general);
-                await(user.encrypted().flushKeyExchange());
-              }
-              assertThat(messages(eve, general))
-                  .extracting(ChatMessage::text)
-                  .containsExactly("answer");
-            });
+        .untilAsserted(() -> {
+          for (ChatClientImpl user : List.of(eve, ada)) {
+            messages(user, general);
+            await(user.encrypted().flushKeyExchange());
+          }
+          assertThat(messages(eve, general))
+              .extracting(ChatMessage::text)
+              .containsExactly("answer");
+        });
   }
 
   @Test

@@ -192,13 +192,12 @@ class DevicesAgreeTest {
     ada.says(all.user().dialog, "hello");
     List<MapEntry> contacts =
         IntStream.range(0, 2_000)
-            .mapToObj(
-                i ->
-                    new MapEntry(
-                        1,
-                        Bytes.of(ByteBuffer.allocate(20).putInt(i).array()),
-                        i,
-                        Bytes.of(new byte[8])))
+            .mapToObj(i ->
+                new MapEntry(
+                    1,
+                    Bytes.of(ByteBuffer.allocate(20).putInt(i).array()),
+                    i,
+                    Bytes.of(new byte[8])))
             .toList();
     ada.storage.shared().merge(contacts, all.clock.millis());
     synced(ada.chat);

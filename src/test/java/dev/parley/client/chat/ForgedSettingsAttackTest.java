@@ -128,10 +128,8 @@ class ForgedSettingsAttackTest {
         .shared()
         .merge(
             IntStream.range(0, 9_000)
-                .mapToObj(
-                    i ->
-                        new MapEntry(
-                            200, Bytes.of(ByteBuffer.allocate(4).putInt(i).array()), 1, large))
+                .mapToObj(i ->
+                    new MapEntry(200, Bytes.of(ByteBuffer.allocate(4).putInt(i).array()), 1, large))
                 .toList(),
             1);
     await(ada.start(storage).block(ben.address));

@@ -86,11 +86,10 @@ class KnownNodesTest {
     // A message that is sent before the stream has moved may be covered by a resync instead.
     await()
         .ignoreExceptions()
-        .until(
-            () -> {
-              await(bob.send(toAda, "Still there?"));
-              return events.stream().anyMatch(ChatEvent.Received.class::isInstance);
-            });
+        .until(() -> {
+          await(bob.send(toAda, "Still there?"));
+          return events.stream().anyMatch(ChatEvent.Received.class::isInstance);
+        });
     await(chat.send(new Recipient.Peer(bob.address()), "Yes"));
     assertThat(await(bob.messages(toAda, MessageFilter.latest(100))).page().messages())
         .extracting(ChatMessage::text)

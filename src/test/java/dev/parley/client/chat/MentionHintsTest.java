@@ -52,11 +52,10 @@ class MentionHintsTest {
 
     assertThat(hintsTo(ben.address))
         .singleElement()
-        .satisfies(
-            hint -> {
-              assertThat(MentionHint.targetOf(hint)).isEqualTo(id);
-              assertThat(hint.directive().until()).isBetween(hint.ts(), hint.ts() + Hlc.DAY_MS);
-            });
+        .satisfies(hint -> {
+          assertThat(MentionHint.targetOf(hint)).isEqualTo(id);
+          assertThat(hint.directive().until()).isBetween(hint.ts(), hint.ts() + Hlc.DAY_MS);
+        });
     assertThat(ben.reads(group)).extracting(ChatMessage::id).containsExactly(id);
   }
 

@@ -34,13 +34,12 @@ class OutageWarningTest {
         await(
             vertx
                 .createHttpServer()
-                .requestHandler(
-                    request ->
-                        request
-                            .response()
-                            .setStatusCode(404)
-                            .end()
-                            .onComplete(sent -> requests.release()))
+                .requestHandler(request ->
+                    request
+                        .response()
+                        .setStatusCode(404)
+                        .end()
+                        .onComplete(sent -> requests.release()))
                 .listen(0, "127.0.0.1"));
     URI url = URI.create("http://127.0.0.1:" + other.actualPort());
     BlockingQueue<String> warnings = new LinkedBlockingQueue<>();

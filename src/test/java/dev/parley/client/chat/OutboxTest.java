@@ -142,24 +142,22 @@ class OutboxTest {
 
   private static void awaitOnly(Outbox outbox, String... texts) {
     await()
-        .untilAsserted(
-            () ->
-                assertThat(await(outbox.entries()))
-                    .map(entry -> entry.content().text())
-                    .containsExactly(texts));
+        .untilAsserted(() ->
+            assertThat(await(outbox.entries()))
+                .map(entry -> entry.content().text())
+                .containsExactly(texts));
   }
 
   @Test
   void texts_overtake_uploads_which_the_next_run_sends_once_and_in_order() {
-    whileUploading(
-        outbox -> {
-          add(outbox, "one");
-          addFile(outbox, "photo");
-          add(outbox, "two");
-          addFile(outbox, "video");
-          add(outbox, "three");
-          awaitOnly(outbox, "photo", "video");
-        });
+    whileUploading(outbox -> {
+      add(outbox, "one");
+      addFile(outbox, "photo");
+      add(outbox, "two");
+      addFile(outbox, "video");
+      add(outbox, "three");
+      awaitOnly(outbox, "photo", "video");
+    });
 
     assertThat(delivered())
         .map(ChatMessage::text)
@@ -168,25 +166,23 @@ class OutboxTest {
 
   @Test
   void an_overtaken_upload_can_be_cancelled() {
-    whileUploading(
-        outbox -> {
-          addFile(outbox, "photo");
-          add(outbox, "text");
-          awaitOnly(outbox, "photo");
-          assertThat(await(outbox.cancel(ben.dialog))).hasSize(1);
-        });
+    whileUploading(outbox -> {
+      addFile(outbox, "photo");
+      add(outbox, "text");
+      awaitOnly(outbox, "photo");
+      assertThat(await(outbox.cancel(ben.dialog))).hasSize(1);
+    });
 
     assertThat(delivered()).map(ChatMessage::text).containsExactly("text");
   }
 
   @Test
   void an_upload_keeps_its_timer_although_the_end_of_the_timer_overtakes_it() {
-    offline(
-        outbox -> {
-          await(outbox.add(ben.dialog, new Content.Timer(Duration.ofDays(1))));
-          addFile(outbox, "photo");
-          await(outbox.add(ben.dialog, new Content.Timer(Duration.ZERO)));
-        });
+    offline(outbox -> {
+      await(outbox.add(ben.dialog, new Content.Timer(Duration.ofDays(1))));
+      addFile(outbox, "photo");
+      await(outbox.add(ben.dialog, new Content.Timer(Duration.ZERO)));
+    });
     whileUploading(outbox -> awaitOnly(outbox, "photo"));
 
     assertThat(delivered().get(0).disappearsAt()).isNotNull();
@@ -197,9 +193,8 @@ class OutboxTest {
     Path path = Files.writeString(directory.resolve("gone.txt"), "soon gone");
     Outgoing fromPath = Outgoing.of("path").withFile(FileUpload.of(path));
     Outgoing fromMemory = Outgoing.of("memory").withFile(FileUpload.of("a.bin", new byte[] {7}));
-    offline(
-        outbox ->
-            Stream.of(fromPath, fromMemory).forEach(one -> await(outbox.add(ben.dialog, one))));
+    offline(outbox ->
+        Stream.of(fromPath, fromMemory).forEach(one -> await(outbox.add(ben.dialog, one))));
     Files.delete(path);
 
     List<ChatMessage> messages = delivered();
@@ -211,11 +206,10 @@ class OutboxTest {
 
   @Test
   void a_delete_withdraws_the_files_of_its_message() {
-    offline(
-        outbox ->
-            await(
-                outbox.add(
-                    ben.dialog, Outgoing.of("").withFile(FileUpload.of("a.bin", new byte[] {7})))));
+    offline(outbox ->
+        await(
+            outbox.add(
+                ben.dialog, Outgoing.of("").withFile(FileUpload.of("a.bin", new byte[] {7})))));
     ChatMessage message = delivered().get(0);
 
     offline(outbox -> await(outbox.add(ben.dialog, new Content.Delete(List.of(message.id())))));
@@ -228,12 +222,11 @@ class OutboxTest {
   @Test
   void a_text_keeps_the_timer_under_which_it_was_written() {
     await(ada.chat.setTimer(ben.dialog, Duration.ofDays(1)));
-    offline(
-        outbox -> {
-          add(outbox, "disappears");
-          await(outbox.add(ben.dialog, new Content.Timer(Duration.ZERO)));
-          add(outbox, "stays");
-        });
+    offline(outbox -> {
+      add(outbox, "disappears");
+      await(outbox.add(ben.dialog, new Content.Timer(Duration.ZERO)));
+      add(outbox, "stays");
+    });
     await(ben.chat.setTimer(ada.dialog, Duration.ZERO));
 
     assertThat(delivered()).map(one -> one.disappearsAt() != null).containsExactly(true, false);
@@ -241,14 +234,13 @@ class OutboxTest {
 
   @Test
   void a_full_disk_fails_the_call_and_keeps_the_earlier_entries() {
-    offline(
-        outbox -> {
-          add(outbox, "kept");
-          TestStorage.fillDisk(ada.storage);
-          assertThatThrownBy(() -> add(outbox, "long ".repeat(10_000)))
-              .hasCauseInstanceOf(StorageException.class);
-          TestStorage.freeDisk(ada.storage);
-        });
+    offline(outbox -> {
+      add(outbox, "kept");
+      TestStorage.fillDisk(ada.storage);
+      assertThatThrownBy(() -> add(outbox, "long ".repeat(10_000)))
+          .hasCauseInstanceOf(StorageException.class);
+      TestStorage.freeDisk(ada.storage);
+    });
 
     assertThat(delivered()).map(ChatMessage::text).containsExactly("kept");
   }

@@ -62,12 +62,11 @@ class PurgedDeletesTest {
   private void purgeBen() {
     await(ada.network().removeWithData(ben.address(), await(ada.network().dataOf(ben.address()))));
     await()
-        .until(
-            () ->
-                await(ada.encrypted().plain().recordPage(group, MessageFilter.latest(50)))
-                    .records()
-                    .stream()
-                    .noneMatch(record -> record.author().equals(ben.address())));
+        .until(() ->
+            await(ada.encrypted().plain().recordPage(group, MessageFilter.latest(50)))
+                .records()
+                .stream()
+                .noneMatch(record -> record.author().equals(ben.address())));
   }
 
   private List<ChatMessage> read(ChatClientImpl device) {
@@ -98,11 +97,10 @@ class PurgedDeletesTest {
     purgeBen();
 
     await()
-        .untilAsserted(
-            () ->
-                assertThat(read(newDevice()))
-                    .map(ChatMessage::deletedBy)
-                    .containsExactly(ada.address(), ada.address()));
+        .untilAsserted(() ->
+            assertThat(read(newDevice()))
+                .map(ChatMessage::deletedBy)
+                .containsExactly(ada.address(), ada.address()));
   }
 
   @Test

@@ -44,22 +44,21 @@ class ReactionFloodAttackTest {
           new RequestSigner(mallory.key, SigningString.PLAIN, chatters.node.peerId());
       chatters.node.receive(
           IntStream.range(0, 10_000)
-              .mapToObj(
-                  i -> {
-                    Draft draft = Content.Reaction.of(target, i == 9_999 ? "🎉" : "👍").toDraft();
-                    return author
-                        .record(
-                            start + i,
-                            signed ->
-                                Message.group(
-                                    crew.chat(alice.address),
-                                    ChatKind.GROUP,
-                                    draft.type(),
-                                    draft.text(),
-                                    draft.control(),
-                                    signed))
-                        .withHlc(Hlc.of(start + i, 0));
-                  })
+              .mapToObj(i -> {
+                Draft draft = Content.Reaction.of(target, i == 9_999 ? "🎉" : "👍").toDraft();
+                return author
+                    .record(
+                        start + i,
+                        signed ->
+                            Message.group(
+                                crew.chat(alice.address),
+                                ChatKind.GROUP,
+                                draft.type(),
+                                draft.text(),
+                                draft.control(),
+                                signed))
+                    .withHlc(Hlc.of(start + i, 0));
+              })
               .toList());
       chatters.clock.advance(Duration.ofSeconds(20));
 

@@ -84,11 +84,8 @@ class VotesAttackTest {
 
   private List<String> counts() {
     return shown().stream()
-        .map(
-            one ->
-                one.poll().question()
-                    + ' '
-                    + one.votes().byOption().stream().map(List::size).toList())
+        .map(one ->
+            one.poll().question() + ' ' + one.votes().byOption().stream().map(List::size).toList())
         .toList();
   }
 }

@@ -115,11 +115,10 @@ class StoriesTest {
     return message.content() instanceof Content.Edit edit
         && story.messages().stream()
             .map(StoredMessage::posted)
-            .anyMatch(
-                other ->
-                    other.author().equals(message.author())
-                        && other.content() instanceof Content.Delete delete
-                        && delete.targets().contains(edit.target()));
+            .anyMatch(other ->
+                other.author().equals(message.author())
+                    && other.content() instanceof Content.Delete delete
+                    && delete.targets().contains(edit.target()));
   }
 
   private static void permute(List<Object> items, int from, Consumer<List<Object>> check) {

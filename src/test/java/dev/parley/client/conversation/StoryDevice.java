@@ -106,11 +106,10 @@ final class StoryDevice implements AutoCloseable {
   Duration timer() {
     return group()
         .map(GroupDetails::timer)
-        .orElseGet(
-            () ->
-                ChatTimer.latest(storage.history().timers(chatId), nowMs)
-                    .map(latest -> ((Content.Timer) latest.content()).duration())
-                    .orElse(Duration.ZERO));
+        .orElseGet(() ->
+            ChatTimer.latest(storage.history().timers(chatId), nowMs)
+                .map(latest -> ((Content.Timer) latest.content()).duration())
+                .orElse(Duration.ZERO));
   }
 
   boolean hasErased(Hash id) {

@@ -121,11 +121,10 @@ class EncryptionVectorsTest {
       Map<Address, Bytes> keys = new HashMap<>();
       vector
           .get("users")
-          .forEach(
-              name ->
-                  keys.put(
-                      address(user("name", name.asText()).get("address")),
-                      secret("name", name.asText()).publicKey()));
+          .forEach(name ->
+              keys.put(
+                  address(user("name", name.asText()).get("address")),
+                  secret("name", name.asText()).publicKey()));
       List<Address> users = List.copyOf(keys.keySet());
       assertThat(Audience.ofDialog(users.get(0), users.get(1), keys, Roster.NONE).state())
           .isEqualTo(hash(vector.get("state")));

@@ -180,9 +180,8 @@ class ForgedInboxAttackTest {
           return answer;
         });
 
-    assertThatThrownBy(
-            () ->
-                await(alice.client().plain().identities(List.of(bob.address(), mallory.address()))))
+    assertThatThrownBy(() ->
+            await(alice.client().plain().identities(List.of(bob.address(), mallory.address()))))
         .hasCauseInstanceOf(UntrustedResponseException.class);
   }
 

@@ -105,13 +105,12 @@ class FormerMemberAttackTest {
     try (PrivateNetworkUsers club = new PrivateNetworkUsers(directory)) {
       URI url = TestNetwork.url(club.network.first());
       List<TestDevice> two =
-          Stream.generate(
-                  () ->
-                      TestDevice.of(
-                          url,
-                          club.clock,
-                          club.network.addPerson(Role.MEMBER),
-                          PrivateNetworkUsers.storage().keys()))
+          Stream.generate(() ->
+                  TestDevice.of(
+                      url,
+                      club.clock,
+                      club.network.addPerson(Role.MEMBER),
+                      PrivateNetworkUsers.storage().keys()))
               .limit(2)
               .toList();
       two.forEach(TestDevice::check);
@@ -141,10 +140,9 @@ class FormerMemberAttackTest {
                     .client()
                     .plain()
                     .requests()
-                    .sign(
-                        signed ->
-                            Change.remove(xaver.address(), Role.MEMBER)
-                                .toOp(group, ChatKind.GROUP, prev, signed)))
+                    .sign(signed ->
+                        Change.remove(xaver.address(), Role.MEMBER)
+                            .toOp(group, ChatKind.GROUP, prev, signed)))
             .withHlc(Hlc.of(CLOCK.millis() + 5_000, 0));
     ops.add(leave);
     ChatKey planted =

@@ -107,11 +107,10 @@ class KeyCostsTest {
 
     assertThat(writers.get(0).keyIds(group)).hasSize(1);
     assertThat(newcomers)
-        .allSatisfy(
-            one ->
-                assertThat(one.texts(group))
-                    .hasSize(1 + newcomers.size())
-                    .noneMatch(text -> text.startsWith("[")));
+        .allSatisfy(one ->
+            assertThat(one.texts(group))
+                .hasSize(1 + newcomers.size())
+                .noneMatch(text -> text.startsWith("[")));
   }
 
   @Test
@@ -134,13 +133,11 @@ class KeyCostsTest {
                 TestStorage.withKeys(member.store()));
         client
             .events()
-            .handler(
-                event -> {
-                  if (event instanceof ChatEvent.Received it
-                      && it.message().text().equals("hello")) {
-                    sawRequest.add(member.address());
-                  }
-                });
+            .handler(event -> {
+              if (event instanceof ChatEvent.Received it && it.message().text().equals("hello")) {
+                sawRequest.add(member.address());
+              }
+            });
         online.add(client);
       }
       await().until(() -> online.stream().allMatch(client -> client.encrypted().connection() != 0));
@@ -164,11 +161,10 @@ class KeyCostsTest {
     TestDevice admin = person();
     Map<Address, Role> crowd = new HashMap<>();
     IntStream.range(0, EncryptedClient.MAX_READERS)
-        .forEach(
-            i ->
-                crowd.put(
-                    Address.of(ByteBuffer.allocate(Address.LENGTH).putInt(i + 1).array()),
-                    Role.MEMBER));
+        .forEach(i ->
+            crowd.put(
+                Address.of(ByteBuffer.allocate(Address.LENGTH).putInt(i + 1).array()),
+                Role.MEMBER));
     Hash group =
         await(
                 admin

@@ -130,10 +130,8 @@ class KeyFloodAttackTest {
             .limit(KeyGrant.MAX_KEYS)
             .toList();
     mallory.grants(group, List.of(), keys, ada);
-    keys.forEach(
-        key ->
-            mallory.post(
-                group, SealedControl.seal(key, group, mallory.address(), Draft.text("junk"))));
+    keys.forEach(key ->
+        mallory.post(group, SealedControl.seal(key, group, mallory.address(), Draft.text("junk"))));
     await(ada.client().openAll(new Recipient.Group(group), ada.records(group, null)));
     Runnable request =
         () -> {
@@ -191,13 +189,12 @@ class KeyFloodAttackTest {
                 group,
                 all ->
                     IntStream.range(0, Keyring.MAX_KEYS + 9)
-                        .forEach(
-                            i ->
-                                all.add(
-                                    ChatKey.random(group, i, false),
-                                    mallory.address(),
-                                    null,
-                                    List.of())));
+                        .forEach(i ->
+                            all.add(
+                                ChatKey.random(group, i, false),
+                                mallory.address(),
+                                null,
+                                List.of())));
     ring.keys.keySet().stream()
         .skip(1)
         .limit(200)

@@ -120,23 +120,20 @@ public final class LyingNode implements AutoCloseable {
     }
     client
         .request(request.method(), honest.url().getPort(), "127.0.0.1", request.uri())
-        .compose(
-            (HttpClientRequest out) -> {
-              request.headers().remove("Host");
-              out.headers().addAll(request.headers());
-              return out.send(body);
-            })
-        .compose(
-            answer ->
-                answer
-                    .body()
-                    .onSuccess(
-                        content ->
-                            request
-                                .response()
-                                .setStatusCode(answer.statusCode())
-                                .putHeader("Date", Objects.toString(answer.getHeader("Date"), ""))
-                                .end(lie(request, content))));
+        .compose((HttpClientRequest out) -> {
+          request.headers().remove("Host");
+          out.headers().addAll(request.headers());
+          return out.send(body);
+        })
+        .compose(answer ->
+            answer
+                .body()
+                .onSuccess(content ->
+                    request
+                        .response()
+                        .setStatusCode(answer.statusCode())
+                        .putHeader("Date", Objects.toString(answer.getHeader("Date"), ""))
+                        .end(lie(request, content))));
   }
 
   private Buffer lie(HttpServerRequest request, Buffer content) {

@@ -164,13 +164,12 @@ class MissingKeysTest {
     try (PrivateNetworkUsers club = new PrivateNetworkUsers(directory)) {
       URI url = TestNetwork.url(club.network.first());
       List<TestDevice> all =
-          Stream.generate(
-                  () ->
-                      TestDevice.of(
-                          url,
-                          club.clock,
-                          club.network.addPerson(Role.MEMBER),
-                          PrivateNetworkUsers.storage().keys()))
+          Stream.generate(() ->
+                  TestDevice.of(
+                      url,
+                      club.clock,
+                      club.network.addPerson(Role.MEMBER),
+                      PrivateNetworkUsers.storage().keys()))
               .limit(3)
               .toList();
       all.forEach(TestDevice::check);

@@ -91,16 +91,14 @@ class OwnKeysTest {
   void a_reset_whose_words_cannot_be_shown_changes_nothing() {
     alice.check();
 
-    assertThatThrownBy(
-            () ->
-                await(
-                    alice
-                        .client()
-                        .keys()
-                        .reset(
-                            second -> {
-                              throw new IllegalStateException("no screen");
-                            })))
+    assertThatThrownBy(() ->
+            await(
+                alice
+                    .client()
+                    .keys()
+                    .reset(second -> {
+                      throw new IllegalStateException("no screen");
+                    })))
         .hasMessageContaining("no screen");
 
     assertThat(announced(alice).key()).contains(UserSecret.of(words).publicKey());

@@ -99,10 +99,9 @@ record TestDevice(SigningKey key, DeviceStore store, EncryptedClient client) {
   void grants(Hash group, List<Hash> seen, List<ChatKey> keys, TestDevice... readers) {
     Map<Address, Bytes> publicKeys = new HashMap<>();
     Stream.of(readers)
-        .forEach(
-            reader ->
-                publicKeys.put(
-                    reader.address(), new Device(reader.store).state().secret().publicKey()));
+        .forEach(reader ->
+            publicKeys.put(
+                reader.address(), new Device(reader.store).state().secret().publicKey()));
     post(group, new KeyGrant(seen, keys).seal(group, address(), publicKeys).orElseThrow());
   }
 
@@ -177,13 +176,12 @@ record TestDevice(SigningKey key, DeviceStore store, EncryptedClient client) {
     List<String> texts = new ArrayList<>();
     for (Message record : member.records(group, null)) {
       SealedControl.of(record)
-          .ifPresent(
-              control ->
-                  keys.stream()
-                      .filter(one -> one.id(group).equals(control.keyId()))
-                      .findAny()
-                      .ifPresent(
-                          one -> texts.add(0, control.open(one, group, record.author()).text())));
+          .ifPresent(control ->
+              keys.stream()
+                  .filter(one -> one.id(group).equals(control.keyId()))
+                  .findAny()
+                  .ifPresent(
+                      one -> texts.add(0, control.open(one, group, record.author()).text())));
     }
     return texts;
   }
@@ -210,11 +208,10 @@ record TestDevice(SigningKey key, DeviceStore store, EncryptedClient client) {
   List<String> texts(Recipient with) {
     return read(with).stream()
         .filter(read -> !read.isSilent())
-        .map(
-            read ->
-                read.protection() instanceof Protection.Unreadable unreadable
-                    ? "[" + unreadable.reason() + "]"
-                    : read.message().text())
+        .map(read ->
+            read.protection() instanceof Protection.Unreadable unreadable
+                ? "[" + unreadable.reason() + "]"
+                : read.message().text())
         .toList();
   }
 

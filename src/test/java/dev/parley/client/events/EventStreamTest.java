@@ -258,11 +258,10 @@ class EventStreamTest {
     Stream open = node.accept().ready("1");
     events.next(Ready.class);
     AtomicInteger failed = new AtomicInteger();
-    stream.handler(
-        event -> {
-          failed.incrementAndGet();
-          throw new IllegalStateException("a bug of the program");
-        });
+    stream.handler(event -> {
+      failed.incrementAndGet();
+      throw new IllegalStateException("a bug of the program");
+    });
     tell(open, "2", "one");
     await().until(() -> failed.get() == 1);
     ReceivedEvents later = new ReceivedEvents(stream);

@@ -66,11 +66,10 @@ public final class BreakingProxy implements AutoCloseable {
     client
         .connect(node.getPort(), node.getHost())
         .onFailure(refused -> inner.close())
-        .onSuccess(
-            outer -> {
-              pass(inner, outer);
-              pass(outer, inner);
-            });
+        .onSuccess(outer -> {
+          pass(inner, outer);
+          pass(outer, inner);
+        });
   }
 
   private void pass(NetSocket from, NetSocket to) {
@@ -78,16 +77,15 @@ public final class BreakingProxy implements AutoCloseable {
     from.exceptionHandler(ignored -> {});
     from.endHandler(end -> to.close());
     from.closeHandler(closed -> sockets.remove(from));
-    from.handler(
-        chunk -> {
-          if (isDown || !sockets.contains(from)) {
-            from.close();
-            to.close();
-            return;
-          }
-          to.write(chunk);
-          cutIfDue(bytes.addAndGet(chunk.length()));
-        });
+    from.handler(chunk -> {
+      if (isDown || !sockets.contains(from)) {
+        from.close();
+        to.close();
+        return;
+      }
+      to.write(chunk);
+      cutIfDue(bytes.addAndGet(chunk.length()));
+    });
     from.resume();
   }
 

@@ -113,12 +113,11 @@ class FileClientTest {
   /** Runs an action when the record is written, before the first piece is sent. */
   private static FileUpload whenBegun(FileUpload upload, Consumer<Hash> action) {
     AtomicBoolean isDone = new AtomicBoolean();
-    return upload.onProgress(
-        now -> {
-          if (now.stage() == Stage.SENDING && !isDone.getAndSet(true)) {
-            action.accept(upload.sealed.id());
-          }
-        });
+    return upload.onProgress(now -> {
+      if (now.stage() == Stage.SENDING && !isDone.getAndSet(true)) {
+        action.accept(upload.sealed.id());
+      }
+    });
   }
 
   /** Sends a file to Ben, but only its first five pieces. */

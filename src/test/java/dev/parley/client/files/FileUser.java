@@ -74,11 +74,10 @@ record FileUser(SigningKey key, ChatStorageImpl storage, ChatClientImpl chat) {
             .plain()
             .requests()
             .get(path(id), state -> true)
-            .recover(
-                failure ->
-                    FileRequests.isRefusal(failure, "no_file")
-                        ? Future.succeededFuture(false)
-                        : Future.failedFuture(failure)));
+            .recover(failure ->
+                FileRequests.isRefusal(failure, "no_file")
+                    ? Future.succeededFuture(false)
+                    : Future.failedFuture(failure)));
   }
 
   String path(Hash id) {

@@ -142,14 +142,13 @@ class FileVectorsTest {
   void picture_type_and_size_are_read_from_the_first_bytes(JsonNode vector) {
     String found =
         Picture.of(hex(vector.get("bytes")).toArray())
-            .map(
-                it ->
-                    String.format(
-                        Locale.ROOT,
-                        "image/%s %d %d",
-                        it.format().name().toLowerCase(Locale.ROOT),
-                        it.width(),
-                        it.height()))
+            .map(it ->
+                String.format(
+                    Locale.ROOT,
+                    "image/%s %d %d",
+                    it.format().name().toLowerCase(Locale.ROOT),
+                    it.width(),
+                    it.height()))
             .orElse("none");
     String expected =
         vector.has("type")

@@ -131,12 +131,11 @@ class HostileFileAttackTest {
   void a_node_that_always_says_that_pieces_are_missing_does_not_keep_an_upload_going() {
     FileUpload upload = FileUpload.of("b.bin", content(5)).retryFor(Duration.ofMillis(300));
     JsonArray all = JsonArray.of(JsonArray.of(0, 1));
-    upload.onProgress(
-        now -> {
-          if (upload.sealed != null) {
-            liar.change(ben.path(upload.sealed.id()), state -> state.put("missing", all));
-          }
-        });
+    upload.onProgress(now -> {
+      if (upload.sealed != null) {
+        liar.change(ben.path(upload.sealed.id()), state -> state.put("missing", all));
+      }
+    });
 
     assertThat(reason(ben.send(ada.dialog(), upload))).isEqualTo(Reason.INCOMPLETE);
   }

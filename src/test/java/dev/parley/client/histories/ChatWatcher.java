@@ -117,9 +117,8 @@ final class ChatWatcher {
               : Future.succeededFuture();
       fetched
           .transform(done -> listInBackground())
-          .onComplete(
-              listed ->
-                  refreshed(fetched.failed() || listed.failed() || listed.result().isLocal()));
+          .onComplete(listed ->
+              refreshed(fetched.failed() || listed.failed() || listed.result().isLocal()));
     }
     publish();
   }

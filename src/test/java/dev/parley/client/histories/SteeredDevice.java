@@ -404,9 +404,8 @@ final class SteeredDevice implements Outbox.Listener {
     messages(chat).stream()
         .mapToLong(ChatMessage::hlc)
         .max()
-        .ifPresent(
-            newest ->
-                await(client.markRead(chat, newest).onFailure(this::failed).otherwiseEmpty()));
+        .ifPresent(newest ->
+            await(client.markRead(chat, newest).onFailure(this::failed).otherwiseEmpty()));
     relist();
   }
 

@@ -137,10 +137,9 @@ class HousekeepingAttackTest {
                 ben.encrypted()
                     .plain()
                     .requests()
-                    .sign(
-                        signed ->
-                            Change.remove(ben.address(), Role.MEMBER)
-                                .toOp(group, ChatKind.GROUP, prev, signed)))
+                    .sign(signed ->
+                        Change.remove(ben.address(), Role.MEMBER)
+                            .toOp(group, ChatKind.GROUP, prev, signed)))
             .withHlc(Hlc.of(nowMs, 0));
     club.network.ask(
         Addresses.of(club.network.first().peerId()).writer(),

@@ -140,12 +140,11 @@ class ListedGroupsClientTest {
         .extracting(Conversation::chat)
         .contains(general);
     await()
-        .untilAsserted(
-            () -> {
-              reads(ben, general);
-              await(ben.encrypted().flushKeyExchange());
-              assertThat(reads(mara, general)).containsExactly("welcome");
-            });
+        .untilAsserted(() -> {
+          reads(ben, general);
+          await(ben.encrypted().flushKeyExchange());
+          assertThat(reads(mara, general)).containsExactly("welcome");
+        });
     assertThat(await(mara.network().autoJoin())).isEmpty();
   }
 
@@ -292,10 +291,9 @@ class ListedGroupsClientTest {
         .extracting(GroupListing::chat)
         .containsExactlyInAnyOrder(general, juniors);
     await()
-        .untilAsserted(
-            () ->
-                assertThat(members(ada, juniors))
-                    .isEqualTo(Map.of(ada.address(), Role.ADMIN, key.address(), Role.ADMIN)));
+        .untilAsserted(() ->
+            assertThat(members(ada, juniors))
+                .isEqualTo(Map.of(ada.address(), Role.ADMIN, key.address(), Role.ADMIN)));
   }
 
   @Test

@@ -284,12 +284,11 @@ class NetworkClientTest {
     await(admin.configure(new NetworkSettings(365, 30, 1, 0)));
 
     await()
-        .untilAsserted(
-            () ->
-                assertThatThrownBy(() -> await(ben.send(toAda, "x".repeat(30_000))))
-                    .cause()
-                    .hasMessageStartingWith("quota_exceeded: ")
-                    .matches(failure -> !Retries.isTemporary(failure)));
+        .untilAsserted(() ->
+            assertThatThrownBy(() -> await(ben.send(toAda, "x".repeat(30_000))))
+                .cause()
+                .hasMessageStartingWith("quota_exceeded: ")
+                .matches(failure -> !Retries.isTemporary(failure)));
     assertThat(await(ben.send(toAda, "help")).isEncrypted()).isTrue();
   }
 

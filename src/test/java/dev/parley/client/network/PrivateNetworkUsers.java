@@ -94,11 +94,10 @@ public final class PrivateNetworkUsers implements AutoCloseable {
   public List<Address> join(JoinLink link, int count) {
     return Stream.generate(SigningKey::random)
         .limit(count)
-        .map(
-            key -> {
-              await(LinkClient.of(connections.signedBy(key)).join(link));
-              return key.address();
-            })
+        .map(key -> {
+          await(LinkClient.of(connections.signedBy(key)).join(link));
+          return key.address();
+        })
         .toList();
   }
 
@@ -153,10 +152,9 @@ public final class PrivateNetworkUsers implements AutoCloseable {
         await(
             admin
                 .procedures()
-                .call(
-                    () ->
-                        new LinkCreator(admin, lists)
-                            .forPerson(lists.requireNetwork(), LinkOptions.PERSON, terms)));
+                .call(() ->
+                    new LinkCreator(admin, lists)
+                        .forPerson(lists.requireNetwork(), LinkOptions.PERSON, terms)));
     await(LinkClient.of(connections.signedBy(next)).joinAsSuccessor(made.link()));
   }
 

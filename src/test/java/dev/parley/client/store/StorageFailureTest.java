@@ -49,13 +49,11 @@ class StorageFailureTest {
   void a_full_disk_undoes_the_whole_change_and_says_what_to_do() {
     TestStorage.fillDisk(storage);
 
-    assertThatThrownBy(
-            () ->
-                storage.write(
-                    () -> {
-                      storage.keys().update(old -> Bytes.EMPTY);
-                      return ann.gets(storage, bob, Draft.text("long ".repeat(2_000)), NOW);
-                    }))
+    assertThatThrownBy(() ->
+            storage.write(() -> {
+              storage.keys().update(old -> Bytes.EMPTY);
+              return ann.gets(storage, bob, Draft.text("long ".repeat(2_000)), NOW);
+            }))
         .isInstanceOf(StorageException.class)
         .hasMessageContainingAll("the disk is full", file.toString());
     TestStorage.freeDisk(storage);
@@ -116,16 +114,12 @@ class StorageFailureTest {
   }
 
   private static int addNext(ChatStorageImpl storage, Chatter ann, Chatter bob) {
-    return storage.write(
-        () -> {
-          int count =
-              storage
-                  .document("count")
-                  .update(old -> Bytes.of(new byte[old.length() + 1]))
-                  .length();
-          ann.gets(storage, bob, Draft.text(count + " text".repeat(1_000)), NOW - 50_000 + count);
-          return count;
-        });
+    return storage.write(() -> {
+      int count =
+          storage.document("count").update(old -> Bytes.of(new byte[old.length() + 1])).length();
+      ann.gets(storage, bob, Draft.text(count + " text".repeat(1_000)), NOW - 50_000 + count);
+      return count;
+    });
   }
 
   @Test

@@ -192,11 +192,10 @@ class DirectSessionTest {
                 DirectOptions.DEFAULT,
                 session -> {
                   begun.complete(session);
-                  session.handler(
-                      event -> {
-                        session.pause();
-                        heard.add(event);
-                      });
+                  session.handler(event -> {
+                    session.pause();
+                    heard.add(event);
+                  });
                 }));
     try (RawPeer peer = RawPeer.connect(server.port())) {
       peer.theirs = peer.readBytes(NaclBox.KEY_LENGTH);

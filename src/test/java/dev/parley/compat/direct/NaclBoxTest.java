@@ -56,12 +56,11 @@ class NaclBoxTest {
   void frames_are_made_as_in_the_vectors() {
     assertThat(frames())
         .isNotEmpty()
-        .allSatisfy(
-            vector -> {
-              byte[] text = vector.getString("plaintextUtf8").getBytes(StandardCharsets.UTF_8);
-              byte[] frame = box.frame(HEX.parseHex(vector.getString("nonceHex")), text);
-              assertThat(HEX.formatHex(frame)).isEqualTo(vector.getString("frameHex"));
-            });
+        .allSatisfy(vector -> {
+          byte[] text = vector.getString("plaintextUtf8").getBytes(StandardCharsets.UTF_8);
+          byte[] frame = box.frame(HEX.parseHex(vector.getString("nonceHex")), text);
+          assertThat(HEX.formatHex(frame)).isEqualTo(vector.getString("frameHex"));
+        });
   }
 
   @Test

@@ -203,17 +203,16 @@ class CachesTest {
             RawRpcs.subscribe("news"), RawRpcs.subscribe("x"), RawRpcs.message("news", "hi"));
 
     long kept =
-        Heap.keptBy(
-            () -> {
-              for (PeerId id : ids) {
-                Peer one = node.router.connected(id, "10.0.0.1", true, link);
-                node.router.opened(one, Protocol.MESHSUB_1_2);
-                node.router.received(one, words);
-                node.router.received(one, RawRpcs.graft("news"));
-                node.time.run(0);
-              }
-              return ids;
-            });
+        Heap.keptBy(() -> {
+          for (PeerId id : ids) {
+            Peer one = node.router.connected(id, "10.0.0.1", true, link);
+            node.router.opened(one, Protocol.MESHSUB_1_2);
+            node.router.received(one, words);
+            node.router.received(one, RawRpcs.graft("news"));
+            node.time.run(0);
+          }
+          return ids;
+        });
 
     assertThat(topic.meshPeers()).hasSize(1_000);
     assertThat(kept / ids.length).isLessThan(3_000);

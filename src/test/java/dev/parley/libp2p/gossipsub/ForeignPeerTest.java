@@ -48,15 +48,14 @@ class ForeignPeerTest {
           streams++;
           boolean[] deaf = new boolean[1];
           new FramedStream(stream, Prefix.VARINT, 1 << 20)
-              .handler(
-                  rpc -> {
-                    if (!deaf[0] && rpc.length() <= maxLength) {
-                      heard.addAll(SentRpcs.words(rpc.getBytes()));
-                    } else if (!deaf[0]) {
-                      deaf[0] = true;
-                      stream.end();
-                    }
-                  });
+              .handler(rpc -> {
+                if (!deaf[0] && rpc.length() <= maxLength) {
+                  heard.addAll(SentRpcs.words(rpc.getBytes()));
+                } else if (!deaf[0]) {
+                  deaf[0] = true;
+                  stream.end();
+                }
+              });
         });
   }
 

@@ -117,13 +117,12 @@ class GossipSpamAttackTest {
   @Test
   void requests_for_unknown_messages_keep_no_memory() {
     long kept =
-        Heap.keptBy(
-            () -> {
-              for (int i = 0; i < 50; i++) {
-                peer.say(RawRpcs.want(ids(i * 5_000, 5_000)));
-              }
-              return peer;
-            });
+        Heap.keptBy(() -> {
+          for (int i = 0; i < 50; i++) {
+            peer.say(RawRpcs.want(ids(i * 5_000, 5_000)));
+          }
+          return peer;
+        });
 
     assertThat(kept).isLessThan(1L << 20);
     assertThat(peer.news()).filteredOn(word -> word.startsWith("MESSAGE")).isEmpty();
@@ -136,16 +135,15 @@ class GossipSpamAttackTest {
     List<TestPeer> askers = IntStream.range(0, 100).mapToObj(i -> TestPeer.of(node)).toList();
 
     long kept =
-        Heap.keptBy(
-            () -> {
-              for (TestPeer asker : askers) {
-                asker.full = true;
-                asker.say(RawRpcs.want(ids));
-                asker.drain();
-                asker.news();
-              }
-              return askers;
-            });
+        Heap.keptBy(() -> {
+          for (TestPeer asker : askers) {
+            asker.full = true;
+            asker.say(RawRpcs.want(ids));
+            asker.drain();
+            asker.news();
+          }
+          return askers;
+        });
 
     assertThat(kept).isLessThan(5L << 20);
   }

@@ -151,12 +151,11 @@ class GossipVectorsTest {
     assertThat(written(w -> w.graft(topic))).isEqualTo(vector("rpcGraft"));
     assertThat(written(w -> w.prune(topic, 60, List.of()))).isEqualTo(vector("rpcPrune60"));
     assertThat(
-            written(
-                w -> {
-                  w.have(topic, List.of(id));
-                  w.want(List.of(id));
-                  w.dontWant(List.of(id));
-                }))
+            written(w -> {
+              w.have(topic, List.of(id));
+              w.want(List.of(id));
+              w.dontWant(List.of(id));
+            }))
         .isEqualTo(vector("rpcIhaveIwantIdontwant"));
   }
 

@@ -21,13 +21,12 @@ final class Hosts {
 
   Hosts(SimSwarm cluster, GossipOptions options) {
     this.cluster = cluster;
-    cluster.onStart(
-        node -> {
-          PubSub pubsub = GossipSub.start(node.host(), options);
-          pubsubs.put(node.index(), pubsub);
-          received.put(node.index(), new ArrayList<>());
-          join(node.index());
-        });
+    cluster.onStart(node -> {
+      PubSub pubsub = GossipSub.start(node.host(), options);
+      pubsubs.put(node.index(), pubsub);
+      received.put(node.index(), new ArrayList<>());
+      join(node.index());
+    });
   }
 
   Topic join(int index) {

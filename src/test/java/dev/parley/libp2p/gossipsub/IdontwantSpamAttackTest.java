@@ -34,13 +34,12 @@ class IdontwantSpamAttackTest {
   @Test
   void the_unwanted_ids_of_a_peer_are_bounded() {
     long kept =
-        Heap.keptBy(
-            () -> {
-              for (int i = 0; i < 200; i++) {
-                peer.say(RawRpcs.dontWant(ids(i * 5_000, 5_000)));
-              }
-              return peer;
-            });
+        Heap.keptBy(() -> {
+          for (int i = 0; i < 200; i++) {
+            peer.say(RawRpcs.dontWant(ids(i * 5_000, 5_000)));
+          }
+          return peer;
+        });
 
     // Two generations of 4096 numbers each.
     assertThat(kept).isLessThan(1L << 20);
@@ -53,11 +52,10 @@ class IdontwantSpamAttackTest {
     byte[] spam = RawRpcs.dontWant(ids(0, UnwantedIds.MAX_IDS));
 
     long kept =
-        Heap.keptBy(
-            () -> {
-              peers.forEach(one -> one.say(spam));
-              return peers;
-            });
+        Heap.keptBy(() -> {
+          peers.forEach(one -> one.say(spam));
+          return peers;
+        });
 
     assertThat(kept).isLessThan(3L << 20);
   }

@@ -21,12 +21,9 @@ class InvalidMessageSpamAttackTest {
   private final JoinedTopic topic = node.join("news");
 
   private void rejectBad() {
-    topic.validator(
-        message ->
-            Future.succeededFuture(
-                RouterNode.text(message).startsWith("bad")
-                    ? Validation.REJECT
-                    : Validation.ACCEPT));
+    topic.validator(message ->
+        Future.succeededFuture(
+            RouterNode.text(message).startsWith("bad") ? Validation.REJECT : Validation.ACCEPT));
   }
 
   @Test
@@ -136,18 +133,17 @@ class InvalidMessageSpamAttackTest {
   void the_memory_of_invalid_messages_is_bounded() {
     rejectBad();
     long kept =
-        Heap.keptBy(
-            () -> {
-              for (int i = 0; i < 10_000; i++) {
-                TestPeer peer = TestPeer.of(node);
-                for (int n = 0; n < 10; n++) {
-                  peer.say(RawRpcs.message("news", "bad " + i + " " + n));
-                }
-                peer.leave();
-                time.run(0);
-              }
-              return node;
-            });
+        Heap.keptBy(() -> {
+          for (int i = 0; i < 10_000; i++) {
+            TestPeer peer = TestPeer.of(node);
+            for (int n = 0; n < 10; n++) {
+              peer.say(RawRpcs.message("news", "bad " + i + " " + n));
+            }
+            peer.leave();
+            time.run(0);
+          }
+          return node;
+        });
 
     // 100 000 seen ids at 13 bytes, 20 000 invalid ones, 4096 scores of peers that left.
     assertThat(kept).isLessThan(8L << 20);

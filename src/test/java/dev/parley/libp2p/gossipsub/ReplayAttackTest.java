@@ -76,13 +76,12 @@ class ReplayAttackTest {
     Random random = new Random(1);
 
     long kept =
-        Heap.keptBy(
-            () -> {
-              for (int i = 0; i < 2_000_000; i++) {
-                seen.add(random.nextLong(), 0);
-              }
-              return seen;
-            });
+        Heap.keptBy(() -> {
+          for (int i = 0; i < 2_000_000; i++) {
+            seen.add(random.nextLong(), 0);
+          }
+          return seen;
+        });
 
     assertThat(seen.size()).isBetween(250_000, 500_000);
     assertThat(kept).isLessThan(16L << 20);

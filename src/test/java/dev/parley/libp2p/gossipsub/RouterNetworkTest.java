@@ -177,10 +177,9 @@ class RouterNetworkTest {
     time.run(30_000);
 
     assertThat(nodes)
-        .allSatisfy(
-            node ->
-                assertThat(node.router.scores().all())
-                    .allSatisfy(score -> assertThat(score.behaviour()).isZero()));
+        .allSatisfy(node ->
+            assertThat(node.router.scores().all())
+                .allSatisfy(score -> assertThat(score.behaviour()).isZero()));
   }
 
   @Test

@@ -156,10 +156,9 @@ class ScoresTest {
             RouterNode.OPTIONS.withScores(
                 ScoreOptions.DEFAULT
                     .withoutColocation()
-                    .withApplication(
-                        peer -> {
-                          throw new IllegalStateException("broken");
-                        })));
+                    .withApplication(peer -> {
+                      throw new IllegalStateException("broken");
+                    })));
     assertThat(TestPeer.of(broken).score()).isZero();
   }
 

@@ -55,18 +55,17 @@ class SubscribeFloodAttackTest {
     byte[] flood = flood(RpcReader.MAX_SUBSCRIPTIONS);
 
     long kept =
-        Heap.keptBy(
-            () -> {
-              List<TestPeer> peers = new ArrayList<>();
-              for (int i = 0; i < 50; i++) {
-                TestPeer one = TestPeer.of(node);
-                for (int times = 0; times < 5; times++) {
-                  one.say(flood);
-                }
-                peers.add(one);
-              }
-              return peers;
-            });
+        Heap.keptBy(() -> {
+          List<TestPeer> peers = new ArrayList<>();
+          for (int i = 0; i < 50; i++) {
+            TestPeer one = TestPeer.of(node);
+            for (int times = 0; times < 5; times++) {
+              one.say(flood);
+            }
+            peers.add(one);
+          }
+          return peers;
+        });
     // 20 KB a peer, with its key and everything else.
     assertThat(kept).isLessThan(50 * 20_000);
   }

@@ -36,13 +36,12 @@ class ValidationFloodAttackTest {
   private int sent;
 
   ValidationFloodAttackTest() {
-    topic.validator(
-        message -> {
-          Promise<Validation> validation = Promise.promise();
-          pending.add(validation);
-          pendingBytes += message.dataLength();
-          return validation.future();
-        });
+    topic.validator(message -> {
+      Promise<Validation> validation = Promise.promise();
+      pending.add(validation);
+      pendingBytes += message.dataLength();
+      return validation.future();
+    });
   }
 
   @Test

@@ -26,12 +26,11 @@ class ValidationTest {
   private final List<Promise<Validation>> judgements = new ArrayList<>();
 
   private void judgeLater() {
-    topic.validator(
-        message -> {
-          Promise<Validation> promise = Promise.promise();
-          judgements.add(promise);
-          return promise.future();
-        });
+    topic.validator(message -> {
+      Promise<Validation> promise = Promise.promise();
+      judgements.add(promise);
+      return promise.future();
+    });
   }
 
   private static byte[][] messages(int from, int count) {
@@ -85,10 +84,9 @@ class ValidationTest {
   @Test
   void a_validator_that_throws_or_returns_null_drops_the_message() {
     TestPeer sender = TestPeer.of(node, "news");
-    topic.validator(
-        message -> {
-          throw new IllegalStateException("broken");
-        });
+    topic.validator(message -> {
+      throw new IllegalStateException("broken");
+    });
     sender.say(RawRpcs.message("news", "one"));
     topic.validator(message -> null);
     sender.say(RawRpcs.message("news", "two"));
@@ -150,10 +148,9 @@ class ValidationTest {
 
   @Test
   void a_handler_that_throws_does_not_keep_others_from_getting_the_message() {
-    topic.handler(
-        message -> {
-          throw new IllegalStateException("broken");
-        });
+    topic.handler(message -> {
+      throw new IllegalStateException("broken");
+    });
     TestPeer sender = TestPeer.of(node, "news");
     TestPeer other = TestPeer.of(node, "news");
     other.news();

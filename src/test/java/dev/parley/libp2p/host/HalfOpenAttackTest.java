@@ -62,12 +62,10 @@ class HalfOpenAttackTest {
 
   @Test
   void many_machines_that_stall_in_the_handshake_delay_others_only_for_seconds() {
-    besiege(
-        link ->
-            link.write(
-                Unpooled.copiedBuffer(
-                    "\u0013/multistream/1.0.0\n\u0011/plaintext/2.0.0\n",
-                    StandardCharsets.US_ASCII)));
+    besiege(link ->
+        link.write(
+            Unpooled.copiedBuffer(
+                "\u0013/multistream/1.0.0\n\u0011/plaintext/2.0.0\n", StandardCharsets.US_ASCII)));
 
     assertThat(millisToConnect()).isLessThan(10_000);
   }

@@ -54,28 +54,24 @@ class HostFuzzTest {
   @Test
   void corrupted_inbound_connections_do_no_harm() {
     byte[] said = recorded(true);
-    search(
-        () -> {
-          Transport machine = hosts.network.transport(hosts.time.loop(), nextMachine());
-          machine
-              .dial(victim.addresses().get(0), 5_000)
-              .onSuccess(link -> say(link, damaged(said)));
-        });
+    search(() -> {
+      Transport machine = hosts.network.transport(hosts.time.loop(), nextMachine());
+      machine.dial(victim.addresses().get(0), 5_000).onSuccess(link -> say(link, damaged(said)));
+    });
   }
 
   @Test
   void corrupted_outbound_connections_do_no_harm() {
     byte[] said = recorded(false);
-    search(
-        () -> {
-          String ip = nextMachine();
-          Multiaddr address = Multiaddr.parse("/ip4/" + ip + "/tcp/4001");
-          hosts
-              .network
-              .transport(hosts.time.loop(), ip)
-              .listen(address, link -> say(link, damaged(said)));
-          victim.connect(address);
-        });
+    search(() -> {
+      String ip = nextMachine();
+      Multiaddr address = Multiaddr.parse("/ip4/" + ip + "/tcp/4001");
+      hosts
+          .network
+          .transport(hosts.time.loop(), ip)
+          .listen(address, link -> say(link, damaged(said)));
+      victim.connect(address);
+    });
   }
 
   private void search(Runnable attack) {

@@ -159,17 +159,16 @@ class TcpHostTest {
                   public Future<?> start() {
                     home.complete(context);
                     return Libp2p.host(vertx, options("/ip4/127.0.0.1/tcp/0", KeyType.ED25519))
-                        .onSuccess(
-                            host -> {
-                              host.handle(
-                                  ECHO,
-                                  StreamLimits.DEFAULT,
-                                  stream -> {
-                                    handled.complete(Vertx.currentContext());
-                                    stream.handler(stream::write);
-                                  });
-                              started.complete(host);
-                            });
+                        .onSuccess(host -> {
+                          host.handle(
+                              ECHO,
+                              StreamLimits.DEFAULT,
+                              stream -> {
+                                handled.complete(Vertx.currentContext());
+                                stream.handler(stream::write);
+                              });
+                          started.complete(host);
+                        });
                   }
                 }));
     Host bob = started.get();
@@ -249,14 +248,12 @@ class TcpHostTest {
     CompletableFuture<String> heard = new CompletableFuture<>();
     Connection connection = onLoop(from, () -> from.connect(to));
     from.loop()
-        .execute(
-            () ->
-                from.open(connection.remotePeer(), ECHO)
-                    .onSuccess(
-                        stream -> {
-                          stream.handler(bytes -> heard.complete(bytes.toString()));
-                          stream.write(Buffer.buffer("hello"));
-                        }));
+        .execute(() ->
+            from.open(connection.remotePeer(), ECHO)
+                .onSuccess(stream -> {
+                  stream.handler(bytes -> heard.complete(bytes.toString()));
+                  stream.write(Buffer.buffer("hello"));
+                }));
     return await(heard);
   }
 

@@ -149,9 +149,8 @@ class IdentifyTest {
   @Test
   void the_message_of_a_peer_that_does_not_close_the_stream_is_still_used() {
     byte[] message = pair.message().encoded();
-    pair.answerWith(
-        stream ->
-            stream.write(Buffer.buffer().appendByte((byte) message.length).appendBytes(message)));
+    pair.answerWith(stream ->
+        stream.write(Buffer.buffer().appendByte((byte) message.length).appendBytes(message)));
 
     assertThat(message.length).isLessThan(128);
     assertThat(pair.identified().agentVersion()).isEqualTo("other/1");
@@ -235,12 +234,11 @@ class IdentifyTest {
   void a_peer_that_is_slow_is_asked_again() {
     byte[] message = pair.message().encoded();
     int[] asked = {0};
-    pair.answerWith(
-        stream -> {
-          if (++asked[0] == 2) {
-            TestPair.write(stream, message);
-          }
-        });
+    pair.answerWith(stream -> {
+      if (++asked[0] == 2) {
+        TestPair.write(stream, message);
+      }
+    });
 
     pair.identified();
     assertThat(asked[0]).isEqualTo(2);

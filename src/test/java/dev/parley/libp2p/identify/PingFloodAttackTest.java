@@ -63,11 +63,10 @@ class PingFloodAttackTest {
     }
     mallory
         .open(host.peerId(), Ping.PROTOCOL)
-        .onSuccess(
-            third -> {
-              third.write(Buffer.buffer(new byte[Ping.LENGTH]));
-              streams.add(third);
-            });
+        .onSuccess(third -> {
+          third.write(Buffer.buffer(new byte[Ping.LENGTH]));
+          streams.add(third);
+        });
     cluster.run(1_000);
 
     assertThat(host.connection(mallory.peerId()).streams()).hasSize(2);

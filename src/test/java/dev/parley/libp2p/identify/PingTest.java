@@ -61,13 +61,11 @@ class PingTest {
 
   @Test
   void an_answer_in_pieces_is_accepted() {
-    serve(
-        stream ->
-            stream.handler(
-                question -> {
-                  stream.write(question.slice(0, 5));
-                  other.loop().schedule(10, () -> stream.write(question.slice(5, 32)));
-                }));
+    serve(stream ->
+        stream.handler(question -> {
+          stream.write(question.slice(0, 5));
+          other.loop().schedule(10, () -> stream.write(question.slice(5, 32)));
+        }));
     pair.connect();
 
     assertThat(cluster.await(host.ping(other.peerId()))).isBetween(ROUND_TRIP, 3 * ROUND_TRIP);
@@ -90,11 +88,10 @@ class PingTest {
 
   @Test
   void a_stream_that_the_peer_resets_after_ten_seconds_is_replaced() {
-    serve(
-        stream -> {
-          stream.handler(stream::write);
-          other.loop().schedule(10_000, stream::reset);
-        });
+    serve(stream -> {
+      stream.handler(stream::write);
+      other.loop().schedule(10_000, stream::reset);
+    });
     Connection connection = pair.connect();
     for (int i = 0; i < 30; i++) {
       assertThat(cluster.await(host.ping(other.peerId()))).isLessThan(3 * ROUND_TRIP);
@@ -107,18 +104,16 @@ class PingTest {
 
   @Test
   void a_ping_that_races_with_a_reset_is_retried() {
-    serve(
-        stream -> {
-          int[] questions = {0};
-          stream.handler(
-              question -> {
-                if (++questions[0] == 2) {
-                  stream.reset();
-                } else {
-                  stream.write(question);
-                }
-              });
-        });
+    serve(stream -> {
+      int[] questions = {0};
+      stream.handler(question -> {
+        if (++questions[0] == 2) {
+          stream.reset();
+        } else {
+          stream.write(question);
+        }
+      });
+    });
     pair.connect();
     cluster.await(host.ping(other.peerId()));
 

@@ -103,14 +103,13 @@ final class JavaPeer implements AutoCloseable {
   <T> T async(Callable<Future<T>> task) {
     CompletableFuture<T> done = new CompletableFuture<>();
     host.loop()
-        .execute(
-            () -> {
-              try {
-                task.call().onSuccess(done::complete).onFailure(done::completeExceptionally);
-              } catch (Exception e) {
-                done.completeExceptionally(e);
-              }
-            });
+        .execute(() -> {
+          try {
+            task.call().onSuccess(done::complete).onFailure(done::completeExceptionally);
+          } catch (Exception e) {
+            done.completeExceptionally(e);
+          }
+        });
     return await(done);
   }
 
@@ -175,14 +174,13 @@ final class JavaPeer implements AutoCloseable {
   private static <T> T call(Host host, Callable<T> task) {
     CompletableFuture<T> done = new CompletableFuture<>();
     host.loop()
-        .execute(
-            () -> {
-              try {
-                done.complete(task.call());
-              } catch (Exception | AssertionError e) {
-                done.completeExceptionally(e);
-              }
-            });
+        .execute(() -> {
+          try {
+            done.complete(task.call());
+          } catch (Exception | AssertionError e) {
+            done.completeExceptionally(e);
+          }
+        });
     return await(done);
   }
 }

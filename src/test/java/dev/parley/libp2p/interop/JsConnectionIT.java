@@ -116,12 +116,10 @@ class JsConnectionIT {
   void js_learns_of_our_new_protocol(Kind kind) {
     meet(kind);
     String protocol = "/parley/test/new-in-java/1";
-    java.on(
-        () -> {
-          java.host()
-              .handle(protocol, dev.parley.libp2p.StreamLimits.DEFAULT, TestProtocols::sendBack);
-          return null;
-        });
+    java.on(() -> {
+      java.host().handle(protocol, dev.parley.libp2p.StreamLimits.DEFAULT, TestProtocols::sendBack);
+      return null;
+    });
 
     js.awaitSpeaks(java.id(), protocol, true);
   }
@@ -133,11 +131,10 @@ class JsConnectionIT {
     String protocol = "/parley/test/new-in-js/1";
     js.serve(protocol);
 
-    java.until(
-        () -> {
-          PeerInfo info = java.host().connection(js.id()).info();
-          return info != null && info.protocols().contains(protocol);
-        });
+    java.until(() -> {
+      PeerInfo info = java.host().connection(js.id()).info();
+      return info != null && info.protocols().contains(protocol);
+    });
   }
 
   @ParameterizedTest
@@ -168,19 +165,18 @@ class JsConnectionIT {
   void we_open_a_hundred_streams_at_once(Kind kind) {
     meet(kind);
     Random random = new Random(1);
-    java.async(
-        () -> {
-          List<Future<Void>> echoes = new ArrayList<>();
-          for (int i = 0; i < 100; i++) {
-            byte[] bytes = new byte[10_000];
-            random.nextBytes(bytes);
-            echoes.add(
-                java.host()
-                    .open(js.id(), TestProtocols.ECHO)
-                    .compose(stream -> TestProtocols.echo(stream, bytes)));
-          }
-          return Future.all(echoes);
-        });
+    java.async(() -> {
+      List<Future<Void>> echoes = new ArrayList<>();
+      for (int i = 0; i < 100; i++) {
+        byte[] bytes = new byte[10_000];
+        random.nextBytes(bytes);
+        echoes.add(
+            java.host()
+                .open(js.id(), TestProtocols.ECHO)
+                .compose(stream -> TestProtocols.echo(stream, bytes)));
+      }
+      return Future.all(echoes);
+    });
   }
 
   @ParameterizedTest
@@ -246,12 +242,11 @@ class JsConnectionIT {
   @MethodSource("everyKind")
   void a_protocol_that_js_does_not_speak_is_refused(Kind kind) {
     meet(kind);
-    assertThatThrownBy(
-            () ->
-                java.stream(
-                    js.id(),
-                    "/parley/test/nobody/1",
-                    stream -> TestProtocols.echo(stream, new byte[1])))
+    assertThatThrownBy(() ->
+            java.stream(
+                js.id(),
+                "/parley/test/nobody/1",
+                stream -> TestProtocols.echo(stream, new byte[1])))
         .cause()
         .isInstanceOf(Libp2pException.class);
     assertThat(java.ping(js.id())).isNotNegative();

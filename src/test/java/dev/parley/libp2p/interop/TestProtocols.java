@@ -51,32 +51,29 @@ public final class TestProtocols {
   private static void takeUpload(Stream stream) {
     MessageDigest hash = sha256();
     stream.handler(chunk -> hash.update(chunk.getBytes()));
-    stream.endHandler(
-        end -> {
-          stream.write(Buffer.buffer(hash.digest()));
-          stream.end();
-        });
+    stream.endHandler(end -> {
+      stream.write(Buffer.buffer(hash.digest()));
+      stream.end();
+    });
   }
 
   private static void giveDownload(Stream stream) {
     Buffer head = Buffer.buffer();
-    stream.handler(
-        chunk -> {
-          head.appendBuffer(chunk);
-          if (head.length() == 8) {
-            new Pattern(stream, head.getLong(0)).send();
-          }
-        });
+    stream.handler(chunk -> {
+      head.appendBuffer(chunk);
+      if (head.length() == 8) {
+        new Pattern(stream, head.getLong(0)).send();
+      }
+    });
   }
 
   private static void countBytes(Stream stream) {
     long[] count = new long[1];
     stream.handler(chunk -> count[0] += chunk.length());
-    stream.endHandler(
-        end -> {
-          stream.write(Buffer.buffer().appendLong(count[0]));
-          stream.end();
-        });
+    stream.endHandler(end -> {
+      stream.write(Buffer.buffer().appendLong(count[0]));
+      stream.end();
+    });
   }
 
   private static void answerRequests(Stream stream) {
@@ -91,11 +88,10 @@ public final class TestProtocols {
     Future<Buffer> answer = all(stream);
     stream.write(Buffer.buffer(bytes));
     stream.end();
-    return answer.compose(
-        back ->
-            java.util.Arrays.equals(bytes, back.getBytes())
-                ? Future.succeededFuture()
-                : Future.failedFuture("the echo differs from what was sent"));
+    return answer.compose(back ->
+        java.util.Arrays.equals(bytes, back.getBytes())
+            ? Future.succeededFuture()
+            : Future.failedFuture("the echo differs from what was sent"));
   }
 
   /** Sends so many bytes; done when the other side has confirmed their hash. */
@@ -103,22 +99,20 @@ public final class TestProtocols {
     Future<Buffer> answer = all(stream);
     Pattern pattern = new Pattern(stream, bytes);
     pattern.send();
-    return answer.compose(
-        hash ->
-            MessageDigest.isEqual(hash.getBytes(), pattern.hash.digest())
-                ? Future.succeededFuture()
-                : Future.failedFuture("the hash differs from that of what was sent"));
+    return answer.compose(hash ->
+        MessageDigest.isEqual(hash.getBytes(), pattern.hash.digest())
+            ? Future.succeededFuture()
+            : Future.failedFuture("the hash differs from that of what was sent"));
   }
 
   /** Sends so many bytes, unhashed; done when the other side has said that all came. */
   public static Future<Void> pour(Stream stream, long bytes) {
     Future<Buffer> answer = all(stream);
     pour(stream, Buffer.buffer(new byte[PIECE]), bytes);
-    return answer.compose(
-        count ->
-            count.getLong(0) == bytes
-                ? Future.succeededFuture()
-                : Future.failedFuture(count.getLong(0) + " of " + bytes + " bytes came"));
+    return answer.compose(count ->
+        count.getLong(0) == bytes
+            ? Future.succeededFuture()
+            : Future.failedFuture(count.getLong(0) + " of " + bytes + " bytes came"));
   }
 
   private static void pour(Stream stream, Buffer piece, long bytes) {
@@ -142,17 +136,16 @@ public final class TestProtocols {
     Promise<List<Long>> done = Promise.promise();
     List<Long> nanos = new ArrayList<>();
     long[] begin = {System.nanoTime()};
-    stream.handler(
-        back -> {
-          nanos.add(System.nanoTime() - begin[0]);
-          begin[0] = System.nanoTime();
-          if (nanos.size() < count) {
-            stream.write(Buffer.buffer(new byte[32]));
-          } else {
-            stream.end();
-            done.tryComplete(nanos);
-          }
-        });
+    stream.handler(back -> {
+      nanos.add(System.nanoTime() - begin[0]);
+      begin[0] = System.nanoTime();
+      if (nanos.size() < count) {
+        stream.write(Buffer.buffer(new byte[32]));
+      } else {
+        stream.end();
+        done.tryComplete(nanos);
+      }
+    });
     stream.exceptionHandler(done::tryFail);
     stream.write(Buffer.buffer(new byte[32]));
     return done.future();
@@ -163,19 +156,17 @@ public final class TestProtocols {
     Promise<String> done = Promise.promise();
     MessageDigest hash = sha256();
     long[] received = new long[1];
-    stream.handler(
-        chunk -> {
-          received[0] += chunk.length();
-          hash.update(chunk.getBytes());
-        });
-    stream.endHandler(
-        end -> {
-          if (received[0] == bytes) {
-            done.tryComplete(HexFormat.of().formatHex(hash.digest()));
-          } else {
-            done.tryFail(received[0] + " of " + bytes + " bytes came");
-          }
-        });
+    stream.handler(chunk -> {
+      received[0] += chunk.length();
+      hash.update(chunk.getBytes());
+    });
+    stream.endHandler(end -> {
+      if (received[0] == bytes) {
+        done.tryComplete(HexFormat.of().formatHex(hash.digest()));
+      } else {
+        done.tryFail(received[0] + " of " + bytes + " bytes came");
+      }
+    });
     stream.exceptionHandler(done::tryFail);
     stream.write(Buffer.buffer().appendLong(bytes));
     stream.end();

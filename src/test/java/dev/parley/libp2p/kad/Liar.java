@@ -34,11 +34,10 @@ final class Liar {
   private void answer(Stream stream, Function<KademliaMessage, byte[]> answer) {
     FramedStream frames =
         new FramedStream(stream, FramedStream.Prefix.VARINT, KademliaMessage.MAX_READ);
-    frames.handler(
-        request -> {
-          asked++;
-          frames.write(Buffer.buffer(answer.apply(KademliaMessage.decode(request.getBytes()))));
-        });
+    frames.handler(request -> {
+      asked++;
+      frames.write(Buffer.buffer(answer.apply(KademliaMessage.decode(request.getBytes()))));
+    });
     stream.endHandler(end -> stream.end());
   }
 
@@ -51,11 +50,10 @@ final class Liar {
             new StreamLimits(1_000, 1_000),
             stream ->
                 new FramedStream(stream, FramedStream.Prefix.VARINT, KademliaMessage.MAX_READ)
-                    .handler(
-                        request -> {
-                          liar.asked++;
-                          act.accept(stream, KademliaMessage.decode(request.getBytes()));
-                        }));
+                    .handler(request -> {
+                      liar.asked++;
+                      act.accept(stream, KademliaMessage.decode(request.getBytes()));
+                    }));
     return liar;
   }
 

@@ -88,11 +88,10 @@ class RoutingTableTest {
       crowds.merge(bucket, 1, Integer::sum);
       crowds.merge(bucket + " " + contact.subnet, 1, Integer::sum);
     }
-    crowds.forEach(
-        (of, count) -> {
-          int limit = of instanceof Integer ? K : of instanceof String ? 2 : 5;
-          assertThat(count).isLessThanOrEqualTo(limit);
-        });
+    crowds.forEach((of, count) -> {
+      int limit = of instanceof Integer ? K : of instanceof String ? 2 : 5;
+      assertThat(count).isLessThanOrEqualTo(limit);
+    });
     KademliaKey target = KademliaKey.of(NumberedPeers.random(random));
     List<TableEntry> nearest = new ArrayList<>(model.values());
     nearest.removeIf(TableEntry::isSuspect);

@@ -68,11 +68,10 @@ class NegotiationAttackTest {
     Future<String> answered =
         Multistream.answer(pair.far, known::contains, () -> known, pair.loop, TIMEOUT);
     long[] read = {0};
-    pair.near.reader(
-        bytes -> {
-          read[0] += bytes.readableBytes();
-          bytes.skipBytes(bytes.readableBytes());
-        });
+    pair.near.reader(bytes -> {
+      read[0] += bytes.readableBytes();
+      bytes.skipBytes(bytes.readableBytes());
+    });
     ByteBuf flood = message(MultistreamMessage.HEADER);
     for (int i = 0; i < 10_000; i++) {
       flood.writeBytes(message(MultistreamMessage.LIST));

@@ -40,19 +40,16 @@ class HostileServerAttackTest {
         + await(
                 VERTX
                     .createNetServer()
-                    .connectHandler(
-                        socket -> {
-                          socket
-                              .exceptionHandler(reset -> {})
-                              .closeHandler(disconnected::tryComplete);
-                          socket.handler(
-                              RecordParser.newDelimited(
-                                  "\r\n\r\n",
-                                  request -> {
-                                    socket.handler(frames -> {});
-                                    attack.accept(socket, accepting(request.toString()));
-                                  }));
-                        })
+                    .connectHandler(socket -> {
+                      socket.exceptionHandler(reset -> {}).closeHandler(disconnected::tryComplete);
+                      socket.handler(
+                          RecordParser.newDelimited(
+                              "\r\n\r\n",
+                              request -> {
+                                socket.handler(frames -> {});
+                                attack.accept(socket, accepting(request.toString()));
+                              }));
+                    })
                     .listen(0, "127.0.0.1"))
             .actualPort();
   }
@@ -92,11 +89,10 @@ class HostileServerAttackTest {
   @Test
   void endless_headers_end_the_connection() {
     String url =
-        server(
-            (socket, head) -> {
-              socket.write(head);
-              flood(socket, Buffer.buffer("A: b\r\n".repeat(100)));
-            });
+        server((socket, head) -> {
+          socket.write(head);
+          flood(socket, Buffer.buffer("A: b\r\n".repeat(100)));
+        });
 
     assertThat(DIALS.failure(url)).hasMessageContaining("too long");
     await(disconnected.future());
@@ -111,9 +107,8 @@ class HostileServerAttackTest {
       })
   void an_answer_to_another_request_or_with_compression_is_refused(String header) {
     String url =
-        server(
-            (socket, head) ->
-                socket.write(head.replaceFirst("\r\n", "\r\n" + header + "\r\n") + "\r\n"));
+        server((socket, head) ->
+            socket.write(head.replaceFirst("\r\n", "\r\n" + header + "\r\n") + "\r\n"));
 
     assertThat(DIALS.failure(url).reason()).isEqualTo(Reason.VIOLATION);
     await(disconnected.future());
@@ -158,11 +153,10 @@ class HostileServerAttackTest {
     Buffer fragment =
         Buffer.buffer(HexFormat.of().parseHex("007e1000")).appendBytes(new byte[4096]);
     String url =
-        server(
-            (socket, head) -> {
-              socket.write(Buffer.buffer(head + "\r\n").appendShort((short) 0x0200));
-              flood(socket, fragment);
-            });
+        server((socket, head) -> {
+          socket.write(Buffer.buffer(head + "\r\n").appendShort((short) 0x0200));
+          flood(socket, fragment);
+        });
 
     assertThat(DIALS.use(url, HostileServerAttackTest::untilClosed))
         .hasMessageContaining("more than the reader can take");

@@ -113,11 +113,10 @@ class TcpTransportTest {
     Listener first = listen("/ip4/127.0.0.1/tcp/" + FreePort.next(), TcpTransportTest::echo);
 
     Listener second =
-        onLoop(
-            () ->
-                first
-                    .close()
-                    .compose(closed -> transport.listen(first.address(), TcpTransportTest::echo)));
+        onLoop(() ->
+            first
+                .close()
+                .compose(closed -> transport.listen(first.address(), TcpTransportTest::echo)));
 
     assertThat(second.address()).isEqualTo(first.address());
   }
@@ -137,11 +136,10 @@ class TcpTransportTest {
 
     assertThat(listener.reachable())
         .isNotEmpty()
-        .allSatisfy(
-            address -> {
-              assertThat(address.host()).isNotEqualTo("0.0.0.0");
-              assertThat(address.port()).isEqualTo(listener.address().port());
-            });
+        .allSatisfy(address -> {
+          assertThat(address.host()).isNotEqualTo("0.0.0.0");
+          assertThat(address.port()).isEqualTo(listener.address().port());
+        });
   }
 
   @ParameterizedTest
@@ -164,15 +162,13 @@ class TcpTransportTest {
         listen(
             "/ip4/127.0.0.1/tcp/0",
             link ->
-                link.reader(
-                    bytes -> {
-                      bytes.skipBytes(2);
-                      link.reader(
-                          left -> {
-                            rest.complete(left.toString(StandardCharsets.UTF_8));
-                            left.skipBytes(left.readableBytes());
-                          });
-                    }));
+                link.reader(bytes -> {
+                  bytes.skipBytes(2);
+                  link.reader(left -> {
+                    rest.complete(left.toString(StandardCharsets.UTF_8));
+                    left.skipBytes(left.readableBytes());
+                  });
+                }));
     RawConnection link = dial(listener.address().toString());
 
     loop.execute(() -> link.write(text("abcdef")));
@@ -194,12 +190,11 @@ class TcpTransportTest {
     // Whatever the system buffers on the way, it is bounded; and reading makes room again.
     assertThat(await(sent)).isLessThan(64L << 20);
     CompletableFuture<Boolean> drained = new CompletableFuture<>();
-    loop.execute(
-        () -> {
-          writer.drainHandler(() -> drained.complete(writer.isFull()));
-          reader.reader(bytes -> bytes.skipBytes(bytes.readableBytes()));
-          reader.resume();
-        });
+    loop.execute(() -> {
+      writer.drainHandler(() -> drained.complete(writer.isFull()));
+      reader.reader(bytes -> bytes.skipBytes(bytes.readableBytes()));
+      reader.resume();
+    });
     assertThat(await(drained)).isFalse();
   }
 
@@ -230,13 +225,12 @@ class TcpTransportTest {
     await(accepted);
     CompletableFuture<Throwable> closed = new CompletableFuture<>();
 
-    loop.execute(
-        () -> {
-          writer.closeHandler(closed::complete);
-          for (int i = 0; i < 64; i++) {
-            writer.write(Unpooled.wrappedBuffer(new byte[1 << 20]));
-          }
-        });
+    loop.execute(() -> {
+      writer.closeHandler(closed::complete);
+      for (int i = 0; i < 64; i++) {
+        writer.write(Unpooled.wrappedBuffer(new byte[1 << 20]));
+      }
+    });
 
     assertThat(reason(await(closed))).isEqualTo(Reason.LIMIT);
   }
@@ -248,29 +242,24 @@ class TcpTransportTest {
             "/ip4/127.0.0.1/tcp/0",
             link -> {
               link.reader(bytes -> bytes.skipBytes(bytes.readableBytes()));
-              link.endHandler(
-                  () -> {
-                    link.write(text("the answer"));
-                    link.end();
-                  });
+              link.endHandler(() -> {
+                link.write(text("the answer"));
+                link.end();
+              });
             });
     RawConnection link = dial(listener.address().toString());
     CompletableFuture<String> answer = new CompletableFuture<>();
     CompletableFuture<String> closed = new CompletableFuture<>();
 
-    loop.execute(
-        () -> {
-          link.reader(
-              bytes ->
-                  answer.complete(
-                      bytes
-                          .readCharSequence(bytes.readableBytes(), StandardCharsets.UTF_8)
-                          .toString()));
-          link.endHandler(() -> {});
-          link.closeHandler(cause -> closed.complete(String.valueOf(cause)));
-          link.write(text("a question"));
-          link.end();
-        });
+    loop.execute(() -> {
+      link.reader(bytes ->
+          answer.complete(
+              bytes.readCharSequence(bytes.readableBytes(), StandardCharsets.UTF_8).toString()));
+      link.endHandler(() -> {});
+      link.closeHandler(cause -> closed.complete(String.valueOf(cause)));
+      link.write(text("a question"));
+      link.end();
+    });
 
     assertThat(await(answer)).isEqualTo("the answer");
     assertThat(await(closed)).isEqualTo("null");
@@ -283,19 +272,17 @@ class TcpTransportTest {
         listen(
             "/ip4/127.0.0.1/tcp/0",
             link ->
-                link.reader(
-                    bytes ->
-                        heard.complete(
-                            bytes
-                                .readCharSequence(bytes.readableBytes(), StandardCharsets.UTF_8)
-                                .toString())));
+                link.reader(bytes ->
+                    heard.complete(
+                        bytes
+                            .readCharSequence(bytes.readableBytes(), StandardCharsets.UTF_8)
+                            .toString())));
     RawConnection link = dial(listener.address().toString());
 
-    loop.execute(
-        () -> {
-          link.write(text("farewell"));
-          link.close(null);
-        });
+    loop.execute(() -> {
+      link.write(text("farewell"));
+      link.close(null);
+    });
 
     assertThat(await(heard)).isEqualTo("farewell");
   }
@@ -306,11 +293,10 @@ class TcpTransportTest {
     RawConnection link = dial(listener.address().toString());
     CompletableFuture<String> first = new CompletableFuture<>();
     CompletableFuture<String> second = new CompletableFuture<>();
-    loop.execute(
-        () -> {
-          link.closeHandler(cause -> first.complete("closed"));
-          link.close(null);
-        });
+    loop.execute(() -> {
+      link.closeHandler(cause -> first.complete("closed"));
+      link.close(null);
+    });
     await(first);
 
     loop.execute(() -> link.closeHandler(cause -> second.complete("closed")));
@@ -325,11 +311,10 @@ class TcpTransportTest {
         listen(
             "/ip4/127.0.0.1/tcp/0",
             link ->
-                link.reader(
-                    bytes -> {
-                      bytes.skipBytes(bytes.readableBytes());
-                      isOnContext.complete(loop.context().isCurrent());
-                    }));
+                link.reader(bytes -> {
+                  bytes.skipBytes(bytes.readableBytes());
+                  isOnContext.complete(loop.context().isCurrent());
+                }));
     RawConnection link = dial(listener.address().toString());
 
     loop.execute(() -> link.write(text("x")));
@@ -341,16 +326,12 @@ class TcpTransportTest {
     Listener listener = listen(listen, TcpTransportTest::echo);
     RawConnection link = dial(listener.address().toString());
     CompletableFuture<String> heard = new CompletableFuture<>();
-    loop.execute(
-        () -> {
-          link.reader(
-              bytes ->
-                  heard.complete(
-                      bytes
-                          .readCharSequence(bytes.readableBytes(), StandardCharsets.UTF_8)
-                          .toString()));
-          link.write(text(said));
-        });
+    loop.execute(() -> {
+      link.reader(bytes ->
+          heard.complete(
+              bytes.readCharSequence(bytes.readableBytes(), StandardCharsets.UTF_8).toString()));
+      link.write(text(said));
+    });
     return await(heard);
   }
 

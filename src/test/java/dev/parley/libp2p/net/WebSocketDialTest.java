@@ -96,12 +96,11 @@ class WebSocketDialTest {
 
   private static Future<String> ask(RawConnection link) {
     Promise<String> answer = Promise.promise();
-    link.reader(
-        bytes -> {
-          String text = bytes.toString(StandardCharsets.UTF_8);
-          link.close(null);
-          answer.complete(text + " at " + link.remoteAddress());
-        });
+    link.reader(bytes -> {
+      String text = bytes.toString(StandardCharsets.UTF_8);
+      link.close(null);
+      answer.complete(text + " at " + link.remoteAddress());
+    });
     link.write(Unpooled.wrappedBuffer(new byte[1]));
     return answer.future();
   }

@@ -44,10 +44,8 @@ class WebSocketListenerTest {
         await(
                 vertx
                     .createHttpServer()
-                    .requestHandler(
-                        request ->
-                            listener.accept(
-                                Channels.detach(request.connection()), FORWARDED, "key"))
+                    .requestHandler(request ->
+                        listener.accept(Channels.detach(request.connection()), FORWARDED, "key"))
                     .listen(0, "127.0.0.1"))
             .actualPort();
   }

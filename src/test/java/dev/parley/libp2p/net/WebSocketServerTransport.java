@@ -61,14 +61,13 @@ public final class WebSocketServerTransport implements Transport {
               }
             })
         .bind(SocketNames.socket(address))
-        .addListener(
-            (ChannelFuture bound) -> {
-              if (bound.isSuccess()) {
-                promise.complete(listener(bound.channel()));
-              } else {
-                promise.fail(new Libp2pException(Reason.UNREACHABLE, "cannot listen"));
-              }
-            });
+        .addListener((ChannelFuture bound) -> {
+          if (bound.isSuccess()) {
+            promise.complete(listener(bound.channel()));
+          } else {
+            promise.fail(new Libp2pException(Reason.UNREACHABLE, "cannot listen"));
+          }
+        });
     return promise.future();
   }
 

@@ -54,10 +54,8 @@ class CiphersTest {
         cipher.seal(ChaChaPoly.key(new byte[32], 0), bit, new byte[0], message, 0, 10);
         message[bit / 8] ^= (byte) (1 << bit % 8);
         int counter = bit;
-        assertThatThrownBy(
-                () ->
-                    cipher.open(
-                        ChaChaPoly.key(new byte[32], 0), counter, new byte[0], message, 0, 26))
+        assertThatThrownBy(() ->
+                cipher.open(ChaChaPoly.key(new byte[32], 0), counter, new byte[0], message, 0, 26))
             .isInstanceOf(MalformedException.class);
       }
     }

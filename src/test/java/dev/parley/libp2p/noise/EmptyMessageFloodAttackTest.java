@@ -33,11 +33,10 @@ class EmptyMessageFloodAttackTest {
     int[] offered = {0};
     StringBuilder heard = new StringBuilder();
     SealedChannel channel = new SealedChannel(nodes.accepted, nodes.listenLoop, there[1], there[0]);
-    channel.reader(
-        bytes -> {
-          offered[0]++;
-          heard.append((char) bytes.readByte());
-        });
+    channel.reader(bytes -> {
+      offered[0]++;
+      heard.append((char) bytes.readByte());
+    });
 
     ByteBuf flood = Unpooled.buffer(18 * MANY);
     for (int i = 0; i < MANY; i++) {

@@ -151,10 +151,9 @@ class FrameAttackTest {
 
   private void listen() {
     nodes.secured();
-    nodes.listenChannel.reader(
-        bytes ->
-            heard.add(
-                bytes.readCharSequence(bytes.readableBytes(), StandardCharsets.UTF_8).toString()));
+    nodes.listenChannel.reader(bytes ->
+        heard.add(
+            bytes.readCharSequence(bytes.readableBytes(), StandardCharsets.UTF_8).toString()));
     nodes.listenChannel.closeHandler(causes::add);
   }
 

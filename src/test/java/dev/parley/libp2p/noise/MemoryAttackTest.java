@@ -33,12 +33,11 @@ class MemoryAttackTest {
   @Test
   void a_link_that_is_silent_in_the_handshake_takes_almost_no_memory() {
     assertThat(
-            bytesEach(
-                () -> {
-                  ManualLink link = new ManualLink();
-                  noise.secure(link, false, null);
-                  return link;
-                }))
+            bytesEach(() -> {
+              ManualLink link = new ManualLink();
+              noise.secure(link, false, null);
+              return link;
+            }))
         .isLessThan(1_000);
   }
 
@@ -46,13 +45,12 @@ class MemoryAttackTest {
   void a_link_that_stops_in_the_handshake_costs_a_few_kilobytes() {
     byte[] hello = Attacker.pair(1).publicKey();
     assertThat(
-            bytesEach(
-                () -> {
-                  ManualLink link = new ManualLink();
-                  noise.secure(link, false, null);
-                  link.arrives(Unpooled.buffer(34).writeShort(32).writeBytes(hello));
-                  return link;
-                }))
+            bytesEach(() -> {
+              ManualLink link = new ManualLink();
+              noise.secure(link, false, null);
+              link.arrives(Unpooled.buffer(34).writeShort(32).writeBytes(hello));
+              return link;
+            }))
         .isLessThan(3_000);
   }
 
@@ -60,26 +58,24 @@ class MemoryAttackTest {
   void a_link_that_is_idle_after_heavy_traffic_keeps_only_two_keys() {
     byte[] sealed = sealed(60_000);
     assertThat(
-            bytesEach(
-                () -> {
-                  SealedLink sealedLink = sealedLink();
-                  sealedLink.link.arrives(Unpooled.copiedBuffer(sealed));
-                  sealedLink.channel.write(Unpooled.wrappedBuffer(new byte[60_000]));
-                  time.run(0);
-                  return sealedLink;
-                }))
+            bytesEach(() -> {
+              SealedLink sealedLink = sealedLink();
+              sealedLink.link.arrives(Unpooled.copiedBuffer(sealed));
+              sealedLink.channel.write(Unpooled.wrappedBuffer(new byte[60_000]));
+              time.run(0);
+              return sealedLink;
+            }))
         .isLessThan(1_500);
   }
 
   @Test
   void a_link_that_announces_a_long_message_and_stalls_holds_only_what_it_sent() {
     assertThat(
-            bytesEach(
-                () -> {
-                  SealedLink sealedLink = sealedLink();
-                  sealedLink.link.arrives(Unpooled.buffer(502).writeShort(0xffff).writeZero(500));
-                  return sealedLink;
-                }))
+            bytesEach(() -> {
+              SealedLink sealedLink = sealedLink();
+              sealedLink.link.arrives(Unpooled.buffer(502).writeShort(0xffff).writeZero(500));
+              return sealedLink;
+            }))
         .isLessThan(3_000);
   }
 
@@ -87,13 +83,12 @@ class MemoryAttackTest {
   void a_partial_header_after_a_long_message_does_not_keep_the_large_buffer() {
     byte[] sealed = sealed(60_000);
     assertThat(
-            bytesEach(
-                () -> {
-                  SealedLink sealedLink = sealedLink();
-                  sealedLink.channel.reader(bytes -> bytes.skipBytes(bytes.readableBytes() - 5));
-                  sealedLink.link.arrives(Unpooled.copiedBuffer(sealed));
-                  return sealedLink;
-                }))
+            bytesEach(() -> {
+              SealedLink sealedLink = sealedLink();
+              sealedLink.channel.reader(bytes -> bytes.skipBytes(bytes.readableBytes() - 5));
+              sealedLink.link.arrives(Unpooled.copiedBuffer(sealed));
+              return sealedLink;
+            }))
         .isLessThan(3_000);
   }
 

@@ -46,11 +46,10 @@ class SealedChannelTest {
   @Test
   void writes_of_one_turn_share_a_message() {
     int[] messages = {0};
-    to.reader(
-        bytes -> {
-          messages[0]++;
-          take(bytes);
-        });
+    to.reader(bytes -> {
+      messages[0]++;
+      take(bytes);
+    });
     write("one ");
     write("two ");
     write("three");
@@ -113,11 +112,10 @@ class SealedChannelTest {
 
   @Test
   void a_reader_set_inside_a_reader_gets_the_remaining_bytes() {
-    to.reader(
-        bytes -> {
-          take(bytes.readSlice(2));
-          to.reader(this::take);
-        });
+    to.reader(bytes -> {
+      take(bytes.readSlice(2));
+      to.reader(this::take);
+    });
     write("abcd");
     nodes.run();
 
@@ -151,11 +149,10 @@ class SealedChannelTest {
 
   @Test
   void a_reader_that_pauses_in_its_callback_gets_the_rest_after_resuming() {
-    to.reader(
-        bytes -> {
-          take(bytes.readSlice(1));
-          to.pause();
-        });
+    to.reader(bytes -> {
+      take(bytes.readSlice(1));
+      to.pause();
+    });
     write("ab");
     nodes.run();
     assertThat(text).hasToString("a");
@@ -167,12 +164,11 @@ class SealedChannelTest {
 
   @Test
   void a_reader_that_resumes_in_its_callback_gets_each_byte_once() {
-    to.reader(
-        bytes -> {
-          to.pause();
-          to.resume();
-          take(bytes.readSlice(1));
-        });
+    to.reader(bytes -> {
+      to.pause();
+      to.resume();
+      take(bytes.readSlice(1));
+    });
     for (int i = 0; i < 10; i++) {
       write("" + i);
       nodes.time.run(1);
@@ -218,11 +214,10 @@ class SealedChannelTest {
 
   @Test
   void an_end_waits_for_a_reader_that_paused_before_it() {
-    to.reader(
-        bytes -> {
-          take(bytes.readSlice(1));
-          to.pause();
-        });
+    to.reader(bytes -> {
+      take(bytes.readSlice(1));
+      to.pause();
+    });
     to.endHandler(() -> events.add("end after " + text));
     write("ab");
     from.end();
@@ -274,11 +269,10 @@ class SealedChannelTest {
 
   @Test
   void a_reader_that_closes_gets_nothing_more() {
-    to.reader(
-        bytes -> {
-          take(bytes.readSlice(1));
-          to.close(null);
-        });
+    to.reader(bytes -> {
+      take(bytes.readSlice(1));
+      to.close(null);
+    });
     write("ab");
     nodes.time.run(1);
     write("cd");
@@ -290,10 +284,9 @@ class SealedChannelTest {
   @Test
   void a_reader_that_fails_ends_its_link_only() {
     List<Throwable> causes = new ArrayList<>();
-    to.reader(
-        bytes -> {
-          throw new IllegalStateException("bug");
-        });
+    to.reader(bytes -> {
+      throw new IllegalStateException("bug");
+    });
     to.closeHandler(causes::add);
     write("x");
     nodes.run();

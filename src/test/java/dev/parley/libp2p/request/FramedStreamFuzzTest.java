@@ -58,14 +58,13 @@ class FramedStreamFuzzTest {
         new FramedStream(new DuplexStream(fed, "/test", null, false), prefix, MAX_LENGTH);
     framed.failureHandler(failure -> read.append(failure.getMessage()));
     framed.endHandler(end -> read.append("end"));
-    framed.handler(
-        message -> {
-          assertThat(message.length()).isLessThanOrEqualTo(MAX_LENGTH);
-          read.append(message.length()).append(' ').append(message.hashCode()).append('\n');
-          if (random.nextInt(3) == 0) {
-            framed.pause();
-          }
-        });
+    framed.handler(message -> {
+      assertThat(message.length()).isLessThanOrEqualTo(MAX_LENGTH);
+      read.append(message.length()).append(' ').append(message.hashCode()).append('\n');
+      if (random.nextInt(3) == 0) {
+        framed.pause();
+      }
+    });
     int at = 0;
     while (at < input.length) {
       int count = Math.min(1 + random.nextInt(most), input.length - at);

@@ -67,11 +67,10 @@ class FramedStreamTest {
   @EnumSource(Prefix.class)
   void a_pause_inside_a_handler_holds_the_next_message(Prefix prefix) {
     FramedStream receiver = new FramedStream(far, prefix, 1_000);
-    receiver.handler(
-        message -> {
-          heard.add(message.toString());
-          receiver.pause();
-        });
+    receiver.handler(message -> {
+      heard.add(message.toString());
+      receiver.pause();
+    });
     receiver.endHandler(end -> heard.add("end"));
     near.write(buffer(message(prefix, "one"), message(prefix, "two")));
     near.end();
@@ -88,12 +87,11 @@ class FramedStreamTest {
   @Test
   void a_handler_that_pauses_and_resumes_at_once_gets_everything_in_order() {
     FramedStream receiver = new FramedStream(far, Prefix.VARINT, 1_000);
-    receiver.handler(
-        message -> {
-          receiver.pause();
-          receiver.resume();
-          heard.add(message.toString());
-        });
+    receiver.handler(message -> {
+      receiver.pause();
+      receiver.resume();
+      heard.add(message.toString());
+    });
     near.write(buffer(message(Prefix.VARINT, "one"), message(Prefix.VARINT, "two")));
     near.write(Buffer.buffer("\3four!".substring(0, 4)));
     pair.settle();
@@ -145,10 +143,9 @@ class FramedStreamTest {
   void a_handler_that_rejects_a_message_resets_the_stream() {
     FramedStream receiver = new FramedStream(far, Prefix.VARINT, 1_000);
     receiver.failureHandler(failure -> heard.add(failure.getMessage()));
-    receiver.handler(
-        message -> {
-          throw new MalformedException("what is this");
-        });
+    receiver.handler(message -> {
+      throw new MalformedException("what is this");
+    });
     near.write(buffer(message(Prefix.VARINT, "one"), message(Prefix.VARINT, "two")));
     pair.settle();
     assertThat(heard).containsExactly("what is this");
@@ -157,11 +154,10 @@ class FramedStreamTest {
   @Test
   void nothing_is_delivered_after_the_handler_resets_the_stream() {
     FramedStream receiver = new FramedStream(far, Prefix.VARINT, 1_000);
-    receiver.handler(
-        message -> {
-          heard.add(message.toString());
-          receiver.reset();
-        });
+    receiver.handler(message -> {
+      heard.add(message.toString());
+      receiver.reset();
+    });
     near.write(buffer(message(Prefix.VARINT, "one"), message(Prefix.VARINT, "two")));
     pair.settle();
     assertThat(heard).containsExactly("one");

@@ -130,22 +130,20 @@ class EclipseSimulationTest {
 
   private void lie(Stream stream, Random random) {
     FramedStream frames = new FramedStream(stream, Prefix.VARINT, 65_536);
-    frames.handler(
-        question -> {
-          ProtoWriter answer = new ProtoWriter().number(1, 4);
-          List<SimSwarm.Node> some = new ArrayList<>(sybils);
-          Collections.shuffle(some, random);
-          some.stream()
-              .limit(20)
-              .forEach(
-                  sybil ->
-                      answer.message(
-                          8,
-                          new ProtoWriter()
-                              .bytes(1, sybil.peerId().bytes())
-                              .bytes(2, sybil.address().withoutPeer().encoded())));
-          frames.write(Buffer.buffer(answer.toBytes()));
-        });
+    frames.handler(question -> {
+      ProtoWriter answer = new ProtoWriter().number(1, 4);
+      List<SimSwarm.Node> some = new ArrayList<>(sybils);
+      Collections.shuffle(some, random);
+      some.stream()
+          .limit(20)
+          .forEach(sybil ->
+              answer.message(
+                  8,
+                  new ProtoWriter()
+                      .bytes(1, sybil.peerId().bytes())
+                      .bytes(2, sybil.address().withoutPeer().encoded())));
+      frames.write(Buffer.buffer(answer.toBytes()));
+    });
     stream.endHandler(end -> stream.end());
   }
 }

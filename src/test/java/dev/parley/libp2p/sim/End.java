@@ -22,11 +22,10 @@ final class End {
   void watch() {
     link.reader(this::read);
     link.endHandler(() -> ended++);
-    link.closeHandler(
-        why -> {
-          closed++;
-          cause = why;
-        });
+    link.closeHandler(why -> {
+      closed++;
+      cause = why;
+    });
   }
 
   void read(ByteBuf bytes) {

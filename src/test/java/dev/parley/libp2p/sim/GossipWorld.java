@@ -52,11 +52,10 @@ final class GossipWorld {
    */
   GossipWorld(SimSwarm cluster, GossipOptions options, Consumer<SimSwarm.Node> before) {
     this.cluster =
-        cluster.onStart(
-            node -> {
-              before.accept(node);
-              started(node);
-            });
+        cluster.onStart(node -> {
+          before.accept(node);
+          started(node);
+        });
     this.options = options;
   }
 

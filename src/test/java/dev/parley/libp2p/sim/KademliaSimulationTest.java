@@ -71,12 +71,11 @@ class KademliaSimulationTest {
     SimSwarm cluster = new SimSwarm(22, INTERNET);
     KademliaWorld world = new KademliaWorld(cluster, KademliaOptions.DEFAULT);
     cluster
-        .onStart(
-            node -> {
-              world.start(node);
-              PeersFile file = new PeersFile(directory.resolve("peers-" + node.index()));
-              RememberedPeers.start(node.host(), file, Runnable::run, RememberOptions.DEFAULT);
-            })
+        .onStart(node -> {
+          world.start(node);
+          PeersFile file = new PeersFile(directory.resolve("peers-" + node.index()));
+          RememberedPeers.start(node.host(), file, Runnable::run, RememberOptions.DEFAULT);
+        })
         .start(HOSTS);
     world.enterThroughTheFirst(50);
     cluster.run(120_000);

@@ -31,11 +31,10 @@ record LayeredWiring(Wiring wiring, Layer layer) implements Wiring {
   /** A handshake on each link, and the sealed channel in its place. */
   static Wiring sealed(Wiring wiring) {
     Noise noise =
-        wiring.on(
-            () -> {
-              PrivateKey key = PrivateKey.generate(KeyType.ED25519, wiring.loop().random());
-              return new Noise(key, List.of(), wiring.loop());
-            });
+        wiring.on(() -> {
+          PrivateKey key = PrivateKey.generate(KeyType.ED25519, wiring.loop().random());
+          return new Noise(key, List.of(), wiring.loop());
+        });
     return new LayeredWiring(wiring, new Sealing(noise));
   }
 

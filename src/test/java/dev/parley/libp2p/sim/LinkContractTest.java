@@ -43,12 +43,11 @@ class LinkContractTest {
   void what_is_written_arrives_in_order_both_ways(Supplier<Wiring> network) {
     try (Wiring wiring = network.get()) {
       Ends ends = connect(wiring);
-      wiring.run(
-          () -> {
-            ends.near.write("one ");
-            ends.near.write("two ");
-            ends.far.write("three");
-          });
+      wiring.run(() -> {
+        ends.near.write("one ");
+        ends.near.write("two ");
+        ends.far.write("three");
+      });
       wiring.run(() -> ends.near.write("four"));
       wiring.until("all is there", () -> ends.far.has("one two four") && ends.near.has("three"));
     }
@@ -86,13 +85,11 @@ class LinkContractTest {
     try (Wiring wiring = network.get()) {
       Ends ends = connect(wiring);
       StringBuilder second = new StringBuilder();
-      wiring.run(
-          () ->
-              ends.far.link.reader(
-                  bytes -> {
-                    bytes.skipBytes(1);
-                    ends.far.link.reader(rest -> second.append(End.take(rest)));
-                  }));
+      wiring.run(() ->
+          ends.far.link.reader(bytes -> {
+            bytes.skipBytes(1);
+            ends.far.link.reader(rest -> second.append(End.take(rest)));
+          }));
       wiring.run(() -> ends.near.write("1the rest"));
       wiring.until("the rest is read", () -> second.toString().equals("the rest"));
     }
@@ -131,13 +128,11 @@ class LinkContractTest {
     try (Wiring wiring = network.get()) {
       Ends ends = connect(wiring);
       StringBuilder read = new StringBuilder();
-      wiring.run(
-          () ->
-              ends.far.link.reader(
-                  bytes -> {
-                    read.append((char) bytes.readByte());
-                    ends.far.link.pause();
-                  }));
+      wiring.run(() ->
+          ends.far.link.reader(bytes -> {
+            read.append((char) bytes.readByte());
+            ends.far.link.pause();
+          }));
       wiring.run(() -> ends.near.write("abc"));
       wiring.settle();
       assertThat(read).hasToString("a");
@@ -154,11 +149,10 @@ class LinkContractTest {
       Ends ends = connect(wiring);
       wiring.run(() -> ends.far.link.pause());
       int[] drained = {0};
-      wiring.run(
-          () -> {
-            ends.near.link.drainHandler(() -> drained[0]++);
-            ends.near.link.write(Unpooled.wrappedBuffer(new byte[MUCH]));
-          });
+      wiring.run(() -> {
+        ends.near.link.drainHandler(() -> drained[0]++);
+        ends.near.link.write(Unpooled.wrappedBuffer(new byte[MUCH]));
+      });
       wiring.settle();
       assertThat(wiring.on(() -> ends.near.link.isFull())).isTrue();
       assertThat(drained[0]).isZero();
@@ -175,11 +169,10 @@ class LinkContractTest {
   void a_half_closed_side_still_reads(Supplier<Wiring> network) {
     try (Wiring wiring = network.get()) {
       Ends ends = connect(wiring);
-      wiring.run(
-          () -> {
-            ends.near.write("question");
-            ends.near.link.end();
-          });
+      wiring.run(() -> {
+        ends.near.write("question");
+        ends.near.link.end();
+      });
       wiring.until("the end is read", () -> ends.far.ended == 1);
       assertThat(ends.far.has("question")).isTrue();
       wiring.run(() -> ends.far.write("answer"));
@@ -200,11 +193,10 @@ class LinkContractTest {
     try (Wiring wiring = network.get()) {
       Ends ends = connect(wiring);
       wiring.run(() -> ends.far.link.pause());
-      wiring.run(
-          () -> {
-            ends.near.write("last words");
-            ends.near.link.end();
-          });
+      wiring.run(() -> {
+        ends.near.write("last words");
+        ends.near.link.end();
+      });
       wiring.settle();
       assertThat(ends.far.ended).isZero();
       wiring.run(() -> ends.far.link.resume());
@@ -219,12 +211,11 @@ class LinkContractTest {
     try (Wiring wiring = network.get()) {
       Ends ends = connect(wiring);
       int[] closedInside = new int[1];
-      wiring.run(
-          () -> {
-            ends.near.link.write(Unpooled.wrappedBuffer(new byte[MUCH]));
-            ends.near.link.close(null);
-            closedInside[0] = ends.near.closed;
-          });
+      wiring.run(() -> {
+        ends.near.link.write(Unpooled.wrappedBuffer(new byte[MUCH]));
+        ends.near.link.close(null);
+        closedInside[0] = ends.near.closed;
+      });
       wiring.until("the end is read", () -> ends.far.ended == 1);
       assertThat(closedInside[0]).isZero();
       assertThat(ends.far.count).isEqualTo(MUCH);
@@ -243,11 +234,10 @@ class LinkContractTest {
     try (Wiring wiring = network.get()) {
       Ends ends = connect(wiring);
       Libp2pException why = new Libp2pException(Reason.VIOLATION, "enough");
-      wiring.run(
-          () -> {
-            ends.near.write("why");
-            ends.near.link.close(why);
-          });
+      wiring.run(() -> {
+        ends.near.write("why");
+        ends.near.link.close(why);
+      });
       wiring.until("both are told", () -> ends.near.closed == 1 && ends.far.isOver());
       assertThat(ends.near.cause).isSameAs(why);
       assertThat(ends.far.has("why")).isTrue();
@@ -263,11 +253,10 @@ class LinkContractTest {
       wiring.until("it is closed", () -> ends.near.closed == 1);
       int[] called = {0};
       int inside =
-          wiring.on(
-              () -> {
-                ends.near.link.closeHandler(cause -> called[0]++);
-                return called[0];
-              });
+          wiring.on(() -> {
+            ends.near.link.closeHandler(cause -> called[0]++);
+            return called[0];
+          });
       assertThat(inside).isZero();
       wiring.until("it is called", () -> called[0] == 1);
     }
@@ -279,15 +268,13 @@ class LinkContractTest {
     try (Wiring wiring = network.get()) {
       Ends ends = connect(wiring);
       int[] reads = {0};
-      wiring.run(
-          () ->
-              ends.far.link.reader(
-                  bytes -> {
-                    reads[0]++;
-                    bytes.readByte();
-                    ends.far.link.close(null);
-                    ends.far.link.close(null);
-                  }));
+      wiring.run(() ->
+          ends.far.link.reader(bytes -> {
+            reads[0]++;
+            bytes.readByte();
+            ends.far.link.close(null);
+            ends.far.link.close(null);
+          }));
       wiring.run(() -> ends.near.write("abc"));
       wiring.settle();
       wiring.run(() -> ends.near.write("def"));
@@ -303,12 +290,11 @@ class LinkContractTest {
       Ends ends = connect(wiring);
       ByteBuf sent = End.text("sent");
       ByteBuf late = End.text("late");
-      wiring.run(
-          () -> {
-            ends.near.link.write(sent);
-            ends.near.link.close(null);
-            ends.near.link.write(late);
-          });
+      wiring.run(() -> {
+        ends.near.link.write(sent);
+        ends.near.link.close(null);
+        ends.near.link.write(late);
+      });
       wiring.until("it is read", () -> ends.far.ended == 1);
       assertThat(ends.far.has("sent")).isTrue();
       assertThat(sent.refCnt() + late.refCnt()).isZero();

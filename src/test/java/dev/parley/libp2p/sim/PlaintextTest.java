@@ -88,11 +88,10 @@ class PlaintextTest {
       byte[] noise = new byte[random.nextInt(100)];
       random.nextBytes(noise);
       ByteBuf frame = Unpooled.buffer().writeByte(noise.length).writeBytes(noise);
-      wiring.run(
-          () -> {
-            links[1].write(frame);
-            links[1].close(null);
-          });
+      wiring.run(() -> {
+        links[1].write(frame);
+        links[1].close(null);
+      });
       wiring.settle();
       assertThat(near.failed()).isTrue();
     }

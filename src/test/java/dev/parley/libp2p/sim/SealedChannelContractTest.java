@@ -11,10 +11,9 @@ class SealedChannelContractTest extends LinkContractTest {
 
   static Stream<Named<Supplier<Wiring>>> networks() {
     return LinkContractTest.networks()
-        .map(
-            network ->
-                Named.of(
-                    "noise, " + network.getName(),
-                    () -> LayeredWiring.sealed(network.getPayload().get())));
+        .map(network ->
+            Named.of(
+                "noise, " + network.getName(),
+                () -> LayeredWiring.sealed(network.getPayload().get())));
   }
 }

@@ -107,9 +107,8 @@ class SimNetworkTest {
     network.options(network.options().withLoss(0.05).withShredded(true));
     connect();
     StringBuilder read = new StringBuilder();
-    far.reader(
-        bytes ->
-            read.append(bytes.readCharSequence(bytes.readableBytes(), StandardCharsets.US_ASCII)));
+    far.reader(bytes ->
+        read.append(bytes.readCharSequence(bytes.readableBytes(), StandardCharsets.US_ASCII)));
     StringBuilder written = new StringBuilder();
     for (int i = 0; i < 2_000; i++) {
       written.append(i).append(' ');
@@ -223,11 +222,10 @@ class SimNetworkTest {
       for (int j = 0; j < i; j++) {
         transport
             .dial(address("10.0.0." + j, 4001), 5_000)
-            .onSuccess(
-                link -> {
-                  link.reader(bytes -> link.write(bytes.readBytes(bytes.readableBytes())));
-                  link.write(text("x".repeat(2_000)));
-                });
+            .onSuccess(link -> {
+              link.reader(bytes -> link.write(bytes.readBytes(bytes.readableBytes())));
+              link.write(text("x".repeat(2_000)));
+            });
       }
     }
     time.run(5_000);
@@ -242,21 +240,19 @@ class SimNetworkTest {
   }
 
   private void watch(String name, RawConnection link) {
-    link.reader(
-        bytes ->
-            events.add(
-                name
-                    + " reads "
-                    + new String(
-                        ByteBufUtil.getBytes(bytes.readBytes(bytes.readableBytes())),
-                        StandardCharsets.UTF_8)));
+    link.reader(bytes ->
+        events.add(
+            name
+                + " reads "
+                + new String(
+                    ByteBufUtil.getBytes(bytes.readBytes(bytes.readableBytes())),
+                    StandardCharsets.UTF_8)));
     link.endHandler(() -> events.add(name + " ends"));
-    link.closeHandler(
-        cause ->
-            events.add(
-                cause == null
-                    ? name + " closed"
-                    : name + " broken " + ((Libp2pException) cause).reason()));
+    link.closeHandler(cause ->
+        events.add(
+            cause == null
+                ? name + " closed"
+                : name + " broken " + ((Libp2pException) cause).reason()));
   }
 
   private void listen(String ip, int port) {

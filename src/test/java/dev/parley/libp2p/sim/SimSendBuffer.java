@@ -101,11 +101,10 @@ final class SimSendBuffer {
   private void flushSoon() {
     if (!flushing) {
       flushing = true;
-      link.nextTurn(
-          () -> {
-            flushing = false;
-            flush();
-          });
+      link.nextTurn(() -> {
+        flushing = false;
+        flush();
+      });
     }
   }
 

@@ -231,10 +231,9 @@ public final class SimSwarm {
     dials.stream()
         .filter(Future::failed)
         .findFirst()
-        .ifPresent(
-            failed -> {
-              throw new AssertionError("a dial failed", failed.cause());
-            });
+        .ifPresent(failed -> {
+          throw new AssertionError("a dial failed", failed.cause());
+        });
     return this;
   }
 

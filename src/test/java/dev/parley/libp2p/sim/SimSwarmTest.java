@@ -34,11 +34,9 @@ class SimSwarmTest {
   void streams_work_and_a_restarted_host_is_reached_again() {
     SimSwarm cluster =
         new SimSwarm(2)
-            .onStart(
-                node ->
-                    node.host()
-                        .handle(
-                            "/echo", StreamLimits.DEFAULT, stream -> stream.handler(stream::write)))
+            .onStart(node ->
+                node.host()
+                    .handle("/echo", StreamLimits.DEFAULT, stream -> stream.handler(stream::write)))
             .start(2)
             .connectRandomly(2);
     assertThat(echo(cluster)).isEqualTo("hello");
@@ -69,11 +67,10 @@ class SimSwarmTest {
     if (seen.add(node.peerId())) {
       node.host()
           .connections()
-          .forEach(
-              connection ->
-                  cluster.nodes().stream()
-                      .filter(other -> other.peerId().equals(connection.remotePeer()))
-                      .forEach(other -> visit(cluster, other, seen)));
+          .forEach(connection ->
+              cluster.nodes().stream()
+                  .filter(other -> other.peerId().equals(connection.remotePeer()))
+                  .forEach(other -> visit(cluster, other, seen)));
     }
   }
 

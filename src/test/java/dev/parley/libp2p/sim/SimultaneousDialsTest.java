@@ -31,11 +31,10 @@ class SimultaneousDialsTest {
     cluster.run(60_000);
     assertThat(connections(cluster)).isEqualTo(pairs());
     assertThat(cluster.nodes())
-        .allSatisfy(
-            node -> {
-              assertThat(node.host().connections()).hasSize(HOSTS - 1);
-              assertThat(cluster.network().openLinks(node.ip())).isEqualTo(HOSTS - 1);
-            });
+        .allSatisfy(node -> {
+          assertThat(node.host().connections()).hasSize(HOSTS - 1);
+          assertThat(cluster.network().openLinks(node.ip())).isEqualTo(HOSTS - 1);
+        });
   }
 
   /** Both ends must keep the same one of two connections, or a pair is left with none. */
@@ -71,18 +70,16 @@ class SimultaneousDialsTest {
 
   private static SimSwarm start(long seed, SimOptions network) {
     return new SimSwarm(seed, network)
-        .onStart(
-            node ->
-                node.host()
-                    .handle(
-                        "/echo",
-                        StreamLimits.DEFAULT,
-                        stream ->
-                            stream.handler(
-                                question -> {
-                                  stream.write(question);
-                                  stream.end();
-                                })))
+        .onStart(node ->
+            node.host()
+                .handle(
+                    "/echo",
+                    StreamLimits.DEFAULT,
+                    stream ->
+                        stream.handler(question -> {
+                          stream.write(question);
+                          stream.end();
+                        })))
         .start(HOSTS);
   }
 

@@ -54,11 +54,10 @@ class WholeStackSimulationTest {
     cluster.run(30_000);
     cluster.nodes().stream()
         .filter(node -> !node.isUp())
-        .forEach(
-            node -> {
-              cluster.restart(node);
-              kademlia.node(node.index()).bootstrap(List.of(cluster.node(0).address()));
-            });
+        .forEach(node -> {
+          cluster.restart(node);
+          kademlia.node(node.index()).bootstrap(List.of(cluster.node(0).address()));
+        });
     cluster.run(60_000);
   }
 }

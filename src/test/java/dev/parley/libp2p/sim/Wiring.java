@@ -35,11 +35,10 @@ interface Wiring extends AutoCloseable {
   void close();
 
   default void run(Runnable task) {
-    on(
-        () -> {
-          task.run();
-          return null;
-        });
+    on(() -> {
+      task.run();
+      return null;
+    });
   }
 
   default <T> Future<T> await(Supplier<Future<T>> task) {

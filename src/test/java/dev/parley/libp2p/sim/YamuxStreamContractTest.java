@@ -11,10 +11,9 @@ class YamuxStreamContractTest extends LinkContractTest {
 
   static Stream<Named<Supplier<Wiring>>> networks() {
     return LinkContractTest.networks()
-        .map(
-            network ->
-                Named.of(
-                    "yamux, " + network.getName(),
-                    () -> LayeredWiring.muxed(network.getPayload().get())));
+        .map(network ->
+            Named.of(
+                "yamux, " + network.getName(),
+                () -> LayeredWiring.muxed(network.getPayload().get())));
   }
 }

@@ -158,10 +158,9 @@ class DuplexStreamTest {
 
   @Test
   void a_handler_that_fails_resets_its_stream() {
-    far.handler(
-        buffer -> {
-          throw new IllegalStateException("a fault of an application");
-        });
+    far.handler(buffer -> {
+      throw new IllegalStateException("a fault of an application");
+    });
     List<Throwable> causes = new ArrayList<>();
     near.closeHandler(causes::add);
     near.write(Buffer.buffer("x"));
@@ -199,12 +198,11 @@ class DuplexStreamTest {
     pump(left);
     long[] read = {0};
     boolean[] ended = {false};
-    next.handler(
-        buffer -> {
-          read[0] += buffer.length();
-          next.pause();
-          pair.loop.schedule(1, next::resume);
-        });
+    next.handler(buffer -> {
+      read[0] += buffer.length();
+      next.pause();
+      pair.loop.schedule(1, next::resume);
+    });
     next.endHandler(end -> ended[0] = true);
     pair.until(() -> ended[0]);
     assertThat(read[0]).isEqualTo(total);

@@ -8,13 +8,12 @@ final class Echo {
   private Echo() {}
 
   static void on(Duplex stream) {
-    stream.reader(
-        bytes -> {
-          stream.write(bytes.readBytes(bytes.readableBytes()));
-          if (stream.isFull()) {
-            stream.pause();
-          }
-        });
+    stream.reader(bytes -> {
+      stream.write(bytes.readBytes(bytes.readableBytes()));
+      if (stream.isFull()) {
+        stream.pause();
+      }
+    });
     stream.drainHandler(stream::resume);
     stream.endHandler(stream::end);
   }

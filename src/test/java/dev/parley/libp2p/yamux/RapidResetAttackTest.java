@@ -24,11 +24,10 @@ class RapidResetAttackTest {
   @Test
   void streams_that_are_opened_and_ended_without_data_end_the_session() {
     RawPeer peer = new RawPeer();
-    peer.session.streamHandler(
-        stream -> {
-          peer.accepted.add(stream);
-          stream.endHandler(stream::end);
-        });
+    peer.session.streamHandler(stream -> {
+      peer.accepted.add(stream);
+      stream.endHandler(stream::end);
+    });
     for (int i = 0; i < 2_000; i++) {
       peer.open(2 * i + 1).send(Frame.WINDOW_UPDATE, Frame.FIN, 2 * i + 1, 0);
     }
@@ -39,9 +38,8 @@ class RapidResetAttackTest {
   @Test
   void streams_that_this_side_has_to_reset_end_the_session() {
     RawPeer peer = new RawPeer();
-    peer.session.streamHandler(
-        stream ->
-            stream.reader(bytes -> stream.close(new Libp2pException(Reason.UNSUPPORTED, "no"))));
+    peer.session.streamHandler(stream ->
+        stream.reader(bytes -> stream.close(new Libp2pException(Reason.UNSUPPORTED, "no"))));
     for (int i = 0; i < 2_000; i++) {
       peer.open(2 * i + 1).data(2 * i + 1, 3);
     }

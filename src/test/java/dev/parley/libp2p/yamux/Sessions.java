@@ -43,11 +43,10 @@ final class Sessions {
     far = new YamuxSession(pair.far, false, loop, options);
     near.closeHandler(nearClosings::add);
     far.closeHandler(farClosings::add);
-    far.streamHandler(
-        stream -> {
-          accepted.add(stream);
-          acceptance.accept(stream);
-        });
+    far.streamHandler(stream -> {
+      accepted.add(stream);
+      acceptance.accept(stream);
+    });
   }
 
   void settle() {

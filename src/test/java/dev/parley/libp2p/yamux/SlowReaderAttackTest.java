@@ -22,21 +22,19 @@ class SlowReaderAttackTest {
     long[] read = {0};
     sessions.acceptance =
         stream ->
-            stream.reader(
-                bytes -> {
-                  read[0] += bytes.readableBytes();
-                  bytes.skipBytes(bytes.readableBytes());
-                  stream.pause();
-                  sessions.loop.schedule(2, stream::resume);
-                });
+            stream.reader(bytes -> {
+              read[0] += bytes.readableBytes();
+              bytes.skipBytes(bytes.readableBytes());
+              stream.pause();
+              sessions.loop.schedule(2, stream::resume);
+            });
     new Pump(sessions.near.open(), MUCH);
     long[] most = {0};
-    sessions.until(
-        () -> {
-          long held = sessions.near.bufferedBytes() + sessions.far.bufferedBytes();
-          most[0] = Math.max(most[0], held);
-          return read[0] == MUCH;
-        });
+    sessions.until(() -> {
+      long held = sessions.near.bufferedBytes() + sessions.far.bufferedBytes();
+      most[0] = Math.max(most[0], held);
+      return read[0] == MUCH;
+    });
     assertThat(most[0]).isLessThan(9 << 20);
   }
 
@@ -114,11 +112,10 @@ class SlowReaderAttackTest {
     long[] read = {0};
     sessions.acceptance =
         stream ->
-            stream.reader(
-                bytes -> {
-                  read[0] += bytes.readableBytes();
-                  bytes.skipBytes(bytes.readableBytes());
-                });
+            stream.reader(bytes -> {
+              read[0] += bytes.readableBytes();
+              bytes.skipBytes(bytes.readableBytes());
+            });
     sessions.near.open().write(Unpooled.wrappedBuffer(new byte[5 << 20]));
     sessions.until(() -> read[0] == 5 << 20);
     assertThat(sessions.near.bufferedBytes()).isZero();

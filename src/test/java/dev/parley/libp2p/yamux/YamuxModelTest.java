@@ -100,11 +100,10 @@ class YamuxModelTest {
       this.random = random;
       stream.reader(this::read);
       stream.endHandler(() -> ended++);
-      stream.closeHandler(
-          why -> {
-            closed++;
-            cause = why;
-          });
+      stream.closeHandler(why -> {
+        closed++;
+        cause = why;
+      });
     }
 
     void something() {

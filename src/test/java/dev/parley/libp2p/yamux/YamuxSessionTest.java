@@ -92,10 +92,9 @@ class YamuxSessionTest {
   void a_reader_failure_affects_only_its_stream() {
     sessions.acceptance =
         stream ->
-            stream.reader(
-                bytes -> {
-                  throw new IllegalStateException("a fault of an application");
-                });
+            stream.reader(bytes -> {
+              throw new IllegalStateException("a fault of an application");
+            });
     Duplex bad = sessions.near.open();
     bad.write(LinkPair.text("x"));
     List<Throwable> closings = LinkPair.closings(bad);

@@ -273,10 +273,9 @@ class BusCodecTest {
     messages()
         .map(Object::getClass)
         .distinct()
-        .forEach(
-            type ->
-                assertThatThrownBy(() -> register(vertx, type))
-                    .isInstanceOf(IllegalStateException.class));
+        .forEach(type ->
+            assertThatThrownBy(() -> register(vertx, type))
+                .isInstanceOf(IllegalStateException.class));
   }
 
   @Test

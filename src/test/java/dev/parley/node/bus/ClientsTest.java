@@ -61,9 +61,8 @@ class ClientsTest {
   @Test
   void durable_submissions_are_batched_separately() throws Exception {
     WriterClient client = writer(100);
-    onContext(
-        () ->
-            List.of(client.submit(random.message(), true), client.submit(random.message(), false)));
+    onContext(() ->
+        List.of(client.submit(random.message(), true), client.submit(random.message(), false)));
     List<Boolean> durable =
         List.of(next(submitted).body().untilDurable(), next(submitted).body().untilDurable());
     assertThat(durable).containsExactlyInAnyOrder(true, false);
@@ -73,12 +72,11 @@ class ClientsTest {
   void submissions_above_the_bound_are_refused_until_answers_come() throws Exception {
     WriterClient client = writer(2);
     List<Future<Outcome>> outcomes =
-        onContext(
-            () ->
-                List.of(
-                    client.submit(random.message(), false),
-                    client.submit(random.message(), true),
-                    client.submit(random.message(), false)));
+        onContext(() ->
+            List.of(
+                client.submit(random.message(), false),
+                client.submit(random.message(), true),
+                client.submit(random.message(), false)));
     assertThat(Refusal.of(failure(outcomes.get(2)))).isEqualTo(Refusal.OVERLOADED);
     answer(next(submitted));
     answer(next(submitted));
@@ -93,11 +91,9 @@ class ClientsTest {
     WriterClient client = writer(2);
     for (int round = 0; round < 2; round++) {
       List<Future<Outcome>> outcomes =
-          onContext(
-              () ->
-                  List.of(
-                      client.submit(random.message(), false),
-                      client.submit(random.message(), false)));
+          onContext(() ->
+              List.of(
+                  client.submit(random.message(), false), client.submit(random.message(), false)));
       next(submitted).fail(Refusal.UNAVAILABLE.ordinal(), "disk full");
       for (Future<Outcome> outcome : outcomes) {
         assertThat(Refusal.of(failure(outcome))).isEqualTo(Refusal.UNAVAILABLE);

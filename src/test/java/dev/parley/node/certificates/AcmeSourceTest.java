@@ -57,11 +57,10 @@ class AcmeSourceTest {
                 vertx
                     .createHttpServer(new HttpServerOptions().setSsl(true).setKeyCertOptions(pem))
                     .exceptionHandler(ignored -> {})
-                    .requestHandler(
-                        request -> {
-                          requests.add(request.path());
-                          answer.handle(request);
-                        })
+                    .requestHandler(request -> {
+                      requests.add(request.path());
+                      answer.handle(request);
+                    })
                     .listen(0, "127.0.0.1"))
             .actualPort();
     Path root = Files.writeString(directory.resolve("root.pem"), own.certificate());

@@ -42,13 +42,12 @@ class ClusterSplitTest {
       ada.awaitAnswer("new at " + bob.port());
       bob.awaitAnswer("new at " + ada.port());
       await()
-          .untilAsserted(
-              () -> {
-                ada.vertx().eventBus().publish("news", "from Ada");
-                bob.vertx().eventBus().publish("news", "from Bob");
-                assertThat(newsAtAda).contains("from Bob");
-                assertThat(newsAtBob).contains("from Ada");
-              });
+          .untilAsserted(() -> {
+            ada.vertx().eventBus().publish("news", "from Ada");
+            bob.vertx().eventBus().publish("news", "from Bob");
+            assertThat(newsAtAda).contains("from Bob");
+            assertThat(newsAtBob).contains("from Ada");
+          });
     }
   }
 }

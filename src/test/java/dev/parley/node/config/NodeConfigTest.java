@@ -90,10 +90,9 @@ class NodeConfigTest {
     NodeConfig.read(settings);
 
     assertThat(settings.known())
-        .allSatisfy(
-            name ->
-                assertThat(shipped)
-                    .containsPattern("(?m)^" + name.substring(name.lastIndexOf('.') + 1) + " = "));
+        .allSatisfy(name ->
+            assertThat(shipped)
+                .containsPattern("(?m)^" + name.substring(name.lastIndexOf('.') + 1) + " = "));
   }
 
   @Test
@@ -127,55 +126,55 @@ class NodeConfigTest {
             String.format(
                 Locale.ROOT,
                 """
-            data = "/d"
-            roles = ["http"]
-            [http]
-            host = "::1"
-            port = 1
-            instances = 3
-            connections = 50
-            idle_timeout = "6s"
-            cors_origins = ["https://a.example", "https://b.example"]
-            other_nodes = ["https://c.example#%1$s"]
-            trust_forwarded_for = true
-            metrics_listen = "[::1]:8"
-            [http.limits]
-            address_rate = 9
-            ip_rate = 11
-            ip_connections = 51
-            [p2p]
-            listen = ["/ip4/10.0.0.1/tcp/20", "/ip6/::/tcp/0"]
-            announce = ["/dns4/a.example/tcp/21"]
-            websocket = "off"
-            bootstrap = ["/dns4/b.example/tcp/22/p2p/%1$s"]
-            kademlia = false
-            remember_peers = false
-            share_local_addresses = true
-            connections_per_address = 23
-            allow_networks = ["10.0.0.0/8"]
-            deny_networks = ["10.1.0.0/16", "fd00::/8"]
-            allow_peers = ["%1$s"]
-            deny_peers = ["%1$s"]
-            sync_interval = "24s"
-            peer_kib_per_second = 25
-            [store]
-            durability = "always"
-            cache_mb = 16
-            min_free_disk_mb = 18
-            retention_days = 19
-            [node]
-            key_file = "/k"
-            [cluster]
-            enabled = true
-            secret_file = "%2$s"
-            host = "127.0.0.2"
-            port = 30
-            bus_port = 31
-            members = ["127.0.0.2:32", "[::1]", "members.example.org"]
-            [log]
-            level = "debug"
-            format = "json"
-            """,
+                data = "/d"
+                roles = ["http"]
+                [http]
+                host = "::1"
+                port = 1
+                instances = 3
+                connections = 50
+                idle_timeout = "6s"
+                cors_origins = ["https://a.example", "https://b.example"]
+                other_nodes = ["https://c.example#%1$s"]
+                trust_forwarded_for = true
+                metrics_listen = "[::1]:8"
+                [http.limits]
+                address_rate = 9
+                ip_rate = 11
+                ip_connections = 51
+                [p2p]
+                listen = ["/ip4/10.0.0.1/tcp/20", "/ip6/::/tcp/0"]
+                announce = ["/dns4/a.example/tcp/21"]
+                websocket = "off"
+                bootstrap = ["/dns4/b.example/tcp/22/p2p/%1$s"]
+                kademlia = false
+                remember_peers = false
+                share_local_addresses = true
+                connections_per_address = 23
+                allow_networks = ["10.0.0.0/8"]
+                deny_networks = ["10.1.0.0/16", "fd00::/8"]
+                allow_peers = ["%1$s"]
+                deny_peers = ["%1$s"]
+                sync_interval = "24s"
+                peer_kib_per_second = 25
+                [store]
+                durability = "always"
+                cache_mb = 16
+                min_free_disk_mb = 18
+                retention_days = 19
+                [node]
+                key_file = "/k"
+                [cluster]
+                enabled = true
+                secret_file = "%2$s"
+                host = "127.0.0.2"
+                port = 30
+                bus_port = 31
+                members = ["127.0.0.2:32", "[::1]", "members.example.org"]
+                [log]
+                level = "debug"
+                format = "json"
+                """,
                 PEER,
                 secretFile()));
 
@@ -301,10 +300,9 @@ class NodeConfigTest {
     assertThat(refusal(Map.of(variable, value)))
         .hasLineCount(1)
         .contains(" = " + value + " (" + variable + ") must ")
-        .satisfies(
-            message ->
-                assertThat(message.substring(0, message.indexOf(" = ")).replace('.', '_'))
-                    .isEqualToIgnoringCase(name));
+        .satisfies(message ->
+            assertThat(message.substring(0, message.indexOf(" = ")).replace('.', '_'))
+                .isEqualToIgnoringCase(name));
   }
 
   @Test

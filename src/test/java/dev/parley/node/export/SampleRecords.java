@@ -78,19 +78,18 @@ public final class SampleRecords {
   /** An op that names only {@code previous}. */
   public MemberOp op(MemberOp previous, OpType type, Address target, Role role, Terms terms) {
     List<Hash> prev = List.of(previous.key());
-    return sign(
-        signed ->
-            MemberOp.of(
-                previous.chat(),
-                target,
-                type,
-                role,
-                previous.kind(),
-                Bytes.EMPTY,
-                "",
-                prev,
-                terms,
-                signed));
+    return sign(signed ->
+        MemberOp.of(
+            previous.chat(),
+            target,
+            type,
+            role,
+            previous.kind(),
+            Bytes.EMPTY,
+            "",
+            prev,
+            terms,
+            signed));
   }
 
   /** The create of a roster, whose root key is this author. */

@@ -96,15 +96,14 @@ class FileStoreTest {
     long fresh =
         IntStream.range(0, 12)
             .parallel()
-            .filter(
-                turn -> {
-                  try {
-                    store.sync();
-                    return store.write(live, turn % 3, FILE.piece(turn % 3), null);
-                  } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                  }
-                })
+            .filter(turn -> {
+              try {
+                store.sync();
+                return store.write(live, turn % 3, FILE.piece(turn % 3), null);
+              } catch (IOException e) {
+                throw new UncheckedIOException(e);
+              }
+            })
             .count();
 
     assertThat(fresh).isEqualTo(3);

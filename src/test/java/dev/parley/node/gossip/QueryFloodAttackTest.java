@@ -108,13 +108,12 @@ class QueryFloodAttackTest {
 
   /** The stranger is faster than anybody who waits a little first. */
   private void answerWith(List<byte[]> records) {
-    commands.handler(
-        message -> {
-          GossipMessage.Query query =
-              (GossipMessage.Query) GossipCodec.decode(message.data().getBytes());
-          responses.publish(
-              Buffer.buffer(GossipCodec.encodeResponse(query.id(), query.domain(), records)));
-        });
+    commands.handler(message -> {
+      GossipMessage.Query query =
+          (GossipMessage.Query) GossipCodec.decode(message.data().getBytes());
+      responses.publish(
+          Buffer.buffer(GossipCodec.encodeResponse(query.id(), query.domain(), records)));
+    });
   }
 
   private int found() {

@@ -50,22 +50,18 @@ class AbandonedRequestAttackTest {
       HttpVersion version, String method) {
     Promise<Void> arrived = Promise.promise();
     Promise<Void> passedOn = Promise.promise();
-    mount(
-        router ->
-            router
-                .route()
-                .handler(
-                    routing -> {
-                      routing.request().pause();
-                      routing.addEndHandler(
-                          gone ->
-                              vertx.runOnContext(
-                                  later -> {
-                                    routing.next();
-                                    passedOn.complete();
-                                  }));
-                      arrived.complete();
-                    }));
+    mount(router ->
+        router
+            .route()
+            .handler(routing -> {
+              routing.request().pause();
+              routing.addEndHandler(gone ->
+                  vertx.runOnContext(later -> {
+                    routing.next();
+                    passedOn.complete();
+                  }));
+              arrived.complete();
+            }));
     connect(version);
     String path = method.equals("GET") ? "/events" : "/identities";
     Map<String, String> headers = bob.requestHeaders(method, path, "", bob.ts);
@@ -119,11 +115,10 @@ class AbandonedRequestAttackTest {
       HttpMethod method, String path, Map<String, String> headers) {
     return client
         .request(method, port, "127.0.0.1", path)
-        .map(
-            request -> {
-              headers.forEach(request::putHeader);
-              return request;
-            });
+        .map(request -> {
+          headers.forEach(request::putHeader);
+          return request;
+        });
   }
 
   private double gauge(String name) {

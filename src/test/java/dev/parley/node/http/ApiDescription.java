@@ -112,13 +112,12 @@ public final class ApiDescription {
 
   public Stream<Operation> operations() {
     return api.getJsonObject("paths").stream()
-        .flatMap(
-            path -> {
-              JsonObject item = (JsonObject) path.getValue();
-              return item.fieldNames().stream()
-                  .filter(METHODS::contains)
-                  .map(method -> new Operation(method, path.getKey(), item));
-            });
+        .flatMap(path -> {
+          JsonObject item = (JsonObject) path.getValue();
+          return item.fieldNames().stream()
+              .filter(METHODS::contains)
+              .map(method -> new Operation(method, path.getKey(), item));
+        });
   }
 
   JsonObject components() {
@@ -145,13 +144,11 @@ public final class ApiDescription {
   /** The schemas that answers are made of, each by its place. */
   Map<String, JsonObject> schemasOfAnswers() {
     Map<String, JsonObject> schemas = new TreeMap<>();
-    walk(
-        (place, object) -> {
-          if (place.contains("/responses/")
-              && object.getValue("schema") instanceof JsonObject own) {
-            addWithReferences(place, own, schemas);
-          }
-        });
+    walk((place, object) -> {
+      if (place.contains("/responses/") && object.getValue("schema") instanceof JsonObject own) {
+        addWithReferences(place, own, schemas);
+      }
+    });
     return schemas;
   }
 

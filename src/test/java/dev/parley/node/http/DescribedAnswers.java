@@ -22,11 +22,10 @@ final class DescribedAnswers {
   private static Map<Endpoint, JsonObject> responses() {
     Map<Endpoint, JsonObject> responses = new EnumMap<>(Endpoint.class);
     API.operations()
-        .forEach(
-            operation ->
-                responses.put(
-                    operation.endpoint(),
-                    (JsonObject) API.whole(operation.json().getJsonObject("responses"))));
+        .forEach(operation ->
+            responses.put(
+                operation.endpoint(),
+                (JsonObject) API.whole(operation.json().getJsonObject("responses"))));
     return responses;
   }
 

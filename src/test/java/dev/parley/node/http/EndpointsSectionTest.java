@@ -48,10 +48,9 @@ class EndpointsSectionTest {
   @Test
   void the_description_of_an_operation_says_whether_it_is_in_the_core() throws IOException {
     assertThat(operations())
-        .allMatch(
-            operation ->
-                operation.getBoolean("x-p2p-mes", false)
-                    == operation.getString("description", "").startsWith("**Core API.**"));
+        .allMatch(operation ->
+            operation.getBoolean("x-p2p-mes", false)
+                == operation.getString("description", "").startsWith("**Core API.**"));
   }
 
   private static List<String> requests(String markdown) {

@@ -62,30 +62,25 @@ public final class FakeFeed {
 
   /** Lets records arrive, in one message to each listener. */
   public FakeFeed add(SignedRecord... records) {
-    return run(
-        () -> {
-          List<Event> added = new ArrayList<>();
-          for (SignedRecord record : records) {
-            String cursor = "c" + (arrived.size() + 1);
-            added.add(new Event(cursor, record, ChatKind.GROUP, null, Role.MEMBER));
-            arrived.add(added.get(added.size() - 1));
-          }
-          listeners.forEach((address, listener) -> tell(address, listener, added));
-        });
+    return run(() -> {
+      List<Event> added = new ArrayList<>();
+      for (SignedRecord record : records) {
+        String cursor = "c" + (arrived.size() + 1);
+        added.add(new Event(cursor, record, ChatKind.GROUP, null, Role.MEMBER));
+        arrived.add(added.get(added.size() - 1));
+      }
+      listeners.forEach((address, listener) -> tell(address, listener, added));
+    });
   }
 
   /** Closes all live streams, as if their users were in too many groups. */
   public FakeFeed evicts() {
-    return run(
-        () ->
-            listeners.forEach(
-                (address, listener) -> {
-                  List<Long> streams = List.copyOf(listener.live);
-                  listener.live.clear();
-                  vertx
-                      .eventBus()
-                      .send(address, new LiveEvents(++listener.sent, List.of(), streams));
-                }));
+    return run(() ->
+        listeners.forEach((address, listener) -> {
+          List<Long> streams = List.copyOf(listener.live);
+          listener.live.clear();
+          vertx.eventBus().send(address, new LiveEvents(++listener.sent, List.of(), streams));
+        }));
   }
 
   /** Forgets all listeners, as a new process would. */
@@ -105,13 +100,12 @@ public final class FakeFeed {
 
   /** Answers no read from now on, or all of them. */
   public FakeFeed holds(boolean reads) {
-    return run(
-        () -> {
-          holding = reads;
-          List<Message<EventQuery>> waiting = List.copyOf(held);
-          held.clear();
-          waiting.forEach(this::answer);
-        });
+    return run(() -> {
+      holding = reads;
+      List<Message<EventQuery>> waiting = List.copyOf(held);
+      held.clear();
+      waiting.forEach(this::answer);
+    });
   }
 
   /** The next read starts from here, because events are missing. */
@@ -128,11 +122,10 @@ public final class FakeFeed {
 
   private FakeFeed run(Runnable step) {
     Promise<Void> done = Promise.promise();
-    context.runOnContext(
-        turn -> {
-          step.run();
-          done.complete();
-        });
+    context.runOnContext(turn -> {
+      step.run();
+      done.complete();
+    });
     await(done.future());
     return this;
   }

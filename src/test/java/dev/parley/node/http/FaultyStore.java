@@ -91,20 +91,10 @@ public final class FaultyStore {
       List<Long> none = List.of(0L, 0L, 0L, 0L);
       reply(() -> message.reply(new StoreStats(none, 0, 0, 0, 0, true, warnings)));
     } else if (message.body() instanceof Query.Condition) {
-      reply(
-          () ->
-              message.reply(
-                  new StoreCondition(
-                      "",
-                      0,
-                      0,
-                      0,
-                      new StoreCondition.Limits(30, 30, 0),
-                      0,
-                      0,
-                      0,
-                      0,
-                      TableCheck.NONE)));
+      reply(() ->
+          message.reply(
+              new StoreCondition(
+                  "", 0, 0, 0, new StoreCondition.Limits(30, 30, 0), 0, 0, 0, 0, TableCheck.NONE)));
     } else if (message.body() instanceof Query.Recovery) {
       reply(() -> message.reply(new RecoveryState(RecoveryState.Saved.NOTHING, null)));
     } else if (message.body() instanceof Query.NewestMessage) {

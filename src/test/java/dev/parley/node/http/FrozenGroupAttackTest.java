@@ -88,10 +88,9 @@ class FrozenGroupAttackTest {
     assertThat(mallory.leave(chat, GROUP).code()).isEqualTo("not_member");
     assertWarned();
     await()
-        .untilAsserted(
-            () ->
-                assertThat(new HttpTestUser(node, operator).get("/operator").body())
-                    .contains(chat.toHex(), alice.address().toString()));
+        .untilAsserted(() ->
+            assertThat(new HttpTestUser(node, operator).get("/operator").body())
+                .contains(chat.toHex(), alice.address().toString()));
   }
 
   @Test

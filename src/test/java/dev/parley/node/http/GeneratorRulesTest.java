@@ -24,15 +24,14 @@ class GeneratorRulesTest {
   void answers_have_plain_types() {
     List<String> refined = new ArrayList<>();
     Map<String, JsonObject> schemas = api.schemasOfAnswers();
-    schemas.forEach(
-        (place, schema) ->
-            ApiDescription.walk(
-                place,
-                schema,
-                (inner, object) ->
-                    object.fieldNames().stream()
-                        .filter(REFINEMENTS::contains)
-                        .forEach(keyword -> refined.add(inner + " has " + keyword))));
+    schemas.forEach((place, schema) ->
+        ApiDescription.walk(
+            place,
+            schema,
+            (inner, object) ->
+                object.fieldNames().stream()
+                    .filter(REFINEMENTS::contains)
+                    .forEach(keyword -> refined.add(inner + " has " + keyword))));
     assertThat(schemas).hasSizeGreaterThan(20);
     assertThat(refined).isEmpty();
   }
@@ -53,12 +52,11 @@ class GeneratorRulesTest {
   @Test
   void nothing_has_a_default() {
     List<String> defaults = new ArrayList<>();
-    api.walk(
-        (place, object) -> {
-          if (object.containsKey("default") && !place.endsWith("/responses")) {
-            defaults.add(place);
-          }
-        });
+    api.walk((place, object) -> {
+      if (object.containsKey("default") && !place.endsWith("/responses")) {
+        defaults.add(place);
+      }
+    });
     assertThat(defaults).isEmpty();
   }
 }

@@ -137,10 +137,9 @@ class GreedyUserAttackTest {
       RawConnection deaf = new RawConnection(node.port());
       open.add(deaf);
       Thread asking =
-          new Thread(
-              () -> {
-                for (int i = 0; i < 100 && deaf.tryWrite(requests); i++) {}
-              });
+          new Thread(() -> {
+            for (int i = 0; i < 100 && deaf.tryWrite(requests); i++) {}
+          });
       asking.setDaemon(true);
       asking.start();
 
@@ -163,14 +162,9 @@ class GreedyUserAttackTest {
       HttpTestUser greedy = new HttpTestUser(node);
       String body = JsonObject.of("addresses", users).encode();
       await()
-          .until(
-              () ->
-                  greedy
-                          .signed("POST", "/identities", body)
-                          .json()
-                          .getJsonArray("identities")
-                          .size()
-                      == 80);
+          .until(() ->
+              greedy.signed("POST", "/identities", body).json().getJsonArray("identities").size()
+                  == 80);
       int answerBytes = greedy.signed("POST", "/identities", body).body().length();
       await().until(() -> memory(node) == 0);
 

@@ -47,11 +47,10 @@ class HostileNodeAttackTest {
         await(
                 vertx
                     .createHttpServer(options)
-                    .requestHandler(
-                        request -> {
-                          asked.add(request.path());
-                          node.handle(request);
-                        })
+                    .requestHandler(request -> {
+                      asked.add(request.path());
+                      node.handle(request);
+                    })
                     .listen(0, "127.0.0.1"))
             .actualPort();
     URI url = URI.create(scheme + "://127.0.0.1:" + port);
@@ -79,12 +78,8 @@ class HostileNodeAttackTest {
   @Test
   void a_link_to_a_piece_starts_no_download() {
     int port =
-        before(
-            request ->
-                request
-                    .response()
-                    .putHeader("Content-Type", "application/octet-stream")
-                    .end(SCRIPT));
+        before(request ->
+            request.response().putHeader("Content-Type", "application/octet-stream").end(SCRIPT));
 
     assertThat(get(port, "/files/a/b/pieces/0")).startsWith("HTTP/1.1 502").doesNotContain("alert");
   }
@@ -92,14 +87,13 @@ class HostileNodeAttackTest {
   @Test
   void a_redirect_is_not_followed() {
     int port =
-        before(
-            request ->
-                request
-                    .response()
-                    .setStatusCode(302)
-                    .putHeader("Location", "https://evil.example/")
-                    .putHeader("Content-Type", "application/json")
-                    .end("{}"));
+        before(request ->
+            request
+                .response()
+                .setStatusCode(302)
+                .putHeader("Location", "https://evil.example/")
+                .putHeader("Content-Type", "application/json")
+                .end("{}"));
 
     assertThat(get(port, "/node")).startsWith("HTTP/1.1 502").doesNotContain("evil");
   }
@@ -107,18 +101,17 @@ class HostileNodeAttackTest {
   @Test
   void data_is_sandboxed_and_headers_that_control_the_browser_are_removed() {
     int port =
-        before(
-            request ->
-                request
-                    .response()
-                    .putHeader("Content-Type", "application/json")
-                    .putHeader("Content-Security-Policy", "script-src *")
-                    .putHeader("Access-Control-Allow-Origin", "https://evil.example")
-                    .putHeader("Refresh", "0; url=https://evil.example")
-                    .putHeader("Set-Cookie", "evil=1")
-                    .putHeader("Service-Worker-Allowed", "/")
-                    .putHeader("WWW-Authenticate", "Basic realm=evil")
-                    .end("{}"));
+        before(request ->
+            request
+                .response()
+                .putHeader("Content-Type", "application/json")
+                .putHeader("Content-Security-Policy", "script-src *")
+                .putHeader("Access-Control-Allow-Origin", "https://evil.example")
+                .putHeader("Refresh", "0; url=https://evil.example")
+                .putHeader("Set-Cookie", "evil=1")
+                .putHeader("Service-Worker-Allowed", "/")
+                .putHeader("WWW-Authenticate", "Basic realm=evil")
+                .end("{}"));
 
     assertThat(get(port, "/node").toLowerCase(java.util.Locale.ROOT))
         .startsWith("http/1.1 200")
@@ -139,14 +132,13 @@ class HostileNodeAttackTest {
   @Test
   void an_answer_that_was_cut_off_does_not_look_complete() {
     int port =
-        before(
-            request ->
-                request
-                    .response()
-                    .setChunked(true)
-                    .putHeader("Content-Type", "application/json")
-                    .write("{\"messages\":[")
-                    .onSuccess(sent -> request.connection().close()));
+        before(request ->
+            request
+                .response()
+                .setChunked(true)
+                .putHeader("Content-Type", "application/json")
+                .write("{\"messages\":[")
+                .onSuccess(sent -> request.connection().close()));
 
     assertThat(get(port, "/node")).contains("{\"messages\":[").doesNotContain("\r\n0\r\n");
   }

@@ -73,8 +73,9 @@ class HttpFuzzTest {
         String.format(
             Locale.ROOT,
             """
-        {"text":"a","to":["%1$s"],"if":{"ops":"%3$s","roster":"%3$s","record":"%2$s",\
-        "identities":[{"address":"%1$s","ts":1,"digest":"%2$s"}]}}""",
+            {"text":"a","to":["%1$s"],"if":{"ops":"%3$s","roster":"%3$s","record":"%2$s",\
+            "identities":[{"address":"%1$s","ts":1,"digest":"%2$s"}]}}\
+            """,
             user.address(),
             message.key(),
             "0".repeat(32));

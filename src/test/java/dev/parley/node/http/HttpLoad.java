@@ -77,11 +77,10 @@ public final class HttpLoad {
     long cpu = process.getProcessCpuTime();
     long start = System.nanoTime();
     signed.stream()
-        .map(
-            requests ->
-                CompletableFuture.runAsync(
-                    () -> senderNanos.addAndGet(send(node, requests)),
-                    sender -> new Thread(sender).start()))
+        .map(requests ->
+            CompletableFuture.runAsync(
+                () -> senderNanos.addAndGet(send(node, requests)),
+                sender -> new Thread(sender).start()))
         .toList()
         .forEach(CompletableFuture::join);
     double seconds = (System.nanoTime() - start) / 1e9;

@@ -68,26 +68,25 @@ final class LocalPushService implements AutoCloseable {
   private void take(HttpServerRequest request) {
     request
         .body()
-        .onSuccess(
-            body -> {
-              notifications.add(new Notification(request.path(), request.headers(), body.length()));
-              Integer failure = failures.poll();
-              if (failure != null) {
-                request
-                    .response()
-                    .setStatusCode(failure)
-                    .end("{\"reason\":\"BadJwtToken\"}\n\u001b" + "x".repeat(10_000));
-                return;
-              }
-              int status =
-                  switch (request.path()) {
-                    case GONE -> 410;
-                    case REDIRECT -> 307;
-                    default -> 201;
-                  };
-              request.response().putHeader("Location", "https://" + HOST + "/elsewhere");
-              request.response().setStatusCode(status).end();
-            });
+        .onSuccess(body -> {
+          notifications.add(new Notification(request.path(), request.headers(), body.length()));
+          Integer failure = failures.poll();
+          if (failure != null) {
+            request
+                .response()
+                .setStatusCode(failure)
+                .end("{\"reason\":\"BadJwtToken\"}\n\u001b" + "x".repeat(10_000));
+            return;
+          }
+          int status =
+              switch (request.path()) {
+                case GONE -> 410;
+                case REDIRECT -> 307;
+                default -> 201;
+              };
+          request.response().putHeader("Location", "https://" + HOST + "/elsewhere");
+          request.response().setStatusCode(status).end();
+        });
   }
 
   /** Options with which a node reaches it, and does not wait. */

@@ -47,12 +47,10 @@ class MonitoringFilesTest {
       // Its time is a metric after the first one.
       System.gc();
       await()
-          .untilAsserted(
-              () -> {
-                String metrics = node.metrics().body();
-                assertThat(queries)
-                    .allSatisfy(query -> assertThat(missing(query, metrics)).isEmpty());
-              });
+          .untilAsserted(() -> {
+            String metrics = node.metrics().body();
+            assertThat(queries).allSatisfy(query -> assertThat(missing(query, metrics)).isEmpty());
+          });
     }
   }
 

@@ -186,16 +186,14 @@ class MountedApiTest {
 
   @Test
   void a_handler_that_pauses_and_continues_in_another_thread_may_come_first() {
-    mount(
-        router ->
-            router
-                .route()
-                .handler(
-                    routing -> {
-                      routing.request().pause();
-                      routing.next();
-                    })
-                .blockingHandler(RoutingContext::next));
+    mount(router ->
+        router
+            .route()
+            .handler(routing -> {
+              routing.request().pause();
+              routing.next();
+            })
+            .blockingHandler(RoutingContext::next));
 
     assertThat(alice.send(bob.address(), "hi").status()).isEqualTo(202);
     assertThat(alice.get("/conversations").status()).isEqualTo(200);
@@ -203,9 +201,8 @@ class MountedApiTest {
 
   @Test
   void a_handler_that_loses_the_body_is_told_so() {
-    mount(
-        router ->
-            router.route().handler(routing -> routing.request().endHandler(end -> routing.next())));
+    mount(router ->
+        router.route().handler(routing -> routing.request().endHandler(end -> routing.next())));
     Reply reply = alice.send(bob.address(), "hi");
 
     assertThat(reply.status()).isEqualTo(500);
@@ -222,15 +219,13 @@ class MountedApiTest {
 
   @Test
   void a_request_that_the_application_answers_in_the_meantime_frees_its_resources() {
-    mount(
-        router ->
-            router
-                .route("/chat/conversations")
-                .handler(
-                    routing -> {
-                      routing.next();
-                      routing.response().setStatusCode(503).end();
-                    }));
+    mount(router ->
+        router
+            .route("/chat/conversations")
+            .handler(routing -> {
+              routing.next();
+              routing.response().setStatusCode(503).end();
+            }));
 
     assertThat(alice.get("/conversations").status()).isEqualTo(503);
     await().until(() -> gauge("parley.http.in.flight") == 0 && gauge("parley.http.memory") == 0);
@@ -414,11 +409,10 @@ class MountedApiTest {
       HttpMethod method, String path, Map<String, String> headers) {
     return client
         .request(method, port, "127.0.0.1", path)
-        .map(
-            request -> {
-              headers.forEach(request::putHeader);
-              return request.putHeader("accept-encoding", "gzip");
-            });
+        .map(request -> {
+          headers.forEach(request::putHeader);
+          return request.putHeader("accept-encoding", "gzip");
+        });
   }
 
   private HttpClientResponse openEvents(BlockingQueue<String> chunks) {
@@ -429,10 +423,8 @@ class MountedApiTest {
     Future<HttpClientResponse> response =
         request
             .response()
-            .map(
-                head ->
-                    head.exceptionHandler(reset -> {})
-                        .handler(chunk -> chunks.add(chunk.toString())));
+            .map(head ->
+                head.exceptionHandler(reset -> {}).handler(chunk -> chunks.add(chunk.toString())));
     request.end();
     return await(response);
   }

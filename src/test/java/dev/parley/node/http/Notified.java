@@ -26,14 +26,13 @@ record Notified(LocalPushService service, HttpTestUser user, HttpTestUser friend
     // that is still under way when the test counts.
     await()
         .pollInterval(Duration.ofMillis(300))
-        .until(
-            () -> {
-              boolean isFollowed = !notified.news().isEmpty() || notified.count() > 0;
-              if (!isFollowed) {
-                notified.write();
-              }
-              return isFollowed;
-            });
+        .until(() -> {
+          boolean isFollowed = !notified.news().isEmpty() || notified.count() > 0;
+          if (!isFollowed) {
+            notified.write();
+          }
+          return isFollowed;
+        });
     await().until(() -> notified.count() > 0);
     return notified;
   }

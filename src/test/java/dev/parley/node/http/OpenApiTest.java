@@ -30,13 +30,12 @@ class OpenApiTest {
   @Test
   void every_reference_resolves() {
     List<String> dangling = new ArrayList<>();
-    api.walk(
-        (place, object) -> {
-          String reference = object.getString("$ref");
-          if (reference != null && api.target(reference) == null) {
-            dangling.add(place + " -> " + reference);
-          }
-        });
+    api.walk((place, object) -> {
+      String reference = object.getString("$ref");
+      if (reference != null && api.target(reference) == null) {
+        dangling.add(place + " -> " + reference);
+      }
+    });
     assertThat(dangling).isEmpty();
   }
 
@@ -89,11 +88,10 @@ class OpenApiTest {
   @Test
   void every_path_parameter_is_declared() {
     assertThat(api.operations())
-        .allSatisfy(
-            operation ->
-                assertThat(operation.parameters("path"))
-                    .as(operation.toString())
-                    .isEqualTo(inTemplate(operation.path())));
+        .allSatisfy(operation ->
+            assertThat(operation.parameters("path"))
+                .as(operation.toString())
+                .isEqualTo(inTemplate(operation.path())));
   }
 
   @Test
@@ -124,18 +122,17 @@ class OpenApiTest {
   void every_example_is_valid() {
     List<String> invalid = new ArrayList<>();
     List<String> checked = new ArrayList<>();
-    api.walk(
-        (place, object) -> {
-          if (object.getValue("schema") instanceof JsonObject schema) {
-            for (Object example : api.examplesOf(object)) {
-              checked.add(place);
-              OutputUnit result = api.validate(schema, example);
-              if (!result.getValid()) {
-                invalid.add(place + ": " + result.getErrors());
-              }
-            }
+    api.walk((place, object) -> {
+      if (object.getValue("schema") instanceof JsonObject schema) {
+        for (Object example : api.examplesOf(object)) {
+          checked.add(place);
+          OutputUnit result = api.validate(schema, example);
+          if (!result.getValid()) {
+            invalid.add(place + ": " + result.getErrors());
           }
-        });
+        }
+      }
+    });
     assertThat(invalid).isEmpty();
     assertThat(checked).hasSizeGreaterThan(20);
   }
@@ -147,21 +144,19 @@ class OpenApiTest {
         Files.readString(directory.resolve("protocol-v1.json"))
             + Files.readString(directory.resolve("groups.json"));
     Set<Object> signatures = new HashSet<>();
-    api.walk(
-        (place, object) -> {
-          if (object.getValue("sig") instanceof String signature) {
-            signatures.add(signature);
-          }
-        });
+    api.walk((place, object) -> {
+      if (object.getValue("sig") instanceof String signature) {
+        signatures.add(signature);
+      }
+    });
     assertThat(signatures).isNotEmpty().allMatch(signature -> vectors.contains(signature + "\""));
   }
 
   private static void assertStatuses(Stream<Operation> operations, String... statuses) {
     assertThat(operations)
         .isNotEmpty()
-        .allSatisfy(
-            operation ->
-                assertThat(operation.statuses()).as(operation.toString()).contains(statuses));
+        .allSatisfy(operation ->
+            assertThat(operation.statuses()).as(operation.toString()).contains(statuses));
   }
 
   private static Set<String> inTemplate(String path) {

@@ -34,11 +34,10 @@ class OperatorRequestAttackTest {
   private final HttpTestUser operator = new HttpTestUser(node, key);
 
   OperatorRequestAttackTest() {
-    node.peers(
-        message -> {
-          commands.incrementAndGet();
-          message.reply(id(1));
-        });
+    node.peers(message -> {
+      commands.incrementAndGet();
+      message.reply(id(1));
+    });
   }
 
   @Test

@@ -141,12 +141,10 @@ class PoolAttackTest {
     Node restarted = node(other.host().key(), PoolNodes.SECRET);
     connect(restarted.host(), one.host());
     await()
-        .until(
-            () -> {
-              assertThat(await(one.link().broadcast(Pool.Topic.SUBSCRIPTIONS, ENDPOINTS)))
-                  .hasSize(1);
-              return !restarted.received().isEmpty();
-            });
+        .until(() -> {
+          assertThat(await(one.link().broadcast(Pool.Topic.SUBSCRIPTIONS, ENDPOINTS))).hasSize(1);
+          return !restarted.received().isEmpty();
+        });
   }
 
   @Test

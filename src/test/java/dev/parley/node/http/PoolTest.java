@@ -137,14 +137,13 @@ class PoolTest {
     await()
         .pollDelay(Duration.ofSeconds(1))
         .pollInterval(Duration.ofSeconds(1))
-        .until(
-            () -> {
-              boolean isFollowed = person.pushes() > 0;
-              if (!isFollowed) {
-                person.getsMessage();
-              }
-              return isFollowed;
-            });
+        .until(() -> {
+          boolean isFollowed = person.pushes() > 0;
+          if (!isFollowed) {
+            person.getsMessage();
+          }
+          return isFollowed;
+        });
     return person;
   }
 
@@ -274,8 +273,7 @@ class PoolTest {
 
     await().until(() -> network.first().firstLink() == null);
     assertThat(network.roster(network.first()).members())
-        .anyMatch(
-            member ->
-                member.role() == Role.ADMIN && !member.address().equals(network.root().address()));
+        .anyMatch(member ->
+            member.role() == Role.ADMIN && !member.address().equals(network.root().address()));
   }
 }

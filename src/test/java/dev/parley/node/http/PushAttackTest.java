@@ -82,11 +82,10 @@ class PushAttackTest {
     Notified.subscribe(attacker, Notified.ENDPOINT + "/x");
     attacker.send(helper.address(), "write to me");
     await()
-        .until(
-            () -> {
-              helper.send(attacker.address(), "hi");
-              return count("unreachable") > 0;
-            });
+        .until(() -> {
+          helper.send(attacker.address(), "hi");
+          return count("unreachable") > 0;
+        });
     assertThat(service.notifications).isEmpty();
   }
 

@@ -105,11 +105,10 @@ class PushDeliveryTest {
     alice.writeAndAwait();
     await().until(() -> service.count("/iphone") == 1);
 
-    alice.getsOneBy(
-        () ->
-            alice
-                .friend()
-                .send(alice.friend().message(alice.user().address(), REACTION, Directive.NONE)));
+    alice.getsOneBy(() ->
+        alice
+            .friend()
+            .send(alice.friend().message(alice.user().address(), REACTION, Directive.NONE)));
     Notified.at(service, node, "/marker").writeAndAwait();
     assertThat(service.count("/iphone")).isOne();
 

@@ -120,11 +120,10 @@ class PushTest {
     long before = alice.count();
     // The node may notice some time later that the stream is closed.
     await()
-        .until(
-            () -> {
-              alice.write();
-              return alice.count() > before;
-            });
+        .until(() -> {
+          alice.write();
+          return alice.count() > before;
+        });
   }
 
   @Test
@@ -274,11 +273,10 @@ class PushTest {
         .containsEntry("msg_id", second.key().toHex())
         .containsEntry("cause", "mention");
     Directive erases = Directive.erases(List.of(second.key()));
-    alice.getsOneBy(
-        () ->
-            bob.send(
-                Message.group(
-                    group, ChatKind.GROUP, 13, "", Bytes.EMPTY, erases, bob.unsigned(++bob.ts))));
+    alice.getsOneBy(() ->
+        bob.send(
+            Message.group(
+                group, ChatKind.GROUP, 13, "", Bytes.EMPTY, erases, bob.unsigned(++bob.ts))));
   }
 
   @Test
@@ -291,17 +289,10 @@ class PushTest {
     alice.getsOneBy(() -> bob.send(text));
     Directive erases = Directive.erases(List.of(text.key()));
 
-    alice.getsOneBy(
-        () ->
-            admin.send(
-                Message.group(
-                    group,
-                    ChatKind.GROUP,
-                    13,
-                    "",
-                    Bytes.EMPTY,
-                    erases,
-                    admin.unsigned(++admin.ts))));
+    alice.getsOneBy(() ->
+        admin.send(
+            Message.group(
+                group, ChatKind.GROUP, 13, "", Bytes.EMPTY, erases, admin.unsigned(++admin.ts))));
   }
 
   @Test

@@ -75,11 +75,10 @@ class ReadYourWritesAttackTest {
   @Test
   void a_read_waits_until_the_named_write_has_arrived() {
     Message message = atSibling(alice, "late");
-    network.answers(
-        query -> {
-          CompletableFuture.runAsync(() -> node.store(List.of(message), Source.REPLICA));
-          return Future.succeededFuture(new Outcomes(List.of()));
-        });
+    network.answers(query -> {
+      CompletableFuture.runAsync(() -> node.store(List.of(message), Source.REPLICA));
+      return Future.succeededFuture(new Outcomes(List.of()));
+    });
 
     Reply page = read(alice, "message." + message.key());
 

@@ -102,12 +102,11 @@ class SlowlorisAttackTest {
   /** Sends a little again and again, for as long as the other side lets it. */
   private static void drip(RawConnection connection, String drop) {
     Thread dripping =
-        new Thread(
-            () -> {
-              while (connection.tryWrite(drop)) {
-                java.util.concurrent.locks.LockSupport.parkNanos(50_000_000);
-              }
-            });
+        new Thread(() -> {
+          while (connection.tryWrite(drop)) {
+            java.util.concurrent.locks.LockSupport.parkNanos(50_000_000);
+          }
+        });
     dripping.setDaemon(true);
     dripping.start();
   }

@@ -135,10 +135,9 @@ class ForeignSyncIT {
       foreigner.dial(node);
 
       assertThat(foreigner.records(Domain.MESSAGES, 130)).hasSize(130);
-      eventually(
-          () ->
-              assertThat(node.records(Domain.MESSAGES))
-                  .isEqualTo(foreigner.records(Domain.MESSAGES, 130)));
+      eventually(() ->
+          assertThat(node.records(Domain.MESSAGES))
+              .isEqualTo(foreigner.records(Domain.MESSAGES, 130)));
       eventually(() -> assertThat(node.lastSession()).isEqualTo("equal"));
     }
   }
@@ -348,10 +347,8 @@ class ForeignSyncIT {
 
   private List<SignedRecord> messages(String text, int count, IntToLongFunction ts) {
     return IntStream.range(0, count)
-        .mapToObj(
-            i ->
-                node.written(
-                    users.ann, ts.applyAsLong(i), signed -> users.message(text + i, signed)))
+        .mapToObj(i ->
+            node.written(users.ann, ts.applyAsLong(i), signed -> users.message(text + i, signed)))
         .toList();
   }
 

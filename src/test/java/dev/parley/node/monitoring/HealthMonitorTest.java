@@ -439,13 +439,12 @@ class HealthMonitorTest {
   private Peer peer(String id, long equalAt, long here, long there, String session) {
     List<DomainState> domains =
         Stream.of(Domain.values())
-            .map(
-                domain ->
-                    new DomainState(
-                        domain.kind(),
-                        equalAt,
-                        domain == Domain.MESSAGES ? here : 0,
-                        domain == Domain.MESSAGES ? there : 0))
+            .map(domain ->
+                new DomainState(
+                    domain.kind(),
+                    equalAt,
+                    domain == Domain.MESSAGES ? here : 0,
+                    domain == Domain.MESSAGES ? there : 0))
             .toList();
     return new Peer(
         id, "", now - HOUR, true, agent, 5, null, 0, List.of("topic"), silentMs, domains, session);

@@ -76,14 +76,12 @@ class DiscoveryOnTcpTest {
   private static void awaitWarning(
       Host host, IsolationWarning isolation, Code code, String... words) {
     await()
-        .untilAsserted(
-            () ->
-                assertThat(on(host, isolation::warnings))
-                    .anySatisfy(
-                        warning -> {
-                          assertThat(warning.code()).isEqualTo(code);
-                          assertThat(warning.detail()).contains(words);
-                        }));
+        .untilAsserted(() ->
+            assertThat(on(host, isolation::warnings))
+                .anySatisfy(warning -> {
+                  assertThat(warning.code()).isEqualTo(code);
+                  assertThat(warning.detail()).contains(words);
+                }));
   }
 
   @Test

@@ -149,13 +149,12 @@ class DiscoveryTest {
   @Test
   void a_bootstrap_peer_that_is_missing_in_the_own_list_is_named_as_the_reason() {
     start(1, options -> options);
-    cluster.onStart(
-        node -> {
-          ConnectionRules rules =
-              OptionsEditor.with(ConnectionRules.NONE, "allowedPeers", List.of(node.peerId()));
-          node.host().rules(rules);
-          discover(node, throughTheFirst(node).withRules(rules));
-        });
+    cluster.onStart(node -> {
+      ConnectionRules rules =
+          OptionsEditor.with(ConnectionRules.NONE, "allowedPeers", List.of(node.peerId()));
+      node.host().rules(rules);
+      discover(node, throughTheFirst(node).withRules(rules));
+    });
     cluster.start(1).run(3 * MINUTE);
 
     assertThat(discoveries.get(1).warnings())
@@ -384,11 +383,10 @@ class DiscoveryTest {
   @Test
   void a_disk_that_hangs_does_not_keep_the_node_from_ending() {
     cluster
-        .onStart(
-            node ->
-                discoveries.put(
-                    node.index(),
-                    Discovery.start(node.host(), NetworkOptions.DEFAULT, directory, hanging -> {})))
+        .onStart(node ->
+            discoveries.put(
+                node.index(),
+                Discovery.start(node.host(), NetworkOptions.DEFAULT, directory, hanging -> {})))
         .start(1);
 
     cluster.await(discoveries.get(0).close());
@@ -401,12 +399,11 @@ class DiscoveryTest {
 
   private static String trace(long seed) {
     SimSwarm run = new SimSwarm(seed);
-    run.onStart(
-            node ->
-                Discovery.start(
-                    node.host(),
-                    OptionsEditor.with(
-                        NetworkOptions.DEFAULT, "bootstrap", List.of(run.node(0).address()))))
+    run.onStart(node ->
+            Discovery.start(
+                node.host(),
+                OptionsEditor.with(
+                    NetworkOptions.DEFAULT, "bootstrap", List.of(run.node(0).address()))))
         .start(6);
     return run.run(10 * MINUTE).trace().toString();
   }

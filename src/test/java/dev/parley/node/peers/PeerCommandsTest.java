@@ -70,11 +70,10 @@ class PeerCommandsTest {
     ask(one, new PeerCommand.AddBootstrap("/ip4/127.0.0.1/tcp/1/p2p/" + STRANGER));
     ask(one, new PeerCommand.AddBootstrap("/dns4/localhost/tcp/1/p2p/" + OTHER));
     await()
-        .untilAsserted(
-            () ->
-                assertThat(state(one).discovery().bootstrap())
-                    .extracting(NetworkState.Bootstrap::failure)
-                    .containsExactly("refused", "other"));
+        .untilAsserted(() ->
+            assertThat(state(one).discovery().bootstrap())
+                .extracting(NetworkState.Bootstrap::failure)
+                .containsExactly("refused", "other"));
   }
 
   @Test

@@ -69,13 +69,12 @@ class WebClientVerticleTest {
 
     String reading = "/dialogs/" + alice.address() + "/messages?limit=5";
     await()
-        .untilAsserted(
-            () -> {
-              Map<String, String> signed = bob.requestHeaders("GET", reading, "", ++bob.ts);
-              Reply read = call(client, "GET", reading, null, signed);
-              assertThat(read.json().getJsonArray("messages").getJsonObject(0).getString("text"))
-                  .isEqualTo(text);
-            });
+        .untilAsserted(() -> {
+          Map<String, String> signed = bob.requestHeaders("GET", reading, "", ++bob.ts);
+          Reply read = call(client, "GET", reading, null, signed);
+          assertThat(read.json().getJsonArray("messages").getJsonObject(0).getString("text"))
+              .isEqualTo(text);
+        });
     Reply wrong = call(client, "GET", "/conversations", null, Map.of());
     assertThat(wrong.status()).isEqualTo(401);
     assertThat(wrong.code()).isEqualTo("missing_header");

@@ -223,9 +223,8 @@ class EventHistoriesTest {
   /** The records of a stream, without those that have only got a lower stamp. */
   private Stream<SignedRecord> news(TestStream stream) {
     return stream.events.stream()
-        .filter(
-            event ->
-                !ArrivalLog.at(store.database, Arrival.numberIn(event.cursor())).isRestamping())
+        .filter(event ->
+            !ArrivalLog.at(store.database, Arrival.numberIn(event.cursor())).isRestamping())
         .map(Event::record);
   }
 

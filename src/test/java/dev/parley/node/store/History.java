@@ -130,12 +130,9 @@ public final class History {
     Map<Hash, Message> kept = new HashMap<>();
     of(Message.class)
         .filter(message -> message.chat().equals(chat))
-        .forEach(
-            message ->
-                kept.merge(
-                    message.key(),
-                    message,
-                    (one, other) -> one.hlc() <= other.hlc() ? one : other));
+        .forEach(message ->
+            kept.merge(
+                message.key(), message, (one, other) -> one.hlc() <= other.hlc() ? one : other));
     return kept.values().stream()
         .filter(message -> message.kind() == kind && !isErased(message))
         .sorted(Comparator.comparingLong(Message::hlc).thenComparing(Message::key));
@@ -162,12 +159,11 @@ public final class History {
     Map<Hash, MemberOp> kept = new HashMap<>();
     of(MemberOp.class)
         .filter(op -> op.chat().equals(chat))
-        .forEach(
-            op ->
-                kept.merge(
-                    op.key(),
-                    op,
-                    (one, other) -> ConflictOrder.ORDER.compare(one, other) <= 0 ? one : other));
+        .forEach(op ->
+            kept.merge(
+                op.key(),
+                op,
+                (one, other) -> ConflictOrder.ORDER.compare(one, other) <= 0 ? one : other));
     return GroupState.of(kept.values());
   }
 
@@ -183,13 +179,12 @@ public final class History {
   public boolean accepted(Address user, Hash chat) {
     return records.stream()
         .filter(record -> record.author().equals(user))
-        .anyMatch(
-            record ->
-                record instanceof Message message
-                        && message.chat().equals(chat)
-                        && !message.directive().isAddressed()
-                    || record instanceof ReadMark mark && mark.chat().equals(chat)
-                    || record instanceof MemberOp op && op.chat().equals(chat) && !isLeaving(op));
+        .anyMatch(record ->
+            record instanceof Message message
+                    && message.chat().equals(chat)
+                    && !message.directive().isAddressed()
+                || record instanceof ReadMark mark && mark.chat().equals(chat)
+                || record instanceof MemberOp op && op.chat().equals(chat) && !isLeaving(op));
   }
 
   private static boolean isLeaving(MemberOp op) {

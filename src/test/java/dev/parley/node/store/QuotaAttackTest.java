@@ -132,19 +132,17 @@ class QuotaAttackTest {
 
   @Test
   void new_groups_are_limited() {
-    flood(
-        i ->
-            MemberOp.create(
-                ChatKind.GROUP, Bytes.of(Keys.slice(user(i).view(), 0, 16)), "", signed(mallory)));
+    flood(i ->
+        MemberOp.create(
+            ChatKind.GROUP, Bytes.of(Keys.slice(user(i).view(), 0, 16)), "", signed(mallory)));
   }
 
   @Test
   void adding_and_removing_somebody_again_and_again_is_limited() {
-    flood(
-        i ->
-            group.role(user(100 + i / 2)) == null
-                ? group.add(mallory, user(100 + i / 2), Role.MEMBER, NONE)
-                : group.remove(mallory, user(100 + i / 2), Role.MEMBER, List.of()));
+    flood(i ->
+        group.role(user(100 + i / 2)) == null
+            ? group.add(mallory, user(100 + i / 2), Role.MEMBER, NONE)
+            : group.remove(mallory, user(100 + i / 2), Role.MEMBER, List.of()));
   }
 
   @Test

@@ -104,12 +104,11 @@ public final class RunningStore {
     CountDownLatch release = new CountDownLatch(1);
     vertx
         .createSharedWorkerExecutor(pool, 1)
-        .executeBlocking(
-            () -> {
-              held.countDown();
-              release.await();
-              return null;
-            });
+        .executeBlocking(() -> {
+          held.countDown();
+          release.await();
+          return null;
+        });
     held.await();
     return release;
   }

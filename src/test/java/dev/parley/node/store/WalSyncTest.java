@@ -77,13 +77,12 @@ class WalSyncTest {
     // The interceptor runs on the writer's thread, so it cannot see a sync that follows the reply.
     vertx
         .eventBus()
-        .addOutboundInterceptor(
-            delivery -> {
-              if (delivery.body() instanceof Outcomes) {
-                syncsAtReply.set(walSyncs());
-              }
-              delivery.next();
-            });
+        .addOutboundInterceptor(delivery -> {
+          if (delivery.body() instanceof Outcomes) {
+            syncsAtReply.set(walSyncs());
+          }
+          delivery.next();
+        });
 
     for (int i = 0; i < 3; i++) {
       long before = walSyncs();

@@ -132,14 +132,13 @@ class BootstrapTest {
           @Override
           public <T> Future<T> run(Callable<T> work) {
             Promise<T> promise = Promise.promise();
-            waiting.add(
-                () -> {
-                  try {
-                    promise.complete(work.call());
-                  } catch (Exception e) {
-                    promise.fail(e);
-                  }
-                });
+            waiting.add(() -> {
+              try {
+                promise.complete(work.call());
+              } catch (Exception e) {
+                promise.fail(e);
+              }
+            });
             return promise.future();
           }
         };

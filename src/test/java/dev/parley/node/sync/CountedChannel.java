@@ -39,16 +39,15 @@ final class CountedChannel implements SyncChannel {
     }
     return server
         .answer(asked)
-        .map(
-            answered -> {
-              overhead += FRAME_HEAD + answered.length;
-              SyncResponse answer = SyncCodec.decodeAnswer(request, answered);
-              if (answer instanceof SyncResponse.Error error) {
-                throw Unavailable.of(error);
-              }
-              overhead -= recordBytes(answer);
-              return (A) answer;
-            });
+        .map(answered -> {
+          overhead += FRAME_HEAD + answered.length;
+          SyncResponse answer = SyncCodec.decodeAnswer(request, answered);
+          if (answer instanceof SyncResponse.Error error) {
+            throw Unavailable.of(error);
+          }
+          overhead -= recordBytes(answer);
+          return (A) answer;
+        });
   }
 
   private static boolean movesRecords(SyncRequest<?> request) {

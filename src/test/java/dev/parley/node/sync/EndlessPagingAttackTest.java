@@ -57,20 +57,18 @@ class EndlessPagingAttackTest {
   void a_stream_that_continues_forever_ends_the_session() {
     int[] written = {0};
     long ts = attack.messages.get(0).signed().originTs();
-    meet(
-        (request, truth) -> {
-          byte[] next = RecordCodec.encode(attack.message("more " + written[0]++, ts + written[0]));
-          return more(truth, List.of(next));
-        });
+    meet((request, truth) -> {
+      byte[] next = RecordCodec.encode(attack.message("more " + written[0]++, ts + written[0]));
+      return more(truth, List.of(next));
+    });
     theSessionsEnd();
   }
 
   @Test
   void a_sketch_that_never_decodes_ends_the_session() {
     attack.victim.hold(attack.messages.subList(0, MESSAGES / 2));
-    meet(
-        (request, truth) ->
-            request instanceof SyncRequest.Sketch asked ? unsolvable(asked) : truth);
+    meet((request, truth) ->
+        request instanceof SyncRequest.Sketch asked ? unsolvable(asked) : truth);
     theSessionsEnd();
   }
 

@@ -46,11 +46,10 @@ class ExpiredReplayAttackTest {
     Impostor liar =
         attack.impostor(
             dated(-35 * DAY),
-            Impostor.Lie.of(
-                (request, truth) ->
-                    truth instanceof SyncResponse.Hello hello
-                        ? new SyncResponse.Hello(hello.nonce(), 0, hello.edgeMs())
-                        : truth));
+            Impostor.Lie.of((request, truth) ->
+                truth instanceof SyncResponse.Hello hello
+                    ? new SyncResponse.Hello(hello.nonce(), 0, hello.edgeMs())
+                    : truth));
     attack.network.run(SyncAttack.MINUTE);
     assertThat(attack.held()).isZero();
     assertThat(liar.sessions()).hasSizeLessThan(SyncAttack.SESSIONS_IN_TEN_MINUTES / 8);
@@ -61,11 +60,10 @@ class ExpiredReplayAttackTest {
     Impostor liar =
         attack.impostor(
             dated(DAY),
-            Impostor.Lie.of(
-                (request, truth) ->
-                    truth instanceof SyncResponse.Hello hello
-                        ? new SyncResponse.Hello(hello.nonce(), 0, hello.edgeMs() + 10 * DAY)
-                        : truth));
+            Impostor.Lie.of((request, truth) ->
+                truth instanceof SyncResponse.Hello hello
+                    ? new SyncResponse.Hello(hello.nonce(), 0, hello.edgeMs() + 10 * DAY)
+                    : truth));
     attack.network.run(SyncAttack.MINUTE);
     assertThat(attack.held()).isZero();
     assertThat(liar.sessions()).hasSizeLessThan(SyncAttack.SESSIONS_IN_TEN_MINUTES / 8);

@@ -79,13 +79,10 @@ class FailingDomainTest {
   }
 
   private void breakOps(Supplier<Future<SyncResponse>> answer) {
-    attack.impostor(
-        (request, truth) ->
-            broken
-                    && request instanceof SyncRequest.Digests asked
-                    && asked.domain() == Domain.MEMBERS
-                ? answer.get()
-                : Future.succeededFuture(truth));
+    attack.impostor((request, truth) ->
+        broken && request instanceof SyncRequest.Digests asked && asked.domain() == Domain.MEMBERS
+            ? answer.get()
+            : Future.succeededFuture(truth));
   }
 
   private List<Warning> warnings() {

@@ -75,11 +75,10 @@ public final class HostileAsker {
       Host host, Connection connection, Domain domain, List<byte[]> records) {
     return connection
         .open(List.of(SyncProtocol.ID))
-        .compose(
-            stream ->
-                new StreamChannel(stream, host.loop())
-                    .ask(new SyncRequest.Push(domain, records))
-                    .eventually(stream::end))
+        .compose(stream ->
+            new StreamChannel(stream, host.loop())
+                .ask(new SyncRequest.Push(domain, records))
+                .eventually(stream::end))
         .map(SyncResponse.Push::stored);
   }
 

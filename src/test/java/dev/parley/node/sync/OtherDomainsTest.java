@@ -36,11 +36,10 @@ class OtherDomainsTest {
 
   /** Answers as a node without the last domain does. */
   private static final Impostor.Lie WITHOUT_LAST =
-      Impostor.Lie.of(
-          (request, truth) ->
-              request instanceof SyncRequest.Digests asked && asked.domain() == LAST
-                  ? new SyncResponse.Error("unknown_domain", "")
-                  : truth);
+      Impostor.Lie.of((request, truth) ->
+          request instanceof SyncRequest.Digests asked && asked.domain() == LAST
+              ? new SyncResponse.Error("unknown_domain", "")
+              : truth);
 
   @TempDir Path directory;
 

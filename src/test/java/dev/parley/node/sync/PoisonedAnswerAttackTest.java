@@ -110,9 +110,8 @@ class PoisonedAnswerAttackTest {
   void inconsistent_symbols_only_end_the_session() {
     Impostor liar =
         attack.impostor(
-            Impostor.Lie.of(
-                (request, truth) ->
-                    request instanceof SyncRequest.Sketch asked ? noise(asked.count()) : truth));
+            Impostor.Lie.of((request, truth) ->
+                request instanceof SyncRequest.Sketch asked ? noise(asked.count()) : truth));
     attack.victim.hold(attack.messages.subList(0, MESSAGES / 2));
     attack.network.run(20 * SyncAttack.SECOND);
     assertThat(attack.held()).isEqualTo(MESSAGES / 2);
@@ -126,9 +125,8 @@ class PoisonedAnswerAttackTest {
     attack.victim.hold(attack.messages);
     Impostor liar =
         attack.impostor(
-            Impostor.Lie.of(
-                (request, truth) ->
-                    truth instanceof SyncResponse.Digests found ? lie(found) : truth));
+            Impostor.Lie.of((request, truth) ->
+                truth instanceof SyncResponse.Digests found ? lie(found) : truth));
     attack.network.run(10 * SyncAttack.MINUTE);
     assertThat(attack.held()).isEqualTo(MESSAGES);
     assertThat(liar.sessions()).hasSizeLessThan(SyncAttack.SESSIONS_IN_TEN_MINUTES);
@@ -139,13 +137,11 @@ class PoisonedAnswerAttackTest {
   void impossible_counts_do_no_harm(long count) {
     attack.victim.hold(attack.messages.subList(0, 1));
     attack.impostor(
-        Impostor.Lie.of(
-            (request, truth) ->
-                truth instanceof SyncResponse.Digests found
-                    ? new SyncResponse.Digests(
-                        Collections.nCopies(
-                            found.digests().size(), new RangeDigest(count, digest())))
-                    : truth));
+        Impostor.Lie.of((request, truth) ->
+            truth instanceof SyncResponse.Digests found
+                ? new SyncResponse.Digests(
+                    Collections.nCopies(found.digests().size(), new RangeDigest(count, digest())))
+                : truth));
     attack.network.run(SyncAttack.MINUTE);
     theHonestPeerIsStillAsked();
   }
@@ -154,11 +150,10 @@ class PoisonedAnswerAttackTest {
   @ValueSource(longs = {0, Long.MAX_VALUE})
   void an_impossible_hello_does_no_harm(long moment) {
     attack.impostor(
-        Impostor.Lie.of(
-            (request, truth) ->
-                truth instanceof SyncResponse.Hello hello
-                    ? new SyncResponse.Hello(hello.nonce(), moment, moment)
-                    : truth));
+        Impostor.Lie.of((request, truth) ->
+            truth instanceof SyncResponse.Hello hello
+                ? new SyncResponse.Hello(hello.nonce(), moment, moment)
+                : truth));
     attack.network.run(SyncAttack.MINUTE);
     theHonestPeerIsStillAsked();
   }

@@ -42,23 +42,21 @@ class PoisonedStreamAttackTest {
 
   @Test
   void records_out_of_order_end_the_session() {
-    caught(
-        answer -> {
-          List<byte[]> records = new ArrayList<>(answer.records());
-          Collections.swap(records, 3, 4);
-          return new SyncResponse.Records(records, answer.more());
-        });
+    caught(answer -> {
+      List<byte[]> records = new ArrayList<>(answer.records());
+      Collections.swap(records, 3, 4);
+      return new SyncResponse.Records(records, answer.more());
+    });
     assertThat(ann.size(Domain.MESSAGES)).isZero();
   }
 
   @Test
   void the_same_answer_again_and_again_ends_the_session() {
     List<SyncResponse.Records> first = new ArrayList<>();
-    caught(
-        answer -> {
-          first.add(answer);
-          return first.get(0);
-        });
+    caught(answer -> {
+      first.add(answer);
+      return first.get(0);
+    });
     assertThat(asked).isLessThanOrEqualTo(SyncContext.MAX_IN_FLIGHT);
   }
 
@@ -71,24 +69,22 @@ class PoisonedStreamAttackTest {
   @Test
   void records_after_the_range_end_the_session() {
     byte[] later = RecordCodec.encode(message(NOW));
-    caught(
-        answer -> {
-          List<byte[]> records = new ArrayList<>(answer.records());
-          records.add(later);
-          return new SyncResponse.Records(records, false);
-        });
+    caught(answer -> {
+      List<byte[]> records = new ArrayList<>(answer.records());
+      records.add(later);
+      return new SyncResponse.Records(records, false);
+    });
   }
 
   @Test
   void records_from_before_the_agreed_cutoff_end_the_session() {
     ann.cutoffMs = YESTERDAY - 1;
     byte[] aged = RecordCodec.encode(message(YESTERDAY - 2));
-    caught(
-        answer -> {
-          List<byte[]> records = new ArrayList<>(answer.records());
-          records.add(0, aged);
-          return new SyncResponse.Records(records, answer.more());
-        });
+    caught(answer -> {
+      List<byte[]> records = new ArrayList<>(answer.records());
+      records.add(0, aged);
+      return new SyncResponse.Records(records, answer.more());
+    });
   }
 
   @Test
@@ -101,26 +97,24 @@ class PoisonedStreamAttackTest {
 
   @Test
   void invalid_records_end_the_session() {
-    caught(
-        answer -> {
-          List<byte[]> records = new ArrayList<>(answer.records());
-          records.replaceAll(PoisonedStreamAttackTest::spoiled);
-          return new SyncResponse.Records(records, answer.more());
-        });
+    caught(answer -> {
+      List<byte[]> records = new ArrayList<>(answer.records());
+      records.replaceAll(PoisonedStreamAttackTest::spoiled);
+      return new SyncResponse.Records(records, answer.more());
+    });
     assertThat(asked).isLessThanOrEqualTo(2);
   }
 
   @Test
   void an_endless_stream_is_stopped_at_its_expected_end() {
     Future<SyncReport> session =
-        session(
-            answer -> {
-              List<byte[]> records = new ArrayList<>();
-              for (int i = 0; i < 5_000; i++) {
-                records.add(RecordCodec.encode(message(YESTERDAY + written)));
-              }
-              return new SyncResponse.Records(records, true);
-            });
+        session(answer -> {
+          List<byte[]> records = new ArrayList<>();
+          for (int i = 0; i < 5_000; i++) {
+            records.add(RecordCodec.encode(message(YESTERDAY + written)));
+          }
+          return new SyncResponse.Records(records, true);
+        });
     assertThat(session.succeeded()).as("%s", session.cause()).isTrue();
     assertThat(asked).isLessThan(20);
   }

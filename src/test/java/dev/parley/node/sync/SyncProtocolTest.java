@@ -112,9 +112,8 @@ class SyncProtocolTest {
             new SyncRequest.Digests(Domain.READS, List.of(Range.ALL)));
     List<SyncResponse> answers = new ArrayList<>();
     FramedStream frames = new FramedStream(stream, Prefix.INT32, SyncCodec.MAX_FRAME);
-    frames.handler(
-        frame ->
-            answers.add(SyncCodec.decodeAnswer(requests.get(answers.size()), frame.getBytes())));
+    frames.handler(frame ->
+        answers.add(SyncCodec.decodeAnswer(requests.get(answers.size()), frame.getBytes())));
     frames.write(Buffer.buffer("not cbor"));
     frames.write(Buffer.buffer(SyncCodec.encode(requests.get(1))));
     frames.write(Buffer.buffer(SyncCodec.encode(requests.get(2))));
@@ -173,12 +172,11 @@ class SyncProtocolTest {
   private Future<SyncReport> compare() {
     return annSync
         .open(bobHost.peerId())
-        .compose(
-            channel ->
-                annSync
-                    .sync(channel, Domain.MESSAGES, TestSessions.PUSHING)
-                    .run()
-                    .onComplete(done -> channel.end()));
+        .compose(channel ->
+            annSync
+                .sync(channel, Domain.MESSAGES, TestSessions.PUSHING)
+                .run()
+                .onComplete(done -> channel.end()));
   }
 
   private Reason failure(Future<?> future) {

@@ -82,12 +82,11 @@ class TwoStampsAttackTest {
     MemoryReplica worse = new MemoryReplica(network.nowMs());
     for (List<SignedRecord> ofOne : copies()) {
       victim.hold(ofOne);
-      ofOne.forEach(
-          copy -> {
-            if (!victim.export(copy.domain()).contains(encoded(copy))) {
-              worse.add(copy);
-            }
-          });
+      ofOne.forEach(copy -> {
+        if (!victim.export(copy.domain()).contains(encoded(copy))) {
+          worse.add(copy);
+        }
+      });
     }
     network.run(MINUTE);
     Host host = network.stranger();
@@ -95,9 +94,8 @@ class TwoStampsAttackTest {
         new Impostor(
             host,
             worse,
-            Impostor.Lie.of(
-                (request, truth) ->
-                    truth instanceof SyncResponse.Push ? new SyncResponse.Push(1, 0, 0) : truth));
+            Impostor.Lie.of((request, truth) ->
+                truth instanceof SyncResponse.Push ? new SyncResponse.Push(1, 0, 0) : truth));
     network.connect(victim.host(), host);
     network.run(MINUTE);
     assertThat(stubborn.sessions()).hasSizeBetween(5, TICKS_IN_A_MINUTE + 3);

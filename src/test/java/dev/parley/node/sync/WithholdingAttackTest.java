@@ -68,13 +68,12 @@ class WithholdingAttackTest {
     int[] claimed = {100_000};
     Impostor liar =
         attack.impostor(
-            Impostor.Lie.of(
-                (request, truth) -> {
-                  if (truth instanceof SyncResponse.Digests found) {
-                    return digests(found.digests().size(), --claimed[0]);
-                  }
-                  return withheld(truth);
-                }));
+            Impostor.Lie.of((request, truth) -> {
+              if (truth instanceof SyncResponse.Digests found) {
+                return digests(found.digests().size(), --claimed[0]);
+              }
+              return withheld(truth);
+            }));
     attack.network.run(10 * SyncAttack.MINUTE);
     assertThat(liar.sessions()).hasSizeBetween(20, SyncAttack.SESSIONS_IN_TEN_MINUTES);
   }
@@ -86,15 +85,13 @@ class WithholdingAttackTest {
     Impostor spammer =
         attack.impostor(
             replica,
-            Impostor.Lie.of(
-                (request, truth) -> {
-                  if (request instanceof SyncRequest.Hello) {
-                    int number = sessions[0]++;
-                    replica.add(
-                        attack.message("spam " + number, attack.messages.get(0).hlc() >>> 16));
-                  }
-                  return truth;
-                }));
+            Impostor.Lie.of((request, truth) -> {
+              if (request instanceof SyncRequest.Hello) {
+                int number = sessions[0]++;
+                replica.add(attack.message("spam " + number, attack.messages.get(0).hlc() >>> 16));
+              }
+              return truth;
+            }));
     attack.network.run(10 * SyncAttack.MINUTE);
     assertThat(attack.held()).isGreaterThan(20);
     assertThat(spammer.sessions()).hasSizeBetween(20, 2 * SyncAttack.SESSIONS_IN_TEN_MINUTES);
@@ -106,14 +103,13 @@ class WithholdingAttackTest {
     int[] written = {0};
     attack.impostor(
         replica,
-        Impostor.Lie.of(
-            (request, truth) -> {
-              for (int i = 0; i < 20 && request instanceof SyncRequest.Hello; i++) {
-                replica.add(
-                    attack.message("spam " + written[0]++, attack.messages.get(0).hlc() >>> 16));
-              }
-              return truth;
-            }));
+        Impostor.Lie.of((request, truth) -> {
+          for (int i = 0; i < 20 && request instanceof SyncRequest.Hello; i++) {
+            replica.add(
+                attack.message("spam " + written[0]++, attack.messages.get(0).hlc() >>> 16));
+          }
+          return truth;
+        }));
     attack.network.run(10 * SyncAttack.SECOND);
     attack.meetHonest();
     attack.network.run(20 * SyncAttack.SECOND);

@@ -114,13 +114,8 @@ class RelayDoctorTest {
     return new JsonObject(doctor(vertx, turn, 1, "--json"))
         .getJsonArray("calls").stream()
             .map(JsonObject.class::cast)
-            .map(
-                one ->
-                    one.getString("risk")
-                        + ": "
-                        + one.getString("text")
-                        + " "
-                        + one.getString("step"))
+            .map(one ->
+                one.getString("risk") + ": " + one.getString("text") + " " + one.getString("step"))
             .collect(Collectors.joining(" "));
   }
 

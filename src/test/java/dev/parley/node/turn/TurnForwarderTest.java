@@ -197,13 +197,12 @@ class TurnForwarderTest {
     int blocks = 128;
     AtomicInteger sent = new AtomicInteger();
     new Thread(
-            new FutureTask<>(
-                () -> {
-                  do {
-                    output.write(block);
-                  } while (sent.incrementAndGet() < blocks);
-                  return null;
-                }))
+            new FutureTask<>(() -> {
+              do {
+                output.write(block);
+              } while (sent.incrementAndGet() < blocks);
+              return null;
+            }))
         .start();
 
     // Each round trip on another connection gives the event loop turns in which it could read

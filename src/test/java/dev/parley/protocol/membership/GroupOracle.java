@@ -102,20 +102,17 @@ public final class GroupOracle {
     return state.group().title()
         + heads
         + adds.stream()
-            .map(
-                add ->
-                    describe(
-                        add.user(),
-                        add.grant().seniority().op(),
-                        add.grant().from(),
-                        add.grant().until(),
-                        add.grant().hasAuthority()))
+            .map(add ->
+                describe(
+                    add.user(),
+                    add.grant().seniority().op(),
+                    add.grant().from(),
+                    add.grant().until(),
+                    add.grant().hasAuthority()))
             .toList()
         + state.limited().values().stream()
-            .map(
-                add ->
-                    describe(add.key(), add.id(), add.from(), add.until(), !add.ended())
-                        + add.used())
+            .map(add ->
+                describe(add.key(), add.id(), add.from(), add.until(), !add.ended()) + add.used())
             .toList();
   }
 
@@ -198,11 +195,8 @@ public final class GroupOracle {
         null,
         () ->
             ops.stream()
-                .filter(
-                    op ->
-                        leavesOrStepsDown(op)
-                            && op.target().equals(add.target())
-                            && isAfter(op, add))
+                .filter(op ->
+                    leavesOrStepsDown(op) && op.target().equals(add.target()) && isAfter(op, add))
                 .toList());
   }
 
@@ -242,10 +236,9 @@ public final class GroupOracle {
         () ->
             ops.stream()
                 .filter(op -> isAfter(op, add) && countsByOlderThan(op, add))
-                .filter(
-                    op ->
-                        isRemovalOrAddAsMember(op) && op.target().equals(add.target())
-                            || givenUp(add).stream().anyMatch(end -> isAfter(op, end)))
+                .filter(op ->
+                    isRemovalOrAddAsMember(op) && op.target().equals(add.target())
+                        || givenUp(add).stream().anyMatch(end -> isAfter(op, end)))
                 .toList());
   }
 
@@ -297,10 +290,9 @@ public final class GroupOracle {
         () ->
             ops.stream()
                 .filter(op -> counts(op) && isAfter(op, add))
-                .filter(
-                    op ->
-                        removesInItsRole(op, add)
-                            || add.role() == Role.INVITATION && endsMaker.test(op))
+                .filter(op ->
+                    removesInItsRole(op, add)
+                        || add.role() == Role.INVITATION && endsMaker.test(op))
                 .toList());
   }
 
@@ -328,11 +320,10 @@ public final class GroupOracle {
           Set<Hash> trunk = new HashSet<>();
           ops.stream()
               .filter(op -> counts(op) || isLimitedOp(op))
-              .forEach(
-                  op -> {
-                    trunk.add(op.key());
-                    trunk.addAll(past(op));
-                  });
+              .forEach(op -> {
+                trunk.add(op.key());
+                trunk.addAll(past(op));
+              });
           return trunk;
         });
   }
@@ -381,11 +372,10 @@ public final class GroupOracle {
     }
     return !removal.author().equals(create.author())
         && ops.stream()
-            .noneMatch(
-                op ->
-                    isAdd(op)
-                        && op.target().equals(join.target())
-                        && counts(op)
-                        && isAfter(op, removal));
+            .noneMatch(op ->
+                isAdd(op)
+                    && op.target().equals(join.target())
+                    && counts(op)
+                    && isAfter(op, removal));
   }
 }

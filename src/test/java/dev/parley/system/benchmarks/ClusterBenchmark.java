@@ -200,14 +200,13 @@ final class ClusterBenchmark {
       Map<String, ProcessResources> before,
       Map<String, ProcessResources> after,
       long count) {
-    after.forEach(
-        (name, now) ->
-            System.out.printf(
-                Locale.ROOT,
-                "live heap per %s, %s: bytes=%d RSS=%.0f MiB%n",
-                unit,
-                name,
-                (now.liveHeapBytes() - before.get(name).liveHeapBytes()) / count,
-                now.residentMib()));
+    after.forEach((name, now) ->
+        System.out.printf(
+            Locale.ROOT,
+            "live heap per %s, %s: bytes=%d RSS=%.0f MiB%n",
+            unit,
+            name,
+            (now.liveHeapBytes() - before.get(name).liveHeapBytes()) / count,
+            now.residentMib()));
   }
 }

@@ -214,15 +214,14 @@ public final class EventsBenchmark {
     Promise<Void> ready = Promise.promise();
     reader
         .events()
-        .handler(
-            event -> {
-              if (event instanceof NewMessage message) {
-                long sentAt = sent.get(message.message().text());
-                late.recordValue((System.nanoTime() - sentAt) / 1_000);
-              } else if (event instanceof LiveEvent.Ready) {
-                ready.tryComplete();
-              }
-            });
+        .handler(event -> {
+          if (event instanceof NewMessage message) {
+            long sentAt = sent.get(message.message().text());
+            late.recordValue((System.nanoTime() - sentAt) / 1_000);
+          } else if (event instanceof LiveEvent.Ready) {
+            ready.tryComplete();
+          }
+        });
     return ready.future();
   }
 

@@ -176,19 +176,18 @@ final class ReplicationBenchmark {
       ConcurrentHistogram seen) {
     reader
         .messages(to, MessageFilter.latest(20))
-        .onComplete(
-            page -> {
-              if (page.succeeded()) {
-                long now = System.nanoTime();
-                for (SignedMessage message : page.result().messages()) {
-                  Long at = sent.get(message.key());
-                  if (at != null && done.put(message.key(), true) == null) {
-                    seen.recordValue((now - at) / 1_000);
-                  }
-                }
+        .onComplete(page -> {
+          if (page.succeeded()) {
+            long now = System.nanoTime();
+            for (SignedMessage message : page.result().messages()) {
+              Long at = sent.get(message.key());
+              if (at != null && done.put(message.key(), true) == null) {
+                seen.recordValue((now - at) / 1_000);
               }
-              vertx.setTimer(20, passed -> watch(reader, to, sent, done, seen));
-            });
+            }
+          }
+          vertx.setTimer(20, passed -> watch(reader, to, sent, done, seen));
+        });
   }
 
   /**

@@ -23,11 +23,10 @@ public final class NewKeyCommands {
       return client
           .keyChanges()
           .unaccepted()
-          .map(
-              all ->
-                  all.stream()
-                      .filter(one -> List.of(one.old(), one.key()).contains(peer.address()))
-                      .toList());
+          .map(all ->
+              all.stream()
+                  .filter(one -> List.of(one.old(), one.key()).contains(peer.address()))
+                  .toList());
     }
     return client.keyChanges().offeredIn(((Recipient.Group) open).chat());
   }
@@ -40,10 +39,9 @@ public final class NewKeyCommands {
       ChatClientImpl client, Recipient open, Function<NewKey, String> command) {
     return offered(client, open)
         .compose(offers -> lines(client, offers, one -> " To accept it: " + command.apply(one)))
-        .compose(
-            offers ->
-                newSecrets(client, open)
-                    .map(secrets -> Stream.concat(offers.stream(), secrets.stream()).toList()))
+        .compose(offers ->
+            newSecrets(client, open)
+                .map(secrets -> Stream.concat(offers.stream(), secrets.stream()).toList()))
         .otherwise(List.of());
   }
 
@@ -52,16 +50,14 @@ public final class NewKeyCommands {
     return client
         .encrypted()
         .newSecrets(open)
-        .map(
-            all ->
-                all.entrySet().stream()
-                    .map(
-                        one ->
-                            one.getKey()
-                                + " has replaced their keys for encrypted messages, "
-                                + TimeText.date(one.getValue())
-                                + ". If you doubt that it was them, ask them in another way.")
-                    .toList());
+        .map(all ->
+            all.entrySet().stream()
+                .map(one ->
+                    one.getKey()
+                        + " has replaced their keys for encrypted messages, "
+                        + TimeText.date(one.getValue())
+                        + ". If you doubt that it was them, ask them in another way.")
+                .toList());
   }
 
   /**

@@ -151,17 +151,16 @@ public final class MailClient {
         .eventBus()
         .<Done>request(MailBus.writer(addresses), batch, HERE)
         .map(Message::body)
-        .onComplete(
-            answer -> {
-              inFlight -= waiting.size();
-              for (int i = 0; i < waiting.size(); i++) {
-                if (answer.succeeded()) {
-                  waiting.get(i).complete(answer.result().posted().get(i));
-                } else {
-                  waiting.get(i).fail(answer.cause());
-                }
-              }
-            });
+        .onComplete(answer -> {
+          inFlight -= waiting.size();
+          for (int i = 0; i < waiting.size(); i++) {
+            if (answer.succeeded()) {
+              waiting.get(i).complete(answer.result().posted().get(i));
+            } else {
+              waiting.get(i).fail(answer.cause());
+            }
+          }
+        });
   }
 
   private <T> Future<T> ask(MailQuery query) {

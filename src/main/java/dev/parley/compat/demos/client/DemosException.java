@@ -32,10 +32,9 @@ public final class DemosException extends RuntimeException {
     String text = details.isEmpty() ? DemosFrameReader.text(payload, "message") : details;
     long wait =
         DemosFrameReader.number(payload, "retryAfterMs")
-            .or(
-                () ->
-                    DemosFrameReader.number(
-                        DemosFrameReader.object(payload, "details"), "retryAfterMs"))
+            .or(() ->
+                DemosFrameReader.number(
+                    DemosFrameReader.object(payload, "details"), "retryAfterMs"))
             .orElse(0L);
     Duration retryAfter = Duration.ofMillis(Math.max(0, Math.min(wait, LONGEST_WAIT.toMillis())));
     return new DemosException(shortened(code), shortened(text), retryAfter, !type.isEmpty());

@@ -121,19 +121,18 @@ public final class L2psClient {
     }
     long time = nextTime();
     return sign("history:" + peer + ":" + time)
-        .compose(
-            proof -> {
-              JsonObject payload = new JsonObject().put("peerKey", peer).put("limit", limit);
-              if (before.toEpochMilli() > 0) {
-                payload.put("before", before.toEpochMilli());
-              }
-              return call(
-                  "history",
-                  payload.put("proof", proof),
-                  time,
-                  answer -> DemosFrameReader.type(answer).equals("history_response"),
-                  answer -> HistoryPage.of(DemosFrameReader.payload(answer)));
-            });
+        .compose(proof -> {
+          JsonObject payload = new JsonObject().put("peerKey", peer).put("limit", limit);
+          if (before.toEpochMilli() > 0) {
+            payload.put("before", before.toEpochMilli());
+          }
+          return call(
+              "history",
+              payload.put("proof", proof),
+              time,
+              answer -> DemosFrameReader.type(answer).equals("history_response"),
+              answer -> HistoryPage.of(DemosFrameReader.payload(answer)));
+        });
   }
 
   /** The addresses of all online members, including this client. */
@@ -225,30 +224,28 @@ public final class L2psClient {
         return register(registration, "");
       }
       return register(registration, options.network() + ":")
-          .recover(
-              failure ->
-                  failure instanceof DemosException error && error.code().equals("INVALID_PROOF")
-                      ? register(registration, "").onSuccess(done -> older = true)
-                      : WrongServerException.recognize(failure, false));
+          .recover(failure ->
+              failure instanceof DemosException error && error.code().equals("INVALID_PROOF")
+                  ? register(registration, "").onSuccess(done -> older = true)
+                  : WrongServerException.recognize(failure, false));
     }
 
     private Future<Integer> register(
         ReconnectingSession.Registration registration, String network) {
       long time = nextTime();
       return sign("register:" + network + address + ":" + time)
-          .compose(
-              proof ->
-                  registration.ask(
-                      prepare(
-                          "register",
-                          new JsonObject()
-                              .put("publicKey", address)
-                              .put("l2psUid", options.network())
-                              .put("proof", proof)
-                              .put("acks", true),
-                          time,
-                          answer -> DemosFrameReader.type(answer).equals("registered"),
-                          this::registered)));
+          .compose(proof ->
+              registration.ask(
+                  prepare(
+                      "register",
+                      new JsonObject()
+                          .put("publicKey", address)
+                          .put("l2psUid", options.network())
+                          .put("proof", proof)
+                          .put("acks", true),
+                      time,
+                      answer -> DemosFrameReader.type(answer).equals("registered"),
+                      this::registered)));
     }
 
     private int registered(JsonObject answer) {

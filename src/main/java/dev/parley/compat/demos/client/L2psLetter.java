@@ -65,9 +65,8 @@ public record L2psLetter(String text, boolean signed) {
     Optional<JsonObject> envelope =
         DemosFrameReader.parse(text).filter(json -> json.getValue("content") instanceof String);
     return envelope
-        .map(
-            json ->
-                new L2psLetter(DemosFrameReader.text(json, "content"), isSigned(json, from, to)))
+        .map(json ->
+            new L2psLetter(DemosFrameReader.text(json, "content"), isSigned(json, from, to)))
         .orElseGet(() -> new L2psLetter(text, false));
   }
 

@@ -70,27 +70,24 @@ final class PeerKeys {
   Future<PeerKey> find(String peer) {
     return knownKeys
         .find(peer)
-        .compose(
-            known ->
-                session.onLoop(
-                    () ->
-                        known.isPresent() && confirmed.contains(peer)
-                            ? Future.succeededFuture(new PeerKey(known.get(), false))
-                            : agree(peer, known)));
+        .compose(known ->
+            session.onLoop(() ->
+                known.isPresent() && confirmed.contains(peer)
+                    ? Future.succeededFuture(new PeerKey(known.get(), false))
+                    : agree(peer, known)));
   }
 
   private Future<PeerKey> agree(String peer, Optional<KemPublicKey> known) {
     return ask(peer)
         .compose(named -> agreed(peer, known, named))
-        .recover(
-            failure -> {
-              if (!isAway(failure)) {
-                return Future.failedFuture(failure);
-              }
-              return known
-                  .map(key -> Future.succeededFuture(new PeerKey(key, true)))
-                  .orElseGet(() -> Future.failedFuture(new UnknownPeerException(peer)));
-            });
+        .recover(failure -> {
+          if (!isAway(failure)) {
+            return Future.failedFuture(failure);
+          }
+          return known
+              .map(key -> Future.succeededFuture(new PeerKey(key, true)))
+              .orElseGet(() -> Future.failedFuture(new UnknownPeerException(peer)));
+        });
   }
 
   private static boolean isAway(Throwable failure) {
@@ -103,14 +100,12 @@ final class PeerKeys {
     }
     return knownKeys
         .remember(peer, named.key())
-        .compose(
-            done ->
-                session.onLoop(
-                    () -> {
-                      if (!named.away() && confirmed.size() < MAX_CONFIRMED) {
-                        confirmed.add(peer);
-                      }
-                      return Future.succeededFuture(named);
-                    }));
+        .compose(done ->
+            session.onLoop(() -> {
+              if (!named.away() && confirmed.size() < MAX_CONFIRMED) {
+                confirmed.add(peer);
+              }
+              return Future.succeededFuture(named);
+            }));
   }
 }

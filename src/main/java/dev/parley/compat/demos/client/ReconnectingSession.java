@@ -92,14 +92,13 @@ final class ReconnectingSession implements ServerConnection.Owner {
 
   /** Connects and registers. Automatic reconnection starts after the first success. */
   Future<Void> connect() {
-    return onLoop(
-        () -> {
-          if (closed || started) {
-            throw new IllegalStateException("a client connects once");
-          }
-          started = true;
-          return dial().onFailure(failure -> started = false);
-        });
+    return onLoop(() -> {
+      if (closed || started) {
+        throw new IllegalStateException("a client connects once");
+      }
+      started = true;
+      return dial().onFailure(failure -> started = false);
+    });
   }
 
   <T> Future<T> call(Supplier<Future<DemosCall<T>>> call) {
@@ -112,17 +111,16 @@ final class ReconnectingSession implements ServerConnection.Owner {
   }
 
   Future<Void> close() {
-    return onLoop(
-        () -> {
-          if (closed) {
-            return Future.succeededFuture();
-          }
-          closed = true;
-          calls.failAll(new IllegalStateException("the client is closed"));
-          Future<Void> gone = connection == null ? Future.succeededFuture() : connection.close();
-          protocol.connection(ConnectionState.CLOSED);
-          return gone.otherwiseEmpty().eventually(sockets::close).otherwiseEmpty();
-        });
+    return onLoop(() -> {
+      if (closed) {
+        return Future.succeededFuture();
+      }
+      closed = true;
+      calls.failAll(new IllegalStateException("the client is closed"));
+      Future<Void> gone = connection == null ? Future.succeededFuture() : connection.close();
+      protocol.connection(ConnectionState.CLOSED);
+      return gone.otherwiseEmpty().eventually(sockets::close).otherwiseEmpty();
+    });
   }
 
   /**
@@ -131,14 +129,13 @@ final class ReconnectingSession implements ServerConnection.Owner {
    */
   <T> Future<T> onLoop(Supplier<Future<T>> action) {
     Promise<T> promise = Promise.promise();
-    context.runOnContext(
-        go -> {
-          try {
-            action.get().onComplete(promise);
-          } catch (RuntimeException e) {
-            promise.fail(e);
-          }
-        });
+    context.runOnContext(go -> {
+      try {
+        action.get().onComplete(promise);
+      } catch (RuntimeException e) {
+        promise.fail(e);
+      }
+    });
     return promise.future();
   }
 
@@ -175,17 +172,16 @@ final class ReconnectingSession implements ServerConnection.Owner {
     return protocol
         .register(new Registration(opened))
         .onFailure(failure -> opened.close())
-        .map(
-            concurrent -> {
-              if (connection != opened) {
-                throw lostConnection();
-              }
-              registered = true;
-              registeredAt = System.nanoTime();
-              protocol.connection(ConnectionState.REGISTERED);
-              calls.open(concurrent);
-              return null;
-            });
+        .map(concurrent -> {
+          if (connection != opened) {
+            throw lostConnection();
+          }
+          registered = true;
+          registeredAt = System.nanoTime();
+          protocol.connection(ConnectionState.REGISTERED);
+          calls.open(concurrent);
+          return null;
+        });
   }
 
   /**
@@ -270,11 +266,10 @@ final class ReconnectingSession implements ServerConnection.Owner {
         timer -> {
           if (!closed) {
             dial()
-                .onFailure(
-                    failure -> {
-                      LOG.debug("demos_reconnect_failed url={}", options.url(), failure);
-                      retry(DemosException.retryAfter(failure));
-                    });
+                .onFailure(failure -> {
+                  LOG.debug("demos_reconnect_failed url={}", options.url(), failure);
+                  retry(DemosException.retryAfter(failure));
+                });
           }
         });
   }

@@ -61,12 +61,11 @@ final class ServerConnection {
     socket.textMessageHandler(this::received);
     socket.pongHandler(pong -> silentTicks = 0);
     socket.exceptionHandler(failure -> owner.failed(this, failure));
-    socket.closeHandler(
-        end -> {
-          closed = true;
-          owner.closed(this);
-          finishIfIdle();
-        });
+    socket.closeHandler(end -> {
+      closed = true;
+      owner.closed(this);
+      finishIfIdle();
+    });
     keepAlive();
   }
 
@@ -101,12 +100,11 @@ final class ServerConnection {
   private void finishIfIdle() {
     if (closed) {
       int resumesBefore = resumes;
-      context.runOnContext(
-          go -> {
-            if (!busy && resumes == resumesBefore) {
-              drained.tryComplete();
-            }
-          });
+      context.runOnContext(go -> {
+        if (!busy && resumes == resumesBefore) {
+          drained.tryComplete();
+        }
+      });
     }
   }
 

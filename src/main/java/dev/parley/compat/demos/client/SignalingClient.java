@@ -142,15 +142,14 @@ public final class SignalingClient {
       keys.reconnected();
       return toSign(registration)
           .compose(message -> session.compute(() -> frame(message)))
-          .compose(
-              frame ->
-                  registration.ask(
-                      new DemosCall.Single<>(
-                          frame,
-                          answer ->
-                              DemosFrameReader.type(answer).equals("register")
-                                  || DemosFrameReader.isError(answer),
-                          this::registered)))
+          .compose(frame ->
+              registration.ask(
+                  new DemosCall.Single<>(
+                      frame,
+                      answer ->
+                          DemosFrameReader.type(answer).equals("register")
+                              || DemosFrameReader.isError(answer),
+                      this::registered)))
           .recover(failure -> WrongServerException.recognize(failure, true));
     }
 
@@ -166,12 +165,11 @@ public final class SignalingClient {
       return registration
           .ask(challenge())
           .map(challenge -> SignalingFrames.challenged(challenge, key, options.id()))
-          .recover(
-              failure ->
-                  // Fall back to signing the key, since older servers issue no challenges.
-                  failure instanceof DemosException
-                      ? Future.succeededFuture(key.encoded().toArray())
-                      : Future.failedFuture(failure));
+          .recover(failure ->
+              // Fall back to signing the key, since older servers issue no challenges.
+              failure instanceof DemosException
+                  ? Future.succeededFuture(key.encoded().toArray())
+                  : Future.failedFuture(failure));
     }
 
     private DemosCall<String> challenge() {
@@ -233,18 +231,16 @@ public final class SignalingClient {
           DemosFrameReader.number(payload, "timestamp").map(Instant::ofEpochMilli);
       return session
           .compute(() -> options.kem().open(sealed.get()))
-          .transform(
-              opened ->
-                  opened.failed()
-                      ? listener.unreadable(
-                          new Unreadable(
-                              from, String.valueOf(opened.cause().getMessage()), retained))
-                      : listener.message(
-                          new Incoming(
-                              from,
-                              new String(opened.result(), StandardCharsets.UTF_8),
-                              stored,
-                              retained)));
+          .transform(opened ->
+              opened.failed()
+                  ? listener.unreadable(
+                      new Unreadable(from, String.valueOf(opened.cause().getMessage()), retained))
+                  : listener.message(
+                      new Incoming(
+                          from,
+                          new String(opened.result(), StandardCharsets.UTF_8),
+                          stored,
+                          retained)));
     }
 
     @Override

@@ -22,11 +22,10 @@ final class UnregisteredConnection<T> implements ReconnectingSession.Protocol {
   public Future<Integer> register(ReconnectingSession.Registration registration) {
     return registration
         .ask(question)
-        .map(
-            answered -> {
-              answer = answered;
-              return 1;
-            });
+        .map(answered -> {
+          answer = answered;
+          return 1;
+        });
   }
 
   @Override

@@ -100,17 +100,15 @@ public final class Mail implements AutoCloseable {
     return vertx
         .deployVerticle(writer, Workers.options(MailBus.writer(addresses), 1))
         .onSuccess(deployments::add)
-        .compose(
-            id ->
-                vertx.deployVerticle(
-                    () -> new MailVerticle.Reader(addresses, reads),
-                    Workers.options(MailBus.reader(addresses), options.store().readers())))
+        .compose(id ->
+            vertx.deployVerticle(
+                () -> new MailVerticle.Reader(addresses, reads),
+                Workers.options(MailBus.reader(addresses), options.store().readers())))
         .onSuccess(deployments::add)
-        .compose(
-            id ->
-                vertx.deployVerticle(
-                    new IntegrityVerticle(database, null, 0, IntegrityVerticle.FIRST_ROUND_MS),
-                    Workers.options(MailBus.reader(addresses) + ".integrity", 1)))
+        .compose(id ->
+            vertx.deployVerticle(
+                new IntegrityVerticle(database, null, 0, IntegrityVerticle.FIRST_ROUND_MS),
+                Workers.options(MailBus.reader(addresses) + ".integrity", 1)))
         .onSuccess(deployments::add)
         .mapEmpty();
   }

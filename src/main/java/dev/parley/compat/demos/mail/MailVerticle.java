@@ -84,11 +84,10 @@ final class MailVerticle extends VerticleBase {
   public Future<?> stop() {
     return consumer
         .unregister()
-        .onComplete(
-            silent -> {
-              queue.stop();
-              writes.close();
-            })
+        .onComplete(silent -> {
+          queue.stop();
+          writes.close();
+        })
         .compose(closed -> Workers.afterQueuedTasks(context));
   }
 

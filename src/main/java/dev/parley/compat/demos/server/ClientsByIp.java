@@ -68,11 +68,10 @@ final class ClientsByIp {
   void forget(long now) {
     visitors
         .values()
-        .removeIf(
-            visitor ->
-                visitor.sockets == 0
-                    && visitor.bucket.isFull(TimeUnit.NANOSECONDS.toMillis(now))
-                    && visitor.registrations.isOver(now));
+        .removeIf(visitor ->
+            visitor.sockets == 0
+                && visitor.bucket.isFull(TimeUnit.NANOSECONDS.toMillis(now))
+                && visitor.registrations.isOver(now));
   }
 
   int size() {

@@ -31,12 +31,11 @@ public final class DeliveryReceipts {
     this.pushes = pushes;
     socket
         .ended()
-        .onComplete(
-            gone -> {
-              List<Promise<Void>> never = List.copyOf(awaited.values());
-              awaited.clear();
-              never.forEach(promise -> promise.fail("the client is gone"));
-            });
+        .onComplete(gone -> {
+          List<Promise<Void>> never = List.copyOf(awaited.values());
+          awaited.clear();
+          never.forEach(promise -> promise.fail("the client is gone"));
+        });
   }
 
   /** Switches to acknowledgements by the client. */
@@ -89,11 +88,10 @@ public final class DeliveryReceipts {
     }
     if (nextPing == null) {
       nextPing =
-          ping.transform(
-              answered -> {
-                nextPing = null;
-                return confirmed();
-              });
+          ping.transform(answered -> {
+            nextPing = null;
+            return confirmed();
+          });
     }
     return nextPing;
   }

@@ -82,16 +82,15 @@ public final class PushQueue {
     open++;
     requests++;
     calm = false;
-    return answered.onComplete(
-        done -> {
-          open--;
-          answeredAt = System.nanoTime();
-          if (open == 0 && overdue) {
-            release();
-          } else {
-            awaitClientReady();
-          }
-        });
+    return answered.onComplete(done -> {
+      open--;
+      answeredAt = System.nanoTime();
+      if (open == 0 && overdue) {
+        release();
+      } else {
+        awaitClientReady();
+      }
+    });
   }
 
   private Future<Void> hold(byte[] frame) {
@@ -129,15 +128,14 @@ public final class PushQueue {
         .confirm()
         .compose(received -> pause())
         .compose(paused -> socket.confirm())
-        .onComplete(
-            turned -> {
-              awaiting = false;
-              if (turned.failed() || requests == before && open == 0) {
-                release();
-              } else {
-                awaitClientReady();
-              }
-            });
+        .onComplete(turned -> {
+          awaiting = false;
+          if (turned.failed() || requests == before && open == 0) {
+            release();
+          } else {
+            awaitClientReady();
+          }
+        });
   }
 
   private Future<Void> pause() {

@@ -315,11 +315,10 @@ public final class Socket {
       flushing = true;
       channel
           .eventLoop()
-          .execute(
-              () -> {
-                flushing = false;
-                place.flush();
-              });
+          .execute(() -> {
+            flushing = false;
+            place.flush();
+          });
     }
   }
 

@@ -80,13 +80,12 @@ public final class SocketCounters {
     counter(meters, server, "parley.demos.received", "Messages from clients", received);
     counter(meters, server, "parley.demos.sent", "Messages to clients", sent);
     counter(meters, server, "parley.demos.slowed", "Sockets read more slowly for a while", slowed);
-    cut.forEach(
-        (reason, count) ->
-            FunctionCounter.builder("parley.demos.cut", count, LongAdder::sum)
-                .description("Sockets that were refused or cut off")
-                .tag("server", server)
-                .tag("reason", reason.name().toLowerCase(Locale.ROOT))
-                .register(meters));
+    cut.forEach((reason, count) ->
+        FunctionCounter.builder("parley.demos.cut", count, LongAdder::sum)
+            .description("Sockets that were refused or cut off")
+            .tag("server", server)
+            .tag("reason", reason.name().toLowerCase(Locale.ROOT))
+            .register(meters));
   }
 
   private static void counter(

@@ -188,12 +188,11 @@ public final class SocketServer {
 
   private Future<SocketServer> listen() {
     return listenFrom(options.port())
-        .map(
-            listening -> {
-              server = listening;
-              looking = vertx.setPeriodic(checkIntervalMillis(), timer -> checkTimeouts());
-              return this;
-            });
+        .map(listening -> {
+          server = listening;
+          looking = vertx.setPeriodic(checkIntervalMillis(), timer -> checkTimeouts());
+          return this;
+        });
   }
 
   /** Binds the first free port, beginning with the given one. */
@@ -202,11 +201,10 @@ public final class SocketServer {
       return Future.failedFuture(new IOException("no port is free"));
     }
     return listenAt(number)
-        .recover(
-            failure ->
-                number != 0 && number < LAST_PORT
-                    ? listenFrom(number + 1)
-                    : Future.failedFuture(failure));
+        .recover(failure ->
+            number != 0 && number < LAST_PORT
+                ? listenFrom(number + 1)
+                : Future.failedFuture(failure));
   }
 
   private Future<HttpServer> listenAt(int number) {

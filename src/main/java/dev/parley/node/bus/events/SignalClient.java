@@ -43,11 +43,10 @@ public final class SignalClient {
    */
   public Future<Boolean> toStreamsAndPeers(Signal signal) {
     return toStreams(signal)
-        .onSuccess(
-            passed -> {
-              if (passed) {
-                bus.send(addresses.signals(), new EventQuery.Relay(signal));
-              }
-            });
+        .onSuccess(passed -> {
+          if (passed) {
+            bus.send(addresses.signals(), new EventQuery.Relay(signal));
+          }
+        });
   }
 }

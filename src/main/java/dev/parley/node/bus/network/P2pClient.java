@@ -73,12 +73,11 @@ public final class P2pClient {
    */
   public Future<NetworkState> currentState(long timeoutMs) {
     return this.<NetworkState>ask(addresses.network(), new NetworkQuery(), timeoutMs)
-        .recover(
-            failure ->
-                failure instanceof ReplyException reply
-                        && reply.failureType() == ReplyFailure.NO_HANDLERS
-                    ? Future.succeededFuture(NetworkState.ALONE)
-                    : Future.failedFuture(failure));
+        .recover(failure ->
+            failure instanceof ReplyException reply
+                    && reply.failureType() == ReplyFailure.NO_HANDLERS
+                ? Future.succeededFuture(NetworkState.ALONE)
+                : Future.failedFuture(failure));
   }
 
   private void remember(NetworkState state) {

@@ -54,15 +54,13 @@ public final class GroupKindCache {
       Function<ChatKind, T> recordFor,
       BiConsumer<AuthenticatedCall, T> handler) {
     return likeliestFirst(chat, possible).stream()
-        .map(
-            signed -> {
-              T record = recordFor.apply(signed);
-              return Candidate.of(
-                  record,
-                  call ->
-                      requireKind(
-                          call, chat, signed, possible, () -> handler.accept(call, record)));
-            });
+        .map(signed -> {
+          T record = recordFor.apply(signed);
+          return Candidate.of(
+              record,
+              call ->
+                  requireKind(call, chat, signed, possible, () -> handler.accept(call, record)));
+        });
   }
 
   private void requireKind(

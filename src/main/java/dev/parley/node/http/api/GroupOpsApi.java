@@ -95,14 +95,13 @@ public final class GroupOpsApi {
         Credentials.isFresh(op.signed().originTs(), clock.millis())
             ? replays.submit(writer, op, untilDurable)
             : writes.known(op);
-    return submitted.transform(
-        done -> {
-          OpResult result = OpResult.of(call, op, done);
-          if (result.error() == null) {
-            call.exchange().wrote(op);
-          }
-          return Future.succeededFuture(result);
-        });
+    return submitted.transform(done -> {
+      OpResult result = OpResult.of(call, op, done);
+      if (result.error() == null) {
+        call.exchange().wrote(op);
+      }
+      return Future.succeededFuture(result);
+    });
   }
 
   private final class Batch {

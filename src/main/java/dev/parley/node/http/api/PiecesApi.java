@@ -80,16 +80,15 @@ public final class PiecesApi {
   private Future<FileState> gather(LiveFile file, int waits) {
     return files
         .state(file)
-        .compose(
-            state -> {
-              int first = state.hasList() ? state.missing().nextSetBit(0) : LIST;
-              if (waits == 0 || state.missing().isEmpty()) {
-                return Future.succeededFuture(state);
-              }
-              return files
-                  .await(file, first)
-                  .compose(bytes -> gather(file, bytes == null ? 0 : waits - 1));
-            });
+        .compose(state -> {
+          int first = state.hasList() ? state.missing().nextSetBit(0) : LIST;
+          if (waits == 0 || state.missing().isEmpty()) {
+            return Future.succeededFuture(state);
+          }
+          return files
+              .await(file, first)
+              .compose(bytes -> gather(file, bytes == null ? 0 : waits - 1));
+        });
   }
 
   private void read(AuthenticatedCall call) {
@@ -131,13 +130,10 @@ public final class PiecesApi {
   private Future<Boolean> upload(LiveFile file, int index, Bytes bytes, Hash hash) {
     return files
         .upload(file, index, bytes, hash)
-        .recover(
-            failure ->
-                isBalanced && Refusal.of(failure) == Refusal.LIST_MISSING
-                    ? files
-                        .await(file, LIST)
-                        .compose(list -> files.upload(file, index, bytes, hash))
-                    : Future.failedFuture(failure));
+        .recover(failure ->
+            isBalanced && Refusal.of(failure) == Refusal.LIST_MISSING
+                ? files.await(file, LIST).compose(list -> files.upload(file, index, bytes, hash))
+                : Future.failedFuture(failure));
   }
 
   /**

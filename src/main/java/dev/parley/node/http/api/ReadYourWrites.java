@@ -179,11 +179,10 @@ public final class ReadYourWrites implements AccessControl {
   private Future<List<Query.Write>> missing(Address user, List<Query.Write> writes) {
     return reader
         .missingWrites(user, writes)
-        .onSuccess(
-            missing ->
-                writes.stream()
-                    .filter(write -> !missing.contains(write))
-                    .forEach(write -> settled.add(user, write)));
+        .onSuccess(missing ->
+            writes.stream()
+                .filter(write -> !missing.contains(write))
+                .forEach(write -> settled.add(user, write)));
   }
 
   private Future<Void> await(
@@ -206,12 +205,11 @@ public final class ReadYourWrites implements AccessControl {
     waitingByIp.merge(ip, 1, Integer::sum);
     return new Wait(call.user())
         .pause(missing, 0)
-        .andThen(
-            ended -> {
-              waiting--;
-              waitingStrangers -= strangers;
-              waitingByIp.compute(ip, (key, count) -> count == 1 ? null : count - 1);
-            });
+        .andThen(ended -> {
+          waiting--;
+          waitingStrangers -= strangers;
+          waitingByIp.compute(ip, (key, count) -> count == 1 ? null : count - 1);
+        });
   }
 
   private long limitMs(NetworkState state) {
@@ -246,11 +244,10 @@ public final class ReadYourWrites implements AccessControl {
       return vertx
           .timer(BACKOFF.delay(polls))
           .compose(paused -> missing(user, writes))
-          .compose(
-              missing ->
-                  missing.isEmpty()
-                      ? Future.succeededFuture()
-                      : network.state().compose(state -> goOn(missing, polls, limitMs(state))));
+          .compose(missing ->
+              missing.isEmpty()
+                  ? Future.succeededFuture()
+                  : network.state().compose(state -> goOn(missing, polls, limitMs(state))));
     }
 
     private Future<Void> goOn(List<Query.Write> missing, int polls, long limitMs) {

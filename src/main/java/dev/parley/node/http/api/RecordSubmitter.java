@@ -84,12 +84,11 @@ public final class RecordSubmitter {
         () ->
             writer
                 .submit(record, untilDurable)
-                .andThen(
-                    done -> {
-                      if (done.succeeded() && done.result().status() == Outcome.Status.STORED) {
-                        rateLimits.chargeNewRecord(call);
-                      }
-                    });
+                .andThen(done -> {
+                  if (done.succeeded() && done.result().status() == Outcome.Status.STORED) {
+                    rateLimits.chargeNewRecord(call);
+                  }
+                });
     return record instanceof MemberOp ? replays.submitOne(submit) : submit.get();
   }
 
@@ -97,16 +96,15 @@ public final class RecordSubmitter {
   Future<@Nullable Outcome> known(SignedRecord record) {
     return reader
         .record(record.domain(), record.key())
-        .compose(
-            stored -> {
-              if (stored == null || !stored.isAtLeastAsNewAs(record)) {
-                return Future.succeededFuture(null);
-              }
-              // Only the writer knows whether a stored op is applied.
-              return record instanceof MemberOp op
-                  ? replays.submit(writer, op, false)
-                  : Future.succeededFuture(Outcome.known(record.key(), stored.hlc()));
-            });
+        .compose(stored -> {
+          if (stored == null || !stored.isAtLeastAsNewAs(record)) {
+            return Future.succeededFuture(null);
+          }
+          // Only the writer knows whether a stored op is applied.
+          return record instanceof MemberOp op
+              ? replays.submit(writer, op, false)
+              : Future.succeededFuture(Outcome.known(record.key(), stored.hlc()));
+        });
   }
 
   /**

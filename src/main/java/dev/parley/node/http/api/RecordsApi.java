@@ -67,11 +67,8 @@ public final class RecordsApi {
   private Future<SignedRecord> find(Hash id) {
     return reader
         .record(Domain.MESSAGES, id)
-        .compose(
-            message ->
-                message == null
-                    ? reader.record(Domain.MEMBERS, id)
-                    : Future.succeededFuture(message));
+        .compose(message ->
+            message == null ? reader.record(Domain.MEMBERS, id) : Future.succeededFuture(message));
   }
 
   private void missing(AuthenticatedCall call) {
@@ -123,12 +120,11 @@ public final class RecordsApi {
     for (LiveFile file : missing.live()) {
       done =
           done.compose(before -> files.state(file))
-              .andThen(
-                  state -> {
-                    if (state.succeeded() && !state.result().complete()) {
-                      lacking.add(file.ref().id());
-                    }
-                  });
+              .andThen(state -> {
+                if (state.succeeded() && !state.result().complete()) {
+                  lacking.add(file.ref().id());
+                }
+              });
     }
     return done.map(lacking);
   }

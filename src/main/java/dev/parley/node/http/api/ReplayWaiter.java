@@ -44,14 +44,13 @@ public final class ReplayWaiter {
   Future<List<Outcome>> submit(Supplier<Future<List<Outcome>>> submit) {
     return submit
         .get()
-        .compose(
-            first -> {
-              if (!isBusy(first) || waiting >= maxWaiting) {
-                return Future.succeededFuture(first);
-              }
-              waiting++;
-              return poll(submit, first, 0).andThen(done -> waiting--);
-            });
+        .compose(first -> {
+          if (!isBusy(first) || waiting >= maxWaiting) {
+            return Future.succeededFuture(first);
+          }
+          waiting++;
+          return poll(submit, first, 0).andThen(done -> waiting--);
+        });
   }
 
   private Future<List<Outcome>> poll(
@@ -60,16 +59,12 @@ public final class ReplayWaiter {
     return vertx
         .timer(pauseMs)
         .compose(paused -> submit.get())
-        .map(
-            now ->
-                IntStream.range(0, now.size())
-                    .mapToObj(i -> merge(before.get(i), now.get(i)))
-                    .toList())
-        .compose(
-            outcomes ->
-                isBusy(outcomes) && pauseMs < BACKOFF.maxMillis()
-                    ? poll(submit, outcomes, polls + 1)
-                    : Future.succeededFuture(outcomes));
+        .map(now ->
+            IntStream.range(0, now.size()).mapToObj(i -> merge(before.get(i), now.get(i))).toList())
+        .compose(outcomes ->
+            isBusy(outcomes) && pauseMs < BACKOFF.maxMillis()
+                ? poll(submit, outcomes, polls + 1)
+                : Future.succeededFuture(outcomes));
   }
 
   private static Outcome merge(Outcome before, Outcome now) {

@@ -160,20 +160,18 @@ public final class UsersApi {
   private Future<List<SignedRecord>> identitiesOf(List<Hash> keys) {
     return reader
         .records(Domain.IDENTITY, keys)
-        .compose(
-            stored -> {
-              Set<Hash> here = stored.stream().map(SignedRecord::key).collect(Collectors.toSet());
-              List<Hash> missing = keys.stream().filter(key -> !here.contains(key)).toList();
-              return missing.isEmpty()
-                  ? Future.succeededFuture(stored)
-                  : network
-                      .fetch(Domain.IDENTITY, missing)
-                      .compose(
-                          fetched ->
-                              fetched
-                                  ? reader.records(Domain.IDENTITY, keys)
-                                  : Future.succeededFuture(stored));
-            });
+        .compose(stored -> {
+          Set<Hash> here = stored.stream().map(SignedRecord::key).collect(Collectors.toSet());
+          List<Hash> missing = keys.stream().filter(key -> !here.contains(key)).toList();
+          return missing.isEmpty()
+              ? Future.succeededFuture(stored)
+              : network
+                  .fetch(Domain.IDENTITY, missing)
+                  .compose(fetched ->
+                      fetched
+                          ? reader.records(Domain.IDENTITY, keys)
+                          : Future.succeededFuture(stored));
+        });
   }
 
   /** Asks the peers if the identity is not here: the node may still be catching up. */
@@ -181,14 +179,12 @@ public final class UsersApi {
     Query.IdentityOf query = new Query.IdentityOf(user);
     return reader
         .identityOf(query)
-        .compose(
-            stored ->
-                stored != null
-                    ? Future.succeededFuture(stored)
-                    : network
-                        .fetch(Domain.IDENTITY, Ids.identity(user))
-                        .compose(
-                            fetched ->
-                                fetched ? reader.identityOf(query) : Future.succeededFuture(null)));
+        .compose(stored ->
+            stored != null
+                ? Future.succeededFuture(stored)
+                : network
+                    .fetch(Domain.IDENTITY, Ids.identity(user))
+                    .compose(fetched ->
+                        fetched ? reader.identityOf(query) : Future.succeededFuture(null)));
   }
 }

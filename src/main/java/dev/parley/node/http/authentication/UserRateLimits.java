@@ -114,14 +114,13 @@ public final class UserRateLimits {
       return;
     }
     call.exchange()
-        .onError(
-            code -> {
-              boolean mayBeForged = code.status() <= 401;
-              if (mayBeForged || code.status() < 500 && !isMember.test(claimed)) {
-                int tokens = REJECTION_TOKENS + call.body().length / BODY_BYTES_PER_TOKEN;
-                perIp.overdraw(clientIp.of(call.request()), tokens);
-              }
-            });
+        .onError(code -> {
+          boolean mayBeForged = code.status() <= 401;
+          if (mayBeForged || code.status() < 500 && !isMember.test(claimed)) {
+            int tokens = REJECTION_TOKENS + call.body().length / BODY_BYTES_PER_TOKEN;
+            perIp.overdraw(clientIp.of(call.request()), tokens);
+          }
+        });
   }
 
   /** Takes tokens from the user. The response says how many are left. */

@@ -254,12 +254,11 @@ public final class EventStreams {
     Future<?> prepared = stream.hasBegun() ? Future.succeededFuture() : refreshStatus();
     prepared
         .compose(known -> feed.read(number, stream.user(), stream.cursor(), stream.maxMissed()))
-        .onComplete(
-            answer -> {
-              reads--;
-              answered(stream, number, answer);
-              pauseReads();
-            });
+        .onComplete(answer -> {
+          reads--;
+          answered(stream, number, answer);
+          pauseReads();
+        });
   }
 
   /**

@@ -79,13 +79,12 @@ public record NodeStatus(
       Future<StoreCondition.Limits> kept = limits.latest();
       Future<Long> newest = newestMessage.latest();
       return Future.all(state, kept, newest)
-          .map(
-              all ->
-                  new NodeStatus(
-                      node.version(),
-                      state.result().catchingUp(),
-                      kept.result(),
-                      replicated(state.result(), Hlc.physicalMs(newest.result()))));
+          .map(all ->
+              new NodeStatus(
+                  node.version(),
+                  state.result().catchingUp(),
+                  kept.result(),
+                  replicated(state.result(), Hlc.physicalMs(newest.result()))));
     }
 
     /**

@@ -43,11 +43,10 @@ public final class StreamProbe {
     HttpExchange exchange = call.exchange();
     open++;
     long timer = vertx.setTimer(DURATION_MS, due -> exchange.endStream(Buffer.buffer()));
-    exchange.onClose(
-        () -> {
-          open--;
-          vertx.cancelTimer(timer);
-        });
+    exchange.onClose(() -> {
+      open--;
+      vertx.cancelTimer(timer);
+    });
     exchange.memory().release();
     exchange.begin(200);
     call.response().write(": probe\n\n");

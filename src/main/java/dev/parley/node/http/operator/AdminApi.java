@@ -78,23 +78,21 @@ public final class AdminApi {
     Address user = call.user();
     OneTimeCode code = operators.redeem(entered, clientIp.of(call.request()));
     vertx
-        .executeBlocking(
-            () -> {
-              operators.save(user);
-              return new JsonWriter(32).object().field("operator", true).end();
-            })
+        .executeBlocking(() -> {
+          operators.save(user);
+          return new JsonWriter(32).object().field("operator", true).end();
+        })
         .onComplete(
             done -> call.run(() -> call.answer(200, done)),
             failure -> {
               operators.giveBack(code);
-              call.run(
-                  () -> {
-                    throw HttpError.because(
-                        ErrorCode.UNAVAILABLE,
-                        "the operator cannot be saved in the data directory; use the setting"
-                            + " `operators`: "
-                            + failure.getMessage());
-                  });
+              call.run(() -> {
+                throw HttpError.because(
+                    ErrorCode.UNAVAILABLE,
+                    "the operator cannot be saved in the data directory; use the setting"
+                        + " `operators`: "
+                        + failure.getMessage());
+              });
             });
   }
 

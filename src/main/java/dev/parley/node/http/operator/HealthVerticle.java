@@ -119,16 +119,11 @@ public final class HealthVerticle extends VerticleBase {
   private Future<Buffer> report(HealthMonitor seen) {
     OperatorReport report = new OperatorReport(node.version(), seen, startedMs);
     Observation now = seen.now();
-    return vertx.executeBlocking(
-        () ->
-            Buffer.buffer(
-                report.with(
-                    scraper.scrape(
-                        now.store(),
-                        now.files(),
-                        now.condition(),
-                        now.recovery(),
-                        now.network()))));
+    return vertx.executeBlocking(() ->
+        Buffer.buffer(
+            report.with(
+                scraper.scrape(
+                    now.store(), now.files(), now.condition(), now.recovery(), now.network()))));
   }
 
   /** The latest health state, refreshed if it is older than a second. */
@@ -159,22 +154,21 @@ public final class HealthVerticle extends VerticleBase {
         reader.recovery().timeout(TIMEOUT_MS, TimeUnit.MILLISECONDS).otherwiseEmpty();
     refreshing =
         Future.all(peers, stats, ofFiles, condition, recovery)
-            .map(
-                all -> {
-                  monitor.observe(
-                      new Observation(
-                          clock.millis(),
-                          stats.result(),
-                          ofFiles.result(),
-                          condition.result(),
-                          recovery.result(),
-                          peers.result() == null ? lastNetwork() : peers.result(),
-                          peers.result() != null,
-                          metrics.incidents(),
-                          api.get()));
-                  metrics.problems(monitor.problems());
-                  return monitor;
-                });
+            .map(all -> {
+              monitor.observe(
+                  new Observation(
+                      clock.millis(),
+                      stats.result(),
+                      ofFiles.result(),
+                      condition.result(),
+                      recovery.result(),
+                      peers.result() == null ? lastNetwork() : peers.result(),
+                      peers.result() != null,
+                      metrics.incidents(),
+                      api.get()));
+              metrics.problems(monitor.problems());
+              return monitor;
+            });
     return refreshing;
   }
 }

@@ -97,23 +97,22 @@ public final class MonitoringApi {
     Future<NetworkState> networkState = network.state();
     reader
         .stats()
-        .onComplete(
-            answer -> {
-              // An overloaded node stays ready, or a flood could remove all nodes from the load
-              // balancer.
-              boolean works =
-                  answer.succeeded()
-                      ? answer.result().writable()
-                      : Refusal.of(answer.cause()) == Refusal.OVERLOADED;
-              boolean up = works && serves.getAsBoolean();
-              List<Warning> warnings = answer.succeeded() ? answer.result().warnings() : List.of();
-              call.then(
-                  networkState,
-                  state ->
-                      call.answer(
-                          up ? 200 : 503,
-                          withDetails ? ready(up, warnings, state, withPeers) : status(up).end()));
-            });
+        .onComplete(answer -> {
+          // An overloaded node stays ready, or a flood could remove all nodes from the load
+          // balancer.
+          boolean works =
+              answer.succeeded()
+                  ? answer.result().writable()
+                  : Refusal.of(answer.cause()) == Refusal.OVERLOADED;
+          boolean up = works && serves.getAsBoolean();
+          List<Warning> warnings = answer.succeeded() ? answer.result().warnings() : List.of();
+          call.then(
+              networkState,
+              state ->
+                  call.answer(
+                      up ? 200 : 503,
+                      withDetails ? ready(up, warnings, state, withPeers) : status(up).end()));
+        });
   }
 
   private JsonWriter ready(
@@ -141,16 +140,14 @@ public final class MonitoringApi {
     Future<RecoveryState> recovery = reader.recovery().otherwiseEmpty();
     Future<String> text =
         Future.all(stats, condition, recovery, networkState, ofFiles)
-            .compose(
-                known ->
-                    vertx.executeBlocking(
-                        () ->
-                            scraper.scrape(
-                                stats.result(),
-                                ofFiles.result(),
-                                condition.result(),
-                                recovery.result(),
-                                networkState.result())));
+            .compose(known ->
+                vertx.executeBlocking(() ->
+                    scraper.scrape(
+                        stats.result(),
+                        ofFiles.result(),
+                        condition.result(),
+                        recovery.result(),
+                        networkState.result())));
     call.then(text, scraped -> send(call, scraped));
   }
 

@@ -62,10 +62,9 @@ public final class PeerAdminApi {
         .onComplete(
             body -> call.run(() -> call.answer(200, body)),
             failure ->
-                call.run(
-                    () -> {
-                      throw error(failure);
-                    }));
+                call.run(() -> {
+                  throw error(failure);
+                }));
   }
 
   private static HttpError error(Throwable failure) {

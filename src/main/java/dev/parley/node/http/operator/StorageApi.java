@@ -98,10 +98,9 @@ public final class StorageApi {
     return Stream.of(RosterStatus.values())
         .filter(rosterStatus -> rosterStatus.toString().equals(name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                HttpError.invalid(
-                    "standing", "must be admin, member, waiting, node, former or stranger"));
+        .orElseThrow(() ->
+            HttpError.invalid(
+                "standing", "must be admin, member, waiting, node, former or stranger"));
   }
 
   private void answer(AuthenticatedCall call, Query.LargestAuthors asked) {

@@ -150,11 +150,10 @@ public final class InvitationsApi {
     }
     return reader
         .identityOf(new Query.IdentityOf(lost))
-        .map(
-            identity ->
-                json ->
-                    Inviters.identity(
-                        json.field("replaces", lost).name("replaced_identity"), identity));
+        .map(identity ->
+            json ->
+                Inviters.identity(
+                    json.field("replaces", lost).name("replaced_identity"), identity));
   }
 
   @Contract("null -> false")

@@ -81,21 +81,20 @@ public final class Members {
     long version = roster().version();
     return reader
         .rosterStatuses(users)
-        .compose(
-            rosterStatuses -> {
-              if (version < roster().lastRemoval()) {
-                // The lookup raced with a removal and may be stale, so repeat it.
-                return outsiders(reader, users);
-              }
-              Set<Address> outsiders = new HashSet<>();
-              for (int i = 0; i < users.size(); i++) {
-                if (rosterStatuses.get(i).isPerson()) {
-                  found.put(users.get(i), version);
-                } else {
-                  outsiders.add(users.get(i));
-                }
-              }
-              return Future.succeededFuture(outsiders);
-            });
+        .compose(rosterStatuses -> {
+          if (version < roster().lastRemoval()) {
+            // The lookup raced with a removal and may be stale, so repeat it.
+            return outsiders(reader, users);
+          }
+          Set<Address> outsiders = new HashSet<>();
+          for (int i = 0; i < users.size(); i++) {
+            if (rosterStatuses.get(i).isPerson()) {
+              found.put(users.get(i), version);
+            } else {
+              outsiders.add(users.get(i));
+            }
+          }
+          return Future.succeededFuture(outsiders);
+        });
   }
 }

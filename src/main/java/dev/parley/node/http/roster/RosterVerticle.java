@@ -142,11 +142,10 @@ public final class RosterVerticle extends VerticleBase {
             .toList();
     checkFrom(0, unknown)
         .onFailure(failure -> checkOften())
-        .onComplete(
-            done -> {
-              isChecking = false;
-              changed(members.roster());
-            });
+        .onComplete(done -> {
+          isChecking = false;
+          changed(members.roster());
+        });
   }
 
   private Future<Void> checkFrom(int first, List<Address> users) {
@@ -177,13 +176,12 @@ public final class RosterVerticle extends VerticleBase {
   private Future<?> unsubscribe(List<Address> users) {
     return reader
         .rosterStatuses(users)
-        .onSuccess(
-            statuses -> {
-              for (int i = 0; i < users.size(); i++) {
-                if (statuses.get(i) != RosterStatus.WAITING && !statuses.get(i).isPerson()) {
-                  subscribers.removeAll(users.get(i));
-                }
-              }
-            });
+        .onSuccess(statuses -> {
+          for (int i = 0; i < users.size(); i++) {
+            if (statuses.get(i) != RosterStatus.WAITING && !statuses.get(i).isPerson()) {
+              subscribers.removeAll(users.get(i));
+            }
+          }
+        });
   }
 }

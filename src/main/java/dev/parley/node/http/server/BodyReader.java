@@ -99,12 +99,11 @@ public final class BodyReader {
     }
     exchange
         .memory()
-        .startTransfer(
-            () ->
-                exchange.fail(
-                    HttpError.because(
-                        ErrorCode.OVERLOADED,
-                        "the upload is too slow while other requests wait for memory")));
+        .startTransfer(() ->
+            exchange.fail(
+                HttpError.because(
+                    ErrorCode.OVERLOADED,
+                    "the upload is too slow while other requests wait for memory")));
     Body body = new Body(exchange, endpoint, whenComplete);
     request.handler(body::add);
     request.endHandler(end -> body.complete());

@@ -80,11 +80,9 @@ public final class EndpointRouter {
     List<String> names = parameters.results().map(found -> found.group(1)).toList();
     router
         .route(parameters.replaceAll(":$1"))
-        .handler(
-            routing ->
-                handler.handle(
-                    new RoutedRequest(
-                        routing, isMounted, endpoints, parameter(routing, names), null)));
+        .handler(routing ->
+            handler.handle(
+                new RoutedRequest(routing, isMounted, endpoints, parameter(routing, names), null)));
   }
 
   private static @Nullable String parameter(RoutingContext routing, List<String> names) {

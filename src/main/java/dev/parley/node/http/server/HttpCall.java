@@ -119,14 +119,13 @@ public class HttpCall {
 
   /** Continues with the result of a future, or responds with its failure. */
   public <T> void then(Future<T> future, Consumer<T> next) {
-    future.onComplete(
-        result -> {
-          if (result.succeeded()) {
-            run(() -> next.accept(result.result()));
-          } else {
-            exchange.fail(exchange.errorFor(result.cause()));
-          }
-        });
+    future.onComplete(result -> {
+      if (result.succeeded()) {
+        run(() -> next.accept(result.result()));
+      } else {
+        exchange.fail(exchange.errorFor(result.cause()));
+      }
+    });
   }
 
   /** Responds with JSON that no other call uses. */

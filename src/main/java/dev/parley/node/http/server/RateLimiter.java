@@ -95,9 +95,8 @@ public final class RateLimiter {
     long now = nanoTime.getAsLong();
     fullAt
         .get(key, absent -> new AtomicLong(now))
-        .updateAndGet(
-            known ->
-                now + Math.min(2 * bucketNanos, Math.max(0, known - now) + tokenNanos * tokens));
+        .updateAndGet(known ->
+            now + Math.min(2 * bucketNanos, Math.max(0, known - now) + tokenNanos * tokens));
   }
 
   /**

@@ -121,12 +121,11 @@ public final class RequestPipeline {
     if (response.writeQueueFull()) {
       // The client sends requests without reading the responses.
       pause(routed);
-      response.drainHandler(
-          drained -> {
-            response.drainHandler(null);
-            resume(routed);
-            handle(routed);
-          });
+      response.drainHandler(drained -> {
+        response.drainHandler(null);
+        resume(routed);
+        handle(routed);
+      });
       return;
     }
     HttpExchange exchange = new HttpExchange(routed, responses, metrics, missingStore);
@@ -389,17 +388,15 @@ public final class RequestPipeline {
 
   private void perform(HttpCall call, Credentials claimed) {
     HttpExchange exchange = call.exchange();
-    exchange.run(
-        () -> {
-          if (inFlight >= maxInFlight) {
-            throw HttpError.because(
-                ErrorCode.OVERLOADED, "too many requests are in flight: try again");
-          }
-          inFlight++;
-          metrics.inFlight().incrementAndGet();
-          exchange.onEnd(this::release);
-          dispatcher.dispatch(call, claimed);
-        });
+    exchange.run(() -> {
+      if (inFlight >= maxInFlight) {
+        throw HttpError.because(ErrorCode.OVERLOADED, "too many requests are in flight: try again");
+      }
+      inFlight++;
+      metrics.inFlight().incrementAndGet();
+      exchange.onEnd(this::release);
+      dispatcher.dispatch(call, claimed);
+    });
   }
 
   private void release() {

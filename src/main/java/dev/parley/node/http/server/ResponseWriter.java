@@ -205,17 +205,16 @@ public final class ResponseWriter {
       return;
     }
     inTime(request, request.response().write(content.slice(start, end)))
-        .onComplete(
-            taken -> {
-              if (taken.failed()) {
-                release(memory);
-                return;
-              }
-              if (memory != null) {
-                memory.progress();
-              }
-              sendFrom(end, request, content, memory);
-            });
+        .onComplete(taken -> {
+          if (taken.failed()) {
+            release(memory);
+            return;
+          }
+          if (memory != null) {
+            memory.progress();
+          }
+          sendFrom(end, request, content, memory);
+        });
   }
 
   private static void release(MemoryBudget.@Nullable Lease memory) {
@@ -236,13 +235,12 @@ public final class ResponseWriter {
   private void closeLater(HttpServerRequest request) {
     HttpConnection connection = request.connection();
     int[] dropped = new int[1];
-    request.handler(
-        chunk -> {
-          dropped[0] += chunk.length();
-          if (dropped[0] > LINGER_BYTES) {
-            connection.close();
-          }
-        });
+    request.handler(chunk -> {
+      dropped[0] += chunk.length();
+      if (dropped[0] > LINGER_BYTES) {
+        connection.close();
+      }
+    });
     request.exceptionHandler(gone -> {});
     vertx.setTimer(LINGER_MS, late -> connection.close());
   }

@@ -73,12 +73,11 @@ public final class WriteLimit {
       throw HttpError.tooMuchWritten(waitNanos);
     }
     call.exchange()
-        .onError(
-            code -> {
-              if (code != ErrorCode.STORE_TIMEOUT) {
-                files.giveBack(ip, bytes);
-              }
-            });
+        .onError(code -> {
+          if (code != ErrorCode.STORE_TIMEOUT) {
+            files.giveBack(ip, bytes);
+          }
+        });
     return () -> files.giveBack(ip, bytes);
   }
 }

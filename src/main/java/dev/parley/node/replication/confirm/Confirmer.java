@@ -74,11 +74,10 @@ public final class Confirmer {
     int bytes = one.encoded().length;
     waitingBytes += bytes;
     one.result()
-        .onComplete(
-            done -> {
-              waitingBytes -= bytes;
-              siblings.forEach(sibling -> sibling.cancel(one));
-            });
+        .onComplete(done -> {
+          waitingBytes -= bytes;
+          siblings.forEach(sibling -> sibling.cancel(one));
+        });
     siblings.forEach(sibling -> sibling.send(one));
     return one;
   }

@@ -75,18 +75,17 @@ final class Downloads {
   Future<Void> offered(PeerDownloader source, LiveFile file, BitSet pieces) {
     return files
         .state(file)
-        .onSuccess(
-            state -> {
-              Download download = running.get(file.ref());
-              // A record that arrives late may give the file another size.
-              if (download == null || download.file().size() != file.size()) {
-                download = new Download(file, state);
-                running.put(file.ref(), download);
-              }
-              download.update(state);
-              download.offer(source, pieces);
-              source.join(download);
-            })
+        .onSuccess(state -> {
+          Download download = running.get(file.ref());
+          // A record that arrives late may give the file another size.
+          if (download == null || download.file().size() != file.size()) {
+            download = new Download(file, state);
+            running.put(file.ref(), download);
+          }
+          download.update(state);
+          download.offer(source, pieces);
+          source.join(download);
+        })
         .mapEmpty();
   }
 
@@ -105,13 +104,12 @@ final class Downloads {
     FileRef ref = download.file().ref();
     return files
         .write(download.file(), index, Bytes.of(bytes))
-        .onSuccess(
-            stored -> {
-              fetchedBytes += bytes.length;
-              download.stored(index);
-              wanted.remove(new TransferRequest.Get(ref, index));
-              inventory.progress(ref);
-            })
+        .onSuccess(stored -> {
+          fetchedBytes += bytes.length;
+          download.stored(index);
+          wanted.remove(new TransferRequest.Get(ref, index));
+          inventory.progress(ref);
+        })
         .onFailure(cause -> setDiskLow(diskLow || Refusal.of(cause) == Refusal.DISK_LOW));
   }
 

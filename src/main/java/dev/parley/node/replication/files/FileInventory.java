@@ -104,24 +104,22 @@ final class FileInventory {
     changes.remove(ref);
     checking = true;
     check(ref)
-        .onComplete(
-            checked -> {
-              checking = false;
-              scanDue |= checked.failed();
-              wake.run();
-              loop.execute(this::checkNextChange);
-            });
+        .onComplete(checked -> {
+          checking = false;
+          scanDue |= checked.failed();
+          wake.run();
+          loop.execute(this::checkNextChange);
+        });
   }
 
   /** Rechecks one file, and returns it if it is live and incomplete. */
   Future<@Nullable LiveFile> check(FileRef ref) {
     return files
         .find(ref)
-        .compose(
-            file ->
-                file == null
-                    ? Future.succeededFuture(track(ref, null, 0))
-                    : missingBytes(file).map(bytes -> track(ref, file, bytes)));
+        .compose(file ->
+            file == null
+                ? Future.succeededFuture(track(ref, null, 0))
+                : missingBytes(file).map(bytes -> track(ref, file, bytes)));
   }
 
   private @Nullable LiveFile track(FileRef ref, @Nullable LiveFile file, long missingBytes) {
@@ -177,14 +175,13 @@ final class FileInventory {
   private Future<Void> count(LiveFile file, Count left) {
     return missingBytes(file)
         .otherwise(file.size())
-        .onSuccess(
-            bytes -> {
-              if (bytes == 0 || tracked.hasRoomFor(file.ref())) {
-                track(file.ref(), file, bytes);
-              } else {
-                left.add(bytes);
-              }
-            })
+        .onSuccess(bytes -> {
+          if (bytes == 0 || tracked.hasRoomFor(file.ref())) {
+            track(file.ref(), file, bytes);
+          } else {
+            left.add(bytes);
+          }
+        })
         .mapEmpty();
   }
 
@@ -230,11 +227,10 @@ final class FileInventory {
     }
     return files
         .page(after, TransferCodec.MAX_FILES)
-        .compose(
-            page ->
-                AsyncLoop.map(page.files(), this::unlessComplete)
-                    .map(found -> found.stream().filter(Objects::nonNull).toList())
-                    .map(incomplete -> new LiveFile.Page(incomplete, page.next())));
+        .compose(page ->
+            AsyncLoop.map(page.files(), this::unlessComplete)
+                .map(found -> found.stream().filter(Objects::nonNull).toList())
+                .map(incomplete -> new LiveFile.Page(incomplete, page.next())));
   }
 
   private Future<@Nullable LiveFile> unlessComplete(LiveFile file) {

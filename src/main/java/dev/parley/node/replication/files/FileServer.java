@@ -81,12 +81,11 @@ final class FileServer {
     Job job = waiting.remove();
     running++;
     answer(job.request())
-        .onComplete(
-            answer -> {
-              running--;
-              job.answer().handle(answer);
-              runNext();
-            });
+        .onComplete(answer -> {
+          running--;
+          job.answer().handle(answer);
+          runNext();
+        });
   }
 
   /** Serves a file request. Unreadable data is reported as missing, so the peer retries later. */

@@ -133,14 +133,13 @@ public final class FileTransfer implements PeerListener {
     checking = true;
     inventory
         .check(due.ref())
-        .onComplete(
-            checked -> {
-              checking = false;
-              if (checked.result() != null) {
-                askFor(checked.result(), due.isActive() && !asksAll);
-              }
-              loop.execute(this::askForNextDue);
-            });
+        .onComplete(checked -> {
+          checking = false;
+          if (checked.result() != null) {
+            askFor(checked.result(), due.isActive() && !asksAll);
+          }
+          loop.execute(this::askForNextDue);
+        });
   }
 
   /** Queries only the file's origin while the download progresses, and all peers when it stalls. */

@@ -157,11 +157,10 @@ final class PeerDownloader {
         .next()
         .compose(files -> files.isEmpty() ? Future.succeededFuture() : askWhatItHas(files))
         .onFailure(this::failed)
-        .onComplete(
-            answered -> {
-              asking = false;
-              wake();
-            });
+        .onComplete(answered -> {
+          asking = false;
+          wake();
+        });
   }
 
   private Future<Void> askWhatItHas(List<LiveFile> files) {
@@ -240,12 +239,11 @@ final class PeerDownloader {
     send(new TransferRequest.Get(download.file().ref(), index))
         .compose(bytes -> received(download, index, bytes, loop.now() - sentAt))
         .onFailure(cause -> refused(download, cause))
-        .onComplete(
-            done -> {
-              inFlight--;
-              shared.release(this, download, index);
-              wake();
-            });
+        .onComplete(done -> {
+          inFlight--;
+          shared.release(this, download, index);
+          wake();
+        });
     return true;
   }
 
@@ -261,17 +259,16 @@ final class PeerDownloader {
     window = millis < SLOW_MILLIS ? Math.min(MAX_WINDOW, window + 1) : Math.max(1, window / 2);
     return shared
         .store(download, index, bytes)
-        .onSuccess(
-            stored -> {
-              pauses = 0;
-              if (isLimited(download.file())) {
-                long size = download.file().size();
-                // The piece list creates the file on disk, so it carries the minimum charge for a
-                // tiny file.
-                long extra = index == FileRequest.LIST ? Pieces.charged(size) - size : 0;
-                rules.charge(peer, bytes.length + (int) extra);
-              }
-            });
+        .onSuccess(stored -> {
+          pauses = 0;
+          if (isLimited(download.file())) {
+            long size = download.file().size();
+            // The piece list creates the file on disk, so it carries the minimum charge for a
+            // tiny file.
+            long extra = index == FileRequest.LIST ? Pieces.charged(size) - size : 0;
+            rules.charge(peer, bytes.length + (int) extra);
+          }
+        });
   }
 
   private void refused(Download download, Throwable cause) {

@@ -73,11 +73,10 @@ final class PendingFileQueries {
     sweepDue &= position != null;
     return inventory
         .page(position)
-        .map(
-            page -> {
-              position = page.next();
-              return page.files();
-            });
+        .map(page -> {
+          position = page.next();
+          return page.files();
+        });
   }
 
   private static List<LiveFile> take(Map<FileRef, LiveFile> queue) {

@@ -85,11 +85,10 @@ final class GuestOps {
     }
     return store
         .ops(new RosterQuery.InTrunk(ops.stream().map(MemberOp::key).toList()))
-        .compose(
-            known -> {
-              known.forEach(waiting::remove);
-              return storeAllowed(false);
-            });
+        .compose(known -> {
+          known.forEach(waiting::remove);
+          return storeAllowed(false);
+        });
   }
 
   /** Stores buffered ops until a fixed point, since each round may appoint further admins. */
@@ -108,16 +107,15 @@ final class GuestOps {
     List<Address> authors = waiting.values().stream().map(MemberOp::author).distinct().toList();
     return store
         .rosterStatuses(authors)
-        .map(
-            rosterStatuses -> {
-              Set<Address> admins = new HashSet<>();
-              IntStream.range(0, authors.size())
-                  .filter(i -> rosterStatuses.get(i) == RosterStatus.ADMIN)
-                  .forEach(i -> admins.add(authors.get(i)));
-              return waiting.values().stream()
-                  .filter(op -> op.type() == OpType.CREATE || admins.contains(op.author()))
-                  .toList();
-            });
+        .map(rosterStatuses -> {
+          Set<Address> admins = new HashSet<>();
+          IntStream.range(0, authors.size())
+              .filter(i -> rosterStatuses.get(i) == RosterStatus.ADMIN)
+              .forEach(i -> admins.add(authors.get(i)));
+          return waiting.values().stream()
+              .filter(op -> op.type() == OpType.CREATE || admins.contains(op.author()))
+              .toList();
+        });
   }
 
   /**
@@ -131,11 +129,10 @@ final class GuestOps {
     }
     return store
         .<Invitation.Offer>query(new Query.InvitationOf(join.author(), null))
-        .compose(
-            offer ->
-                store
-                    .rosterStatuses(List.of(guest))
-                    .map(found -> found.get(0) == RosterStatus.STRANGER && permits(offer, join)))
+        .compose(offer ->
+            store
+                .rosterStatuses(List.of(guest))
+                .map(found -> found.get(0) == RosterStatus.STRANGER && permits(offer, join)))
         .map(allowed -> allowed ? List.of(join) : List.of());
   }
 

@@ -70,9 +70,8 @@ final class JoinSession {
   /** Asks a peer that this node has dialled to admit it. */
   void start() {
     hello()
-        .compose(
-            done ->
-                done ? Future.succeededFuture(true) : exchangeRosters().compose(both -> hello()))
+        .compose(done ->
+            done ? Future.succeededFuture(true) : exchangeRosters().compose(both -> hello()))
         .onComplete(
             admitted -> {
               if (!admitted) {
@@ -88,11 +87,8 @@ final class JoinSession {
     return nodes
         .refresh()
         .map(fresh -> new JoinRequest.Hello(proof, nodes.accepts(peer)))
-        .compose(
-            hello ->
-                context
-                    .ask(connection, hello)
-                    .map(answer -> answered(hello, Verdict.decode(answer))));
+        .compose(hello ->
+            context.ask(connection, hello).map(answer -> answered(hello, Verdict.decode(answer))));
   }
 
   private boolean answered(JoinRequest.Hello hello, Verdict verdict) {
@@ -159,16 +155,15 @@ final class JoinSession {
     accepted = hello.accepts();
     return nodes
         .refresh()
-        .map(
-            fresh -> {
-              boolean accepts = nodes.accepts(peer);
-              if (accepts && accepted) {
-                guest.admitOnFirstUse();
-              } else if (isSecond) {
-                shared.refused(peer, refusal());
-              }
-              return accepts ? Verdict.ACCEPTED : Verdict.NOT_A_NODE;
-            });
+        .map(fresh -> {
+          boolean accepts = nodes.accepts(peer);
+          if (accepts && accepted) {
+            guest.admitOnFirstUse();
+          } else if (isSecond) {
+            shared.refused(peer, refusal());
+          }
+          return accepts ? Verdict.ACCEPTED : Verdict.NOT_A_NODE;
+        });
   }
 
   private Future<Void> take(JoinRequest.Ops ops) {
@@ -177,14 +172,13 @@ final class JoinSession {
     }
     return shown
         .take(ops.ops())
-        .map(
-            anyNew -> {
-              if (anyNew) {
-                requests = 0;
-                guest.renew();
-              }
-              return null;
-            });
+        .map(anyNew -> {
+          if (anyNew) {
+            requests = 0;
+            guest.renew();
+          }
+          return null;
+        });
   }
 
   /**

@@ -61,13 +61,11 @@ final class MissingOpsSender {
   private Future<List<Hash>> missing(List<Hash> tips, int rounds) {
     return store
         .ops(new RosterQuery.Ancestors(tips, List.copyOf(had)))
-        .compose(
-            ops ->
-                ops.isEmpty() || rounds == 0
-                    ? Future.succeededFuture(ops)
-                    : ask(sample(ops))
-                        .compose(
-                            any -> any ? missing(tips, rounds - 1) : Future.succeededFuture(ops)));
+        .compose(ops ->
+            ops.isEmpty() || rounds == 0
+                ? Future.succeededFuture(ops)
+                : ask(sample(ops))
+                    .compose(any -> any ? missing(tips, rounds - 1) : Future.succeededFuture(ops)));
   }
 
   private static List<Hash> sample(List<Hash> ops) {

@@ -86,14 +86,13 @@ final class NodeDialer implements PeerListener {
   /** Dials those of these nodes that are due. A node with new addresses is due at once. */
   void dial(Map<PeerId, Set<Multiaddr>> nodes) {
     targets.keySet().retainAll(nodes.keySet());
-    nodes.forEach(
-        (peer, addresses) -> {
-          Target target = targets.computeIfAbsent(peer, first -> new Target(host));
-          if (!target.addresses.equals(addresses)) {
-            target.addresses = addresses;
-            target.reset();
-          }
-        });
+    nodes.forEach((peer, addresses) -> {
+      Target target = targets.computeIfAbsent(peer, first -> new Target(host));
+      if (!target.addresses.equals(addresses)) {
+        target.addresses = addresses;
+        target.reset();
+      }
+    });
     int room = MAX_CONNECTED - host.connections().size();
     targets.entrySet().stream()
         .filter(entry -> isDue(entry.getValue()) && host.connection(entry.getKey()) == null)
@@ -110,12 +109,11 @@ final class NodeDialer implements PeerListener {
   /** Returns why the last dial failed, by the id of each node that is not connected. */
   Map<String, String> errors() {
     Map<String, String> errors = new LinkedHashMap<>();
-    targets.forEach(
-        (peer, target) -> {
-          if (target.error != null && host.connection(peer) == null) {
-            errors.put(peer.toString(), target.error);
-          }
-        });
+    targets.forEach((peer, target) -> {
+      if (target.error != null && host.connection(peer) == null) {
+        errors.put(peer.toString(), target.error);
+      }
+    });
     return errors;
   }
 

@@ -95,12 +95,11 @@ final class RosterNodes {
     List<Address> keys = Stream.concat(Stream.of(self), introducers.stream()).toList();
     return store
         .rosterStatuses(keys)
-        .andThen(
-            done -> {
-              if (done.succeeded()) {
-                found(keys, done.result());
-              }
-            })
+        .andThen(done -> {
+          if (done.succeeded()) {
+            found(keys, done.result());
+          }
+        })
         .mapEmpty();
   }
 
@@ -171,11 +170,10 @@ final class RosterNodes {
   Future<List<Hash>> tipsFor(PeerId peer) {
     return store
         .ops(new RosterQuery.Heads())
-        .map(
-            heads ->
-                Stream.concat(Stream.of(adds.get(self), adds.get(addressOf(peer))), heads.stream())
-                    .filter(Objects::nonNull)
-                    .distinct()
-                    .toList());
+        .map(heads ->
+            Stream.concat(Stream.of(adds.get(self), adds.get(addressOf(peer))), heads.stream())
+                .filter(Objects::nonNull)
+                .distinct()
+                .toList());
   }
 }

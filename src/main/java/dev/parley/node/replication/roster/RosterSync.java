@@ -35,14 +35,13 @@ final class RosterSync {
     return (connection == null ? Future.<Void>succeededFuture() : exchange(connection))
         .onFailure(failure -> LOG.debug("roster sync failed with {}: {}", peer, failure.toString()))
         .eventually(nodes::refresh)
-        .transform(
-            done ->
-                context.host().connection(peer) != null
-                    ? Future.succeededFuture()
-                    : Future.failedFuture(
-                        nodes.accepts(peer)
-                            ? "the connection has ended"
-                            : "the peer is no longer a node of the roster"));
+        .transform(done ->
+            context.host().connection(peer) != null
+                ? Future.succeededFuture()
+                : Future.failedFuture(
+                    nodes.accepts(peer)
+                        ? "the connection has ended"
+                        : "the peer is no longer a node of the roster"));
   }
 
   private Future<Void> exchange(Connection connection) {
@@ -50,11 +49,10 @@ final class RosterSync {
         .tipsFor(connection.remotePeer())
         .compose(tips -> context.ask(connection, new JoinRequest.Show(tips)))
         .map(JoinRequest::decodeIds)
-        .compose(
-            theirs -> {
-              nodes.compared();
-              return nodes.refresh().compose(fresh -> show(connection, theirs));
-            })
+        .compose(theirs -> {
+          nodes.compared();
+          return nodes.refresh().compose(fresh -> show(connection, theirs));
+        })
         .mapEmpty();
   }
 
@@ -62,11 +60,10 @@ final class RosterSync {
   private Future<List<Hash>> show(Connection connection, List<Hash> theirs) {
     return nodes
         .tipsFor(connection.remotePeer())
-        .compose(
-            tips ->
-                MissingOpsSender.show(
-                        context.store(), request -> context.ask(connection, request), tips, theirs)
-                    .map(tips));
+        .compose(tips ->
+            MissingOpsSender.show(
+                    context.store(), request -> context.ask(connection, request), tips, theirs)
+                .map(tips));
   }
 
   /**

@@ -182,12 +182,11 @@ public final class RecordVerifier implements Replica {
       String peer,
       long bytes,
       LongConsumer account) {
-    return stored.andThen(
-        done -> {
-          if (done.succeeded()) {
-            account.accept(countNew(records, done.result(), peer, bytes));
-          }
-        });
+    return stored.andThen(done -> {
+      if (done.succeeded()) {
+        account.accept(countNew(records, done.result(), peer, bytes));
+      }
+    });
   }
 
   /**
@@ -246,12 +245,11 @@ public final class RecordVerifier implements Replica {
       chunks.add(workers.run(() -> chunk.stream().map(one -> verify(domain, one)).toList()));
     }
     return Future.all(chunks)
-        .compose(
-            done -> {
-              List<Verified> verified = new ArrayList<>(records.size());
-              chunks.forEach(chunk -> verified.addAll(chunk.result()));
-              return storing.apply(verified).map(outcomes -> count(verified, outcomes));
-            });
+        .compose(done -> {
+          List<Verified> verified = new ArrayList<>(records.size());
+          chunks.forEach(chunk -> verified.addAll(chunk.result()));
+          return storing.apply(verified).map(outcomes -> count(verified, outcomes));
+        });
   }
 
   private Verified verify(Domain domain, byte[] encoded) {

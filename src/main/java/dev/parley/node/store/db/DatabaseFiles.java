@@ -111,10 +111,9 @@ final class DatabaseFiles {
   private static boolean hasRemains(Path directory) {
     List<String> names =
         names(directory).stream()
-            .filter(
-                name ->
-                    Stream.of(TABLE, LOG, MANIFEST, OPTIONS)
-                        .anyMatch(form -> form.matcher(name).matches()))
+            .filter(name ->
+                Stream.of(TABLE, LOG, MANIFEST, OPTIONS)
+                    .anyMatch(form -> form.matcher(name).matches()))
             .toList();
     return !names.isEmpty() && !names.equals(List.of(FIRST_MANIFEST));
   }

@@ -162,12 +162,11 @@ public final class Repair {
     for (Path file : DatabaseFiles.of(directory, DatabaseFiles.TABLE)) {
       try (TableFile table = TableFile.open(file)) {
         if (table.columnNumber() == 0) {
-          table.each(
-              (key, value) -> {
-                if (Arrays.equals(key, Database.FORMAT_KEY)) {
-                  formats.add(new BigInteger(1, value).intValue());
-                }
-              });
+          table.each((key, value) -> {
+            if (Arrays.equals(key, Database.FORMAT_KEY)) {
+              formats.add(new BigInteger(1, value).intValue());
+            }
+          });
         }
       } catch (RocksDBException unreadable) {
         // An unreadable table is reported later, during salvage.

@@ -25,13 +25,12 @@ public interface Salvage extends AutoCloseable {
 
   /** Salvages a batch from a write-ahead log. */
   default void batch(LogBatch batch, IntFunction<Family> families) {
-    batch.each(
-        (number, key, value) -> {
-          Family family = families.apply(number);
-          if (family != null && needs(family)) {
-            change(family, key, value);
-          }
-        });
+    batch.each((number, key, value) -> {
+      Family family = families.apply(number);
+      if (family != null && needs(family)) {
+        change(family, key, value);
+      }
+    });
   }
 
   /** Writes all rows. */

@@ -163,11 +163,10 @@ public final class EventVerticle extends VerticleBase {
     try {
       if (feed.advance()) {
         advancing = true;
-        context.runOnContext(
-            turn -> {
-              advancing = false;
-              advance();
-            });
+        context.runOnContext(turn -> {
+          advancing = false;
+          advance();
+        });
       }
     } catch (RuntimeException e) {
       // The listeners notice that the feed was reset, and read all their streams again.

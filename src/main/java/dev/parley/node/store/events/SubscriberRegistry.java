@@ -99,10 +99,9 @@ final class SubscriberRegistry {
           users.values().stream()
               .max(Comparator.comparingInt(one -> one.groups().size()))
               .filter(one -> one.groups().size() > groups)
-              .orElseThrow(
-                  () ->
-                      new RefusedQuery(
-                          Refusal.OVERLOADED, "the listening users are in too many groups"));
+              .orElseThrow(() ->
+                  new RefusedQuery(
+                      Refusal.OVERLOADED, "the listening users are in too many groups"));
       for (Stream stream : List.copyOf(largest.streams())) {
         close(stream.listener(), stream.number());
         stream.listener().evicted(stream.number());

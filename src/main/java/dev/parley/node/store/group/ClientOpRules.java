@@ -39,12 +39,10 @@ final class ClientOpRules {
   Verdict authorize(boolean undo, boolean isReplaying) {
     LimitedAdd limitedRole = limitedRoleOfAuthor();
     return checkReservedForNodes()
-        .and(
-            () ->
-                limitedRole == null
-                    ? checkMembersOp(undo, isReplaying)
-                    : new LimitedPermissions(rows, invitations, roster, chat, op)
-                        .check(limitedRole))
+        .and(() ->
+            limitedRole == null
+                ? checkMembersOp(undo, isReplaying)
+                : new LimitedPermissions(rows, invitations, roster, chat, op).check(limitedRole))
         .and(this::checkOneRolePerKey)
         // During a replay, the derived rows may not reflect the link's uses or its revocation.
         .and(() -> rejectIf(limitedRole != null && isReplaying, Refusal.GROUP_BUSY));

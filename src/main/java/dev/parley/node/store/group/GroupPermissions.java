@@ -200,11 +200,10 @@ final class GroupPermissions {
     // with many Adds.
     return target.membership() == null
         || target.membership().grants().stream()
-            .anyMatch(
-                grant ->
-                    grant.isAdmin()
-                        && authority.isSeniorTo(grant.seniority())
-                        && isSeen(grant.seniority().op()));
+            .anyMatch(grant ->
+                grant.isAdmin()
+                    && authority.isSeniorTo(grant.seniority())
+                    && isSeen(grant.seniority().op()));
   }
 
   /**

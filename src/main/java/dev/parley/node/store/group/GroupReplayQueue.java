@@ -185,18 +185,17 @@ public final class GroupReplayQueue {
       long start = System.nanoTime();
       Future<List<GroupReplay.Change>> replay = threads.executeBlocking(() -> replay(chat), false);
       running = replay;
-      replay.onComplete(
-          done -> {
-            long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
-            if (done.succeeded()) {
-              write(chat, done.result(), 0, tookMs);
-            } else if (done.cause() instanceof GroupTooLargeException cause) {
-              tooLarge(chat, cause, tookMs);
-            } else if (!stopped) {
-              LOG.error("cannot replay group {}", chat, done.cause());
-              coolDown(chat, RETRY_MS, true);
-            }
-          });
+      replay.onComplete(done -> {
+        long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
+        if (done.succeeded()) {
+          write(chat, done.result(), 0, tookMs);
+        } else if (done.cause() instanceof GroupTooLargeException cause) {
+          tooLarge(chat, cause, tookMs);
+        } else if (!stopped) {
+          LOG.error("cannot replay group {}", chat, done.cause());
+          coolDown(chat, RETRY_MS, true);
+        }
+      });
     }
 
     private void tooLarge(Hash chat, GroupTooLargeException cause, long tookMs) {

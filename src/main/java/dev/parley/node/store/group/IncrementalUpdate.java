@@ -299,14 +299,13 @@ final class IncrementalUpdate {
     return requireNonNull(ancestors.unseen()).stream()
         .map(id -> requireNonNull(rows.op(chat, id)).author())
         .distinct()
-        .anyMatch(
-            user -> {
-              boolean isTaken = op.isRevoking() && user.equals(op.target());
-              Membership its = rows.member(chat, user).membership();
-              return its == null
-                  || its.grants().stream()
-                      .anyMatch(grant -> grant.isAdmin() && (isTaken || !grant.isOpen()));
-            });
+        .anyMatch(user -> {
+          boolean isTaken = op.isRevoking() && user.equals(op.target());
+          Membership its = rows.member(chat, user).membership();
+          return its == null
+              || its.grants().stream()
+                  .anyMatch(grant -> grant.isAdmin() && (isTaken || !grant.isOpen()));
+        });
   }
 
   /**
@@ -326,11 +325,10 @@ final class IncrementalUpdate {
       change.membership(
           user,
           membership.grants().stream()
-              .map(
-                  grant ->
-                      !grant.isOpen() && authority.seniority().isSeniorTo(grant.seniority())
-                          ? grant.withoutAuthority()
-                          : grant)
+              .map(grant ->
+                  !grant.isOpen() && authority.seniority().isSeniorTo(grant.seniority())
+                      ? grant.withoutAuthority()
+                      : grant)
               .toList());
     }
     return true;

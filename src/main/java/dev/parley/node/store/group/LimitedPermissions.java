@@ -105,11 +105,10 @@ final class LimitedPermissions {
   private Verdict checkRosterJoin(LimitedAdd link) {
     return new KeyReplacementRules(rows, roster)
         .checkJoin(op)
-        .and(
-            () ->
-                rejectIf(
-                    roster.needsApproval(link.id()) && invitations.isWaitingListFull(),
-                    Refusal.TOO_MANY_WAITING))
+        .and(() ->
+            rejectIf(
+                roster.needsApproval(link.id()) && invitations.isWaitingListFull(),
+                Refusal.TOO_MANY_WAITING))
         .and(() -> checkGroupOf(link));
   }
 

@@ -332,13 +332,12 @@ final class ListedRules {
       List<Grant> last =
           its.grants().stream()
               .filter(grant -> grant.isAdmin() && grant.seniority().depth() > SENIOR_DEPTH)
-              .filter(
-                  grant ->
-                      its.isMember()
-                          ? grant.isOpen()
-                          : grant.until() == its.removedAt()
-                              && grant.removed()
-                              && !rows.hasBan(chat, key))
+              .filter(grant ->
+                  its.isMember()
+                      ? grant.isOpen()
+                      : grant.until() == its.removedAt()
+                          && grant.removed()
+                          && !rows.hasBan(chat, key))
               .toList();
       if (last.isEmpty() || !last.stream().allMatch(this::isInherited)) {
         return !last.isEmpty();

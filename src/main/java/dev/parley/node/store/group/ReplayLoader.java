@@ -102,11 +102,10 @@ final class ReplayLoader {
     SortedMap<Seniority, Address> admins = new TreeMap<>();
     state
         .users()
-        .forEach(
-            (user, membership) ->
-                membership.grants().stream()
-                    .filter(Grant::hasAuthority)
-                    .forEach(grant -> admins.put(grant.seniority(), user)));
+        .forEach((user, membership) ->
+            membership.grants().stream()
+                .filter(Grant::hasAuthority)
+                .forEach(grant -> admins.put(grant.seniority(), user)));
     return admins.values().stream()
         .distinct()
         .filter(admin -> !loadedAdmins.contains(admin))

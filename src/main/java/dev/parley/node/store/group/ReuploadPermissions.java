@@ -259,11 +259,10 @@ public final class ReuploadPermissions {
     GroupOp it = GroupOp.of(op);
     if (op.role().isLimited()) {
       return rows.limited(op.chat(), op.author())
-          .filter(
-              add ->
-                  add.isOpen()
-                      && add.isRemovedBy(it)
-                      && !Invitations.isKeyKnownToMembers(rows, roster, op.chat(), add))
+          .filter(add ->
+              add.isOpen()
+                  && add.isRemovedBy(it)
+                  && !Invitations.isKeyKnownToMembers(rows, roster, op.chat(), add))
           .map(LimitedAdd::id);
     }
     return Stream.ofNullable(rows.member(op.chat(), op.author()).membership())

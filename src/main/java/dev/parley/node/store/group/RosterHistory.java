@@ -154,14 +154,11 @@ public final class RosterHistory {
   private List<Hash> joinsOfNewAdmins(GroupRow roster) {
     return groups
         .madeBy(rosterId(), requireNonNull(groups.op(rosterId(), roster.created())).author())
-        .filter(
-            link ->
-                link.used() == 1
-                    && requireNonNull(groups.op(rosterId(), link.id())).terms().has(Term.ADMIN))
-        .filter(
-            link ->
-                link.inviter() == null
-                    && groups.signedBy(rosterId(), link.key()).limit(2).count() == 1)
+        .filter(link ->
+            link.used() == 1
+                && requireNonNull(groups.op(rosterId(), link.id())).terms().has(Term.ADMIN))
+        .filter(link ->
+            link.inviter() == null && groups.signedBy(rosterId(), link.key()).limit(2).count() == 1)
         .flatMap(link -> groups.addedBy(rosterId(), link.id()))
         .filter(join -> hasOnlyJoined(join.getValue()))
         .map(Map.Entry::getKey)

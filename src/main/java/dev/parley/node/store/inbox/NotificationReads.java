@@ -75,10 +75,9 @@ public final class NotificationReads {
         chats.stream()
             .filter(chat -> chat.accepted() || knownStarters.contains(chat.starter()))
             .filter(chat -> isDue(user, chat, budget))
-            .map(
-                chat ->
-                    new Notification.Notice(
-                        chat.notification(), chat.accepted() ? null : chat.starter()))
+            .map(chat ->
+                new Notification.Notice(
+                    chat.notification(), chat.accepted() ? null : chat.starter()))
             .toList());
   }
 

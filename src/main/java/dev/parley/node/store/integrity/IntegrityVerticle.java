@@ -149,15 +149,14 @@ public final class IntegrityVerticle extends VerticleBase {
   private void askPeers(long timer) {
     network
         .state()
-        .onSuccess(
-            state -> {
-              if (state.peers().stream().anyMatch(peer -> holdsTheSame(peer, startedMs))) {
-                vertx.cancelTimer(timer);
-                database.damage().setComplete();
-                LOG.info(
-                    "a peer has the same records, so the warning ends; records that no peer had are only in your backups");
-              }
-            });
+        .onSuccess(state -> {
+          if (state.peers().stream().anyMatch(peer -> holdsTheSame(peer, startedMs))) {
+            vertx.cancelTimer(timer);
+            database.damage().setComplete();
+            LOG.info(
+                "a peer has the same records, so the warning ends; records that no peer had are only in your backups");
+          }
+        });
   }
 
   /**

@@ -216,12 +216,11 @@ public final class StoreReads {
     reader.add(write.key());
     return reader.toAnswer().records().stream()
         .map(encoded -> RecordCodec.decode(write.domain(), encoded))
-        .anyMatch(
-            stored ->
-                stored instanceof MemberOp op
-                    ? groups.opPosition(op.chat(), op.key()) != null
-                    : stored.author().equals(user)
-                        && Query.Write.of(stored).version() >= write.version());
+        .anyMatch(stored ->
+            stored instanceof MemberOp op
+                ? groups.opPosition(op.chat(), op.key()) != null
+                : stored.author().equals(user)
+                    && Query.Write.of(stored).version() >= write.version());
   }
 
   private Query.MissingRecords missing(Query.MissingRecords asked) {
@@ -273,10 +272,8 @@ public final class StoreReads {
         .keys()
         .limit(asked.maxKeys())
         .filter(key -> !key.equals(asked.except()))
-        .anyMatch(
-            key ->
-                endsWith(identity(key), asked.suffix().view())
-                    && rosterRows.statusOf(key).isPerson());
+        .anyMatch(key ->
+            endsWith(identity(key), asked.suffix().view()) && rosterRows.statusOf(key).isPerson());
   }
 
   private static boolean endsWith(@Nullable Identity identity, byte[] suffix) {
@@ -339,17 +336,16 @@ public final class StoreReads {
             .at(rows.keySet().stream().map(user -> Keys.readMark(user, chat)).toList())
             .iterator();
     List<MembersPage.Member> members = new ArrayList<>(rows.size());
-    rows.forEach(
-        (user, row) ->
-            members.add(
-                new MembersPage.Member(
-                    user,
-                    requireNonNull(row.role()),
-                    row.since(),
-                    row.by(),
-                    invitations.creatorOfLink(chat, row),
-                    ranks.getOrDefault(user, 0),
-                    reads.next())));
+    rows.forEach((user, row) ->
+        members.add(
+            new MembersPage.Member(
+                user,
+                requireNonNull(row.role()),
+                row.since(),
+                row.by(),
+                invitations.creatorOfLink(chat, row),
+                ranks.getOrDefault(user, 0),
+                reads.next())));
     return new MembersPage(
         group.group().kind(), group.group().title(), group.heads(), members, next);
   }

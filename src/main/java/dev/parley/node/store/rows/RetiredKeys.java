@@ -141,10 +141,9 @@ public final class RetiredKeys {
     return groups
         .ids(GroupKeys.of(rosterId(), GroupKeys.REPLACED, old))
         .filter(link -> first(joinsOf(old, link)) != null)
-        .flatMap(
-            link ->
-                Stream.ofNullable(groups.opPosition(rosterId(), link))
-                    .map(position -> position.seniority(link)))
+        .flatMap(link ->
+            Stream.ofNullable(groups.opPosition(rosterId(), link))
+                .map(position -> position.seniority(link)))
         .max(Comparator.naturalOrder())
         .flatMap(link -> onlyTarget(joinsOf(old, link.op())));
   }

@@ -216,12 +216,11 @@ public final class WriterVerticle extends VerticleBase {
 
   private List<Outcomes> apply(List<Submission> submissions) throws RocksDBException {
     List<Outcome> all =
-        isolation.together(
-            (runner, outcomes) -> {
-              for (Submission submission : submissions) {
-                apply(submission, runner, outcomes);
-              }
-            });
+        isolation.together((runner, outcomes) -> {
+          for (Submission submission : submissions) {
+            apply(submission, runner, outcomes);
+          }
+        });
     List<Outcomes> bySubmission = new ArrayList<>(submissions.size());
     int end = 0;
     for (Submission submission : submissions) {

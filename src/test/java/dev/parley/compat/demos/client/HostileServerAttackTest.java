@@ -83,12 +83,11 @@ class HostileServerAttackTest {
         "{\"type\":\"register\",\"payload\":{\"success\":false}}"
       })
   void garbage_before_an_answer_is_ignored(String nonsense) {
-    server.registering(
-        (socket, frame) -> {
-          socket.writeTextMessage(nonsense);
-          socket.writeBinaryMessage(Buffer.buffer(nonsense));
-          socket.writeTextMessage(PEERS);
-        });
+    server.registering((socket, frame) -> {
+      socket.writeTextMessage(nonsense);
+      socket.writeBinaryMessage(Buffer.buffer(nonsense));
+      socket.writeTextMessage(PEERS);
+    });
     SignalingClient client = connected(told);
     assertThat(await(client.discover())).containsExactly("alice");
     await(client.close());
@@ -106,14 +105,13 @@ class HostileServerAttackTest {
   @Test
   void an_oversized_message_closes_the_connection_and_takes_no_memory() {
     AtomicInteger huge = new AtomicInteger();
-    server.registering(
-        (socket, frame) -> {
-          if (huge.getAndIncrement() == 0) {
-            endless(socket);
-          } else {
-            socket.writeTextMessage(PEERS);
-          }
-        });
+    server.registering((socket, frame) -> {
+      if (huge.getAndIncrement() == 0) {
+        endless(socket);
+      } else {
+        socket.writeTextMessage(PEERS);
+      }
+    });
     SignalingClient client = connected(told);
     Future<?> lost = client.discover();
     await().until(lost::isComplete);
@@ -136,11 +134,10 @@ class HostileServerAttackTest {
     Promise<Void> taken = Promise.promise();
     AtomicInteger shown = new AtomicInteger();
     SignalingClient client =
-        connected(
-            message -> {
-              shown.incrementAndGet();
-              return taken.future();
-            });
+        connected(message -> {
+          shown.incrementAndGet();
+          return taken.future();
+        });
     ServerWebSocket socket = server.sockets().get(0);
     String message = message(60_000);
     AtomicInteger written = new AtomicInteger();
@@ -162,14 +159,13 @@ class HostileServerAttackTest {
     written.incrementAndGet();
     socket
         .writeTextMessage(message)
-        .onComplete(
-            done -> {
-              if (vertx.cancelTimer(timer) && written.get() <= 2_000) {
-                writeUntilFull(socket, message, written, full);
-              } else {
-                full.tryComplete();
-              }
-            });
+        .onComplete(done -> {
+          if (vertx.cancelTimer(timer) && written.get() <= 2_000) {
+            writeUntilFull(socket, message, written, full);
+          } else {
+            full.tryComplete();
+          }
+        });
   }
 
   private static String message(int length) {
@@ -181,18 +177,17 @@ class HostileServerAttackTest {
 
   @Test
   void an_invalid_key_is_not_used_for_encryption() {
-    server.registering(
-        (socket, frame) -> {
-          JsonArray numbers = new JsonArray();
-          for (int i = 0; i < 1184; i++) {
-            numbers.add(255);
-          }
-          socket.writeTextMessage(
-              frame(
-                      "public_key_response",
-                      new JsonObject().put("peerId", "bob").put("publicKey", numbers))
-                  .encode());
-        });
+    server.registering((socket, frame) -> {
+      JsonArray numbers = new JsonArray();
+      for (int i = 0; i < 1184; i++) {
+        numbers.add(255);
+      }
+      socket.writeTextMessage(
+          frame(
+                  "public_key_response",
+                  new JsonObject().put("peerId", "bob").put("publicKey", numbers))
+              .encode());
+    });
     SignalingClient client = connected(told);
     Future<?> sent = client.send("bob", "hello");
     await().until(sent::isComplete);
@@ -202,18 +197,17 @@ class HostileServerAttackTest {
 
   @Test
   void endless_incoming_messages_take_bounded_memory() {
-    server.script(
-        (socket, frame) -> {
-          JsonObject payload = new JsonObject().put("success", true);
-          socket.writeTextMessage(frame("registered", payload).encode());
-          for (int i = 0; i < 1_000; i++) {
-            String name = ("x" + i).repeat(40);
-            socket.writeTextMessage(
-                frame("peer_joined", new JsonObject().put("publicKey", name)).encode());
-          }
-          socket.writeTextMessage(
-              frame("peer_joined", new JsonObject().put("publicKey", "last")).encode());
-        });
+    server.script((socket, frame) -> {
+      JsonObject payload = new JsonObject().put("success", true);
+      socket.writeTextMessage(frame("registered", payload).encode());
+      for (int i = 0; i < 1_000; i++) {
+        String name = ("x" + i).repeat(40);
+        socket.writeTextMessage(
+            frame("peer_joined", new JsonObject().put("publicKey", name)).encode());
+      }
+      socket.writeTextMessage(
+          frame("peer_joined", new JsonObject().put("publicKey", "last")).encode());
+    });
     L2psOptions options =
         new L2psOptions(
             server.options(), KEYS.signing(ProofAlgorithm.ED25519), "net", InstantSource.system());

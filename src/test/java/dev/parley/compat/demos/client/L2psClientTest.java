@@ -136,15 +136,14 @@ class L2psClientTest {
 
   @Test
   void answers_with_ids_may_come_out_of_order() {
-    server.script(
-        (socket, frame) -> {
-          if (frame.getString("type").equals("register")) {
-            answer(socket, frame, true);
-          } else if (frame.getString("type").equals("discover")) {
-            answer(socket, frame, true);
-            answer(socket, server.next("send"), true);
-          }
-        });
+    server.script((socket, frame) -> {
+      if (frame.getString("type").equals("register")) {
+        answer(socket, frame, true);
+      } else if (frame.getString("type").equals("discover")) {
+        answer(socket, frame, true);
+        answer(socket, server.next("send"), true);
+      }
+    });
     await(client.connect());
     Future<SendResult> sent = client.send("bb", new Encrypted("Y3Q=", "bm9uY2U=", "00"), "h2");
     assertThat(await(client.discover())).containsExactly("bb");
@@ -194,17 +193,16 @@ class L2psClientTest {
 
   @Test
   void an_older_server_gets_the_older_proof_too() {
-    server.script(
-        (socket, request) -> {
-          String proof = request.getJsonObject("payload").getString("proof");
-          String text = "register:" + client.address() + ":" + request.getLong("timestamp");
-          if (request.getString("type").equals("register") && !isSigned(text, proof)) {
-            JsonObject refusal = new JsonObject().put("code", "INVALID_PROOF");
-            socket.writeTextMessage(frame("error", refusal).encode());
-          } else {
-            answer(socket, request, false);
-          }
-        });
+    server.script((socket, request) -> {
+      String proof = request.getJsonObject("payload").getString("proof");
+      String text = "register:" + client.address() + ":" + request.getLong("timestamp");
+      if (request.getString("type").equals("register") && !isSigned(text, proof)) {
+        JsonObject refusal = new JsonObject().put("code", "INVALID_PROOF");
+        socket.writeTextMessage(frame("error", refusal).encode());
+      } else {
+        answer(socket, request, false);
+      }
+    });
     await(client.connect());
     assertThat(await(client.discover())).containsExactly("bb");
   }
@@ -216,15 +214,14 @@ class L2psClientTest {
 
   @Test
   void a_refusal_explains_what_to_do() {
-    server.script(
-        (socket, request) -> {
-          JsonObject refusal =
-              new JsonObject()
-                  .put("code", "RATE_LIMITED")
-                  .put("message", "Too many registrations")
-                  .put("retryAfterMs", 2_100);
-          socket.writeTextMessage(frame("error", refusal).encode());
-        });
+    server.script((socket, request) -> {
+      JsonObject refusal =
+          new JsonObject()
+              .put("code", "RATE_LIMITED")
+              .put("message", "Too many registrations")
+              .put("retryAfterMs", 2_100);
+      socket.writeTextMessage(frame("error", refusal).encode());
+    });
     assertThatThrownBy(() -> await(client.connect()))
         .hasMessageContaining("too often for the server; try again in 3 s");
   }
@@ -261,25 +258,24 @@ class L2psClientTest {
 
   @Test
   void live_messages_and_history_keep_the_fields_from_the_server() throws Exception {
-    server.script(
-        (socket, request) -> {
-          if (request.getString("type").equals("history")) {
-            JsonObject row =
-                new JsonObject()
-                    .put("id", "1")
-                    .put("from", "aa")
-                    .put("to", "bb")
-                    .put("messageHash", "h1")
-                    .put("encrypted", new JsonObject().put("ciphertext", "c").put("nonce", "n"))
-                    .put("timestamp", 5)
-                    .put("status", "queued");
-            JsonObject page =
-                new JsonObject().put("messages", new JsonArray().add(row)).put("hasMore", true);
-            socket.writeTextMessage(frame("history_response", page).encode());
-          } else {
-            answer(socket, request, false);
-          }
-        });
+    server.script((socket, request) -> {
+      if (request.getString("type").equals("history")) {
+        JsonObject row =
+            new JsonObject()
+                .put("id", "1")
+                .put("from", "aa")
+                .put("to", "bb")
+                .put("messageHash", "h1")
+                .put("encrypted", new JsonObject().put("ciphertext", "c").put("nonce", "n"))
+                .put("timestamp", 5)
+                .put("status", "queued");
+        JsonObject page =
+            new JsonObject().put("messages", new JsonArray().add(row)).put("hasMore", true);
+        socket.writeTextMessage(frame("history_response", page).encode());
+      } else {
+        answer(socket, request, false);
+      }
+    });
     await(client.connect());
     JsonObject message =
         new JsonObject()

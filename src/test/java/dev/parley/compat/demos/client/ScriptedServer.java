@@ -40,12 +40,11 @@ final class ScriptedServer implements AutoCloseable {
   private void accept(ServerWebSocket socket) {
     sockets.add(socket);
     socket.closeHandler(end -> sockets.remove(socket));
-    socket.textMessageHandler(
-        text -> {
-          JsonObject frame = new JsonObject(text);
-          received.add(frame);
-          script.accept(socket, frame);
-        });
+    socket.textMessageHandler(text -> {
+      JsonObject frame = new JsonObject(text);
+      received.add(frame);
+      script.accept(socket, frame);
+    });
   }
 
   /** What it does with each frame from now on. */
@@ -56,17 +55,16 @@ final class ScriptedServer implements AutoCloseable {
 
   /** Registers whoever asks, and does the rest with everything else. */
   ScriptedServer registering(BiConsumer<ServerWebSocket, JsonObject> rest) {
-    return script(
-        (socket, frame) -> {
-          if (frame.getString("type").equals("register_challenge")) {
-            String refusal = "Unknown message type: register_challenge";
-            socket.writeTextMessage(error("INVALID_MESSAGE", refusal).encode());
-          } else if (frame.getString("type").equals("register")) {
-            socket.writeTextMessage(registered(frame).encode());
-          } else {
-            rest.accept(socket, frame);
-          }
-        });
+    return script((socket, frame) -> {
+      if (frame.getString("type").equals("register_challenge")) {
+        String refusal = "Unknown message type: register_challenge";
+        socket.writeTextMessage(error("INVALID_MESSAGE", refusal).encode());
+      } else if (frame.getString("type").equals("register")) {
+        socket.writeTextMessage(registered(frame).encode());
+      } else {
+        rest.accept(socket, frame);
+      }
+    });
   }
 
   private static JsonObject registered(JsonObject frame) {

@@ -28,12 +28,11 @@ class ServerConnectionTest {
 
   @Test
   void close_waits_for_all_frames_when_one_is_finished_just_as_the_socket_closes() {
-    server.script(
-        (socket, request) -> {
-          for (int i = 0; i < 3; i++) {
-            server.push(ScriptedServer.frame("message", new JsonObject().put("number", i)));
-          }
-        });
+    server.script((socket, request) -> {
+      for (int i = 0; i < 3; i++) {
+        server.push(ScriptedServer.frame("message", new JsonObject().put("number", i)));
+      }
+    });
 
     Future<WebSocket> connected = sockets.connect(server.options().port(), "127.0.0.1", "/");
 

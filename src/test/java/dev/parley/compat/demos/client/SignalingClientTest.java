@@ -134,13 +134,12 @@ class SignalingClientTest {
 
   @Test
   void an_id_that_is_a_key_signs_a_challenge() {
-    server.script(
-        (socket, frame) ->
-            write(
-                socket,
-                frame.getString("type").equals("register_challenge")
-                    ? frame("register_challenge", new JsonObject().put("challenge", "0abc"))
-                    : frame("register", new JsonObject().put("success", true))));
+    server.script((socket, frame) ->
+        write(
+            socket,
+            frame.getString("type").equals("register_challenge")
+                ? frame("register_challenge", new JsonObject().put("challenge", "0abc"))
+                : frame("register", new JsonObject().put("success", true))));
     SignalingClient own = client(keyId(), server.options());
     await(own.connect());
 
@@ -175,9 +174,8 @@ class SignalingClientTest {
 
   @Test
   void a_refused_registration_is_reported_and_can_be_retried() {
-    server.script(
-        (socket, frame) ->
-            write(socket, error("CLIENT_ID_TAKEN", "Client ID alice is already taken")));
+    server.script((socket, frame) ->
+        write(socket, error("CLIENT_ID_TAKEN", "Client ID alice is already taken")));
     assertThatThrownBy(() -> await(client.connect()))
         .hasRootCauseInstanceOf(DemosException.class)
         .hasMessageContaining("already taken");
@@ -221,13 +219,12 @@ class SignalingClientTest {
 
   @Test
   void a_message_to_an_offline_peer_uses_its_known_key() {
-    server.registering(
-        (socket, frame) -> {
-          withKey(socket, frame, null);
-          if (frame.getString("type").equals("message")) {
-            write(socket, queuedForBob());
-          }
-        });
+    server.registering((socket, frame) -> {
+      withKey(socket, frame, null);
+      if (frame.getString("type").equals("message")) {
+        write(socket, queuedForBob());
+      }
+    });
     await(known.remember("bob", BOB.publicKey()));
     await(client.connect());
 
@@ -241,14 +238,13 @@ class SignalingClientTest {
 
   @Test
   void a_server_that_answers_out_of_order_is_understood_anyway() {
-    server.registering(
-        (socket, frame) -> {
-          boolean fence = frame.encode().contains("nobody-");
-          withKey(socket, frame, null);
-          if (fence) {
-            write(socket, queuedForBob());
-          }
-        });
+    server.registering((socket, frame) -> {
+      boolean fence = frame.encode().contains("nobody-");
+      withKey(socket, frame, null);
+      if (fence) {
+        write(socket, queuedForBob());
+      }
+    });
     await(known.remember("bob", BOB.publicKey()));
     await(client.connect());
 
@@ -257,13 +253,12 @@ class SignalingClientTest {
 
   @Test
   void an_error_fails_the_send_that_caused_it() {
-    server.registering(
-        (socket, frame) -> {
-          withBob(socket, frame);
-          if (frame.getString("type").equals("message")) {
-            write(socket, error("INTERNAL_ERROR", "Failed to store message"));
-          }
-        });
+    server.registering((socket, frame) -> {
+      withBob(socket, frame);
+      if (frame.getString("type").equals("message")) {
+        write(socket, error("INTERNAL_ERROR", "Failed to store message"));
+      }
+    });
     await(client.connect());
 
     assertThatThrownBy(() -> await(client.send("bob", "hello")))
@@ -344,13 +339,12 @@ class SignalingClientTest {
   @Test
   void messages_sent_before_the_close_still_arrive() {
     JsonObject delivery = delivery("late");
-    server.registering(
-        (socket, frame) -> {
-          write(socket, frame("discover", new JsonObject().put("peers", new JsonArray())));
-          for (int i = 0; i < 50; i++) {
-            write(socket, delivery);
-          }
-        });
+    server.registering((socket, frame) -> {
+      write(socket, frame("discover", new JsonObject().put("peers", new JsonArray())));
+      for (int i = 0; i < 50; i++) {
+        write(socket, delivery);
+      }
+    });
     await(client.connect());
     await(client.discover().compose(peers -> client.close()));
 
@@ -371,11 +365,10 @@ class SignalingClientTest {
                 .timer(10, TimeUnit.MILLISECONDS)
                 .onSuccess(done -> stored.add(message.text()))
                 .mapEmpty();
-    server.registering(
-        (socket, frame) -> {
-          write(socket, frame("discover", new JsonObject().put("peers", new JsonArray())));
-          sent.forEach(text -> write(socket, delivery(text)));
-        });
+    server.registering((socket, frame) -> {
+      write(socket, frame("discover", new JsonObject().put("peers", new JsonArray())));
+      sent.forEach(text -> write(socket, delivery(text)));
+    });
     SignalingClient reader =
         SignalingClient.create(
             vertx,
@@ -395,11 +388,10 @@ class SignalingClientTest {
 
   @Test
   void listing_peers_does_not_register() {
-    server.script(
-        (socket, frame) -> {
-          assertThat(frame.getString("type")).isEqualTo("discover");
-          write(socket, frame("discover", new JsonObject().put("peers", new JsonArray().add("b"))));
-        });
+    server.script((socket, frame) -> {
+      assertThat(frame.getString("type")).isEqualTo("discover");
+      write(socket, frame("discover", new JsonObject().put("peers", new JsonArray().add("b"))));
+    });
     assertThat(await(SignalingClient.discover(vertx, server.options()))).containsExactly("b");
   }
 
@@ -414,15 +406,14 @@ class SignalingClientTest {
   @Test
   void the_client_reconnects_and_pending_calls_continue() {
     AtomicBoolean cut = new AtomicBoolean();
-    server.registering(
-        (socket, frame) -> {
-          if (cut.compareAndSet(false, true)) {
-            socket.close();
-          } else {
-            JsonArray peers = new JsonArray().add("alice");
-            write(socket, frame("discover", new JsonObject().put("peers", peers)));
-          }
-        });
+    server.registering((socket, frame) -> {
+      if (cut.compareAndSet(false, true)) {
+        socket.close();
+      } else {
+        JsonArray peers = new JsonArray().add("alice");
+        write(socket, frame("discover", new JsonObject().put("peers", peers)));
+      }
+    });
     await(client.connect());
     assertThat(told.next(ConnectionState.class)).isEqualTo(ConnectionState.REGISTERED);
 
@@ -469,13 +460,12 @@ class SignalingClientTest {
 
   @Test
   void a_refused_answer_is_reported() {
-    server.registering(
-        (socket, frame) -> {
-          withBob(socket, frame);
-          if (frame.getString("type").equals("peer_response")) {
-            write(socket, error("INVALID_MESSAGE", "Unknown message type: peer_response"));
-          }
-        });
+    server.registering((socket, frame) -> {
+      withBob(socket, frame);
+      if (frame.getString("type").equals("peer_response")) {
+        write(socket, error("INVALID_MESSAGE", "Unknown message type: peer_response"));
+      }
+    });
     await(client.connect());
     assertThatThrownBy(() -> await(client.answer("q", "because")))
         .hasMessageContaining("Unknown message type");

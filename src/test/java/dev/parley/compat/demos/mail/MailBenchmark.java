@@ -93,13 +93,12 @@ public final class MailBenchmark {
     CountDownLatch done = new CountDownLatch(1);
     posted = 0;
     answered = 0;
-    vertx.runOnContext(
-        turn -> {
-          MailClient client = new MailClient(vertx, addresses, atOnce);
-          for (int i = 0; i < atOnce; i++) {
-            next(client, count, done);
-          }
-        });
+    vertx.runOnContext(turn -> {
+      MailClient client = new MailClient(vertx, addresses, atOnce);
+      for (int i = 0; i < atOnce; i++) {
+        next(client, count, done);
+      }
+    });
     done.await();
   }
 
@@ -118,16 +117,15 @@ public final class MailBenchmark {
             Bytes.of(content));
     client
         .post(letter, number % 4 == 0, Integer.MAX_VALUE)
-        .onComplete(
-            answer -> {
-              if (answer.failed() || answer.result().kind() != PostResult.Kind.KEPT) {
-                throw new AssertionError(answer);
-              }
-              if (++answered == count) {
-                done.countDown();
-              }
-              next(client, count, done);
-            });
+        .onComplete(answer -> {
+          if (answer.failed() || answer.result().kind() != PostResult.Kind.KEPT) {
+            throw new AssertionError(answer);
+          }
+          if (++answered == count) {
+            done.countDown();
+          }
+          next(client, count, done);
+        });
   }
 
   private void reopen(MailOptions options) {

@@ -209,9 +209,8 @@ class MailTest {
     Letter letter = letter("ann", "bob", "", "hi");
     List<PostResult> posted = mail.postAll(List.of(letter, letter), true, 200);
     assertThat(mail.waiting("bob")).hasSize(2);
-    mail.get(
-        client ->
-            client.delivered(REALM, "bob", posted.stream().map(PostResult::sequence).toList()));
+    mail.get(client ->
+        client.delivered(REALM, "bob", posted.stream().map(PostResult::sequence).toList()));
 
     assertThat(history(500).letters()).isEmpty();
     assertThat(count(MailColumn.LETTERS)).isZero();
@@ -437,13 +436,12 @@ class MailTest {
     byte[] large = new byte[1 << 20];
     Letter letter = new Letter(REALM, "ann", "bob", "", Bytes.of(large));
     List<Future<PostResult>> posted = new ArrayList<>();
-    mail.get(
-        client -> {
-          for (int i = 0; i < 40; i++) {
-            posted.add(client.post(letter, false, 200));
-          }
-          return Future.join(posted).otherwiseEmpty();
-        });
+    mail.get(client -> {
+      for (int i = 0; i < 40; i++) {
+        posted.add(client.post(letter, false, 200));
+      }
+      return Future.join(posted).otherwiseEmpty();
+    });
 
     assertThat(posted)
         .allSatisfy(one -> assertThat(Refusal.of(one.cause())).isEqualTo(Refusal.OVERLOADED));

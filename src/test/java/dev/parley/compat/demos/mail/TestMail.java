@@ -105,11 +105,10 @@ final class TestMail implements AutoCloseable {
   /** Posts all in one turn. */
   List<PostResult> postAll(List<Letter> letters, boolean away, int quota) {
     List<Future<PostResult>> posted = new ArrayList<>();
-    return get(
-        mail -> {
-          letters.forEach(letter -> posted.add(mail.post(letter, away, quota)));
-          return Future.all(posted).map(all -> all.<PostResult>list());
-        });
+    return get(mail -> {
+      letters.forEach(letter -> posted.add(mail.post(letter, away, quota)));
+      return Future.all(posted).map(all -> all.<PostResult>list());
+    });
   }
 
   List<String> waiting(String to) {

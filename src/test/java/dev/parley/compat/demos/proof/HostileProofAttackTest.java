@@ -28,10 +28,9 @@ class HostileProofAttackTest {
 
     assertThat(ProofAlgorithm.values())
         .filteredOn(other -> other != algorithm)
-        .allSatisfy(
-            other ->
-                assertThatThrownBy(() -> other.verify(key.publicKey(), MESSAGE, signature))
-                    .isInstanceOf(InvalidProof.class));
+        .allSatisfy(other ->
+            assertThatThrownBy(() -> other.verify(key.publicKey(), MESSAGE, signature))
+                .isInstanceOf(InvalidProof.class));
   }
 
   @ParameterizedTest

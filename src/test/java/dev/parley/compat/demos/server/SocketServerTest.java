@@ -74,11 +74,10 @@ class SocketServerTest {
 
       assertThat(client.readFrame()).satisfies(frame -> assertThat(frame.opcode()).isEqualTo(1));
       assertThat(client.readFrame())
-          .satisfies(
-              pong -> {
-                assertThat(pong.opcode()).isEqualTo(TestSocket.PONG);
-                assertThat(pong.text()).isEqualTo("between");
-              });
+          .satisfies(pong -> {
+            assertThat(pong.opcode()).isEqualTo(TestSocket.PONG);
+            assertThat(pong.text()).isEqualTo("between");
+          });
       assertThat(client.read()).isEqualTo("in three parts");
     }
   }
@@ -125,11 +124,10 @@ class SocketServerTest {
       assertThat(client.read()).isEqualTo("hold 1");
       assertThat(client.read()).isEqualTo("second");
       assertThat(client.readFrame())
-          .satisfies(
-              close -> {
-                assertThat(close.opcode()).isEqualTo(TestSocket.CLOSE);
-                assertThat(close.payload()).startsWith(0x03, 0xe8);
-              });
+          .satisfies(close -> {
+            assertThat(close.opcode()).isEqualTo(TestSocket.CLOSE);
+            assertThat(close.payload()).startsWith(0x03, 0xe8);
+          });
       assertThat(client.readFrame()).isNull();
       Wait.next(server.closed);
     }

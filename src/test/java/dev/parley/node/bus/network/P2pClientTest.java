@@ -106,13 +106,12 @@ class P2pClientTest {
     answer();
     onContext(client::state);
     List<Future<Boolean>> fetches = new ArrayList<>();
-    onContext(
-        () -> {
-          for (int i = 0; i < 20; i++) {
-            fetches.add(client.fetch(Domain.IDENTITY, hash(i)));
-          }
-          return Future.join(fetches).otherwiseEmpty();
-        });
+    onContext(() -> {
+      for (int i = 0; i < 20; i++) {
+        fetches.add(client.fetch(Domain.IDENTITY, hash(i)));
+      }
+      return Future.join(fetches).otherwiseEmpty();
+    });
     assertThat(asked).filteredOn(message -> message.body() instanceof MeshQuery).hasSize(8);
     assertThat(fetches).filteredOn(Future::result).hasSize(8);
     assertThat(onContext(() -> client.fetch(Domain.IDENTITY, hash(21)))).isTrue();

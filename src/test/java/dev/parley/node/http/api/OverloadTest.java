@@ -87,10 +87,9 @@ class OverloadTest {
       store.hold();
       List<CompletableFuture<Reply>> waiting =
           IntStream.range(0, 3)
-              .mapToObj(
-                  i ->
-                      CompletableFuture.supplyAsync(
-                          () -> new HttpTestUser(node).send(alice.address(), "hold")))
+              .mapToObj(i ->
+                  CompletableFuture.supplyAsync(
+                      () -> new HttpTestUser(node).send(alice.address(), "hold")))
               .toList();
       await().until(() -> store.taken.size() == 3);
 

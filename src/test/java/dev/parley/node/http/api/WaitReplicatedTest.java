@@ -68,12 +68,11 @@ class WaitReplicatedTest {
   void connect() {
     alice.wait = "replicated";
     peers = node.vertx().eventBus().consumer(Addresses.of(node.id).confirm());
-    peers.handler(
-        request -> {
-          List<SignedRecord> records = request.body().records();
-          asked.addAll(records);
-          request.reply(new ConfirmRequest.Answer(records.stream().map(this::result).toList()));
-        });
+    peers.handler(request -> {
+      List<SignedRecord> records = request.body().records();
+      asked.addAll(records);
+      request.reply(new ConfirmRequest.Answer(records.stream().map(this::result).toList()));
+    });
   }
 
   @AfterEach

@@ -34,13 +34,12 @@ class FanOutTest {
     CountDownLatch written = test.checkpoint().asLatch(batches);
     Checkpoint verified = test.checkpoint();
 
-    vertx.runOnContext(
-        turn -> {
-          for (int number = 1; number <= batches; number++) {
-            fanOut.write(new LiveEvents(number, List.of(delivery)), written::countDown);
-          }
-          test.verify(() -> assertThat(fanOut.isDone()).isFalse());
-          verified.flag();
-        });
+    vertx.runOnContext(turn -> {
+      for (int number = 1; number <= batches; number++) {
+        fanOut.write(new LiveEvents(number, List.of(delivery)), written::countDown);
+      }
+      test.verify(() -> assertThat(fanOut.isDone()).isFalse());
+      verified.flag();
+    });
   }
 }

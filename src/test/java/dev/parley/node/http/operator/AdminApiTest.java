@@ -102,11 +102,10 @@ class AdminApiTest {
   @Test
   void forwards_commands_to_the_p2p_verticle() {
     AtomicReference<PeerCommand> asked = new AtomicReference<>();
-    node.peers(
-        message -> {
-          asked.set(message.body());
-          message.reply(id(1));
-        });
+    node.peers(message -> {
+      asked.set(message.body());
+      message.reply(id(1));
+    });
     assertThat(post("/operator/blocked", "peer_id", id(1)).json().getString("peer_id"))
         .isEqualTo(id(1));
     assertThat(asked.get()).isEqualTo(new PeerCommand.Block(id(1)));
@@ -146,13 +145,12 @@ class AdminApiTest {
   void checks_all_tables() {
     assertThat(operator.signed("POST", "/operator/check", "{}").status()).isEqualTo(202);
     await()
-        .untilAsserted(
-            () -> {
-              JsonObject check = overview().getJsonObject("check");
-              assertThat(check.getBoolean("running")).isFalse();
-              assertThat(check.getInteger("read")).isEqualTo(check.getInteger("tables"));
-              assertThat(check.getJsonArray("damaged")).isEmpty();
-            });
+        .untilAsserted(() -> {
+          JsonObject check = overview().getJsonObject("check");
+          assertThat(check.getBoolean("running")).isFalse();
+          assertThat(check.getInteger("read")).isEqualTo(check.getInteger("tables"));
+          assertThat(check.getJsonArray("damaged")).isEmpty();
+        });
   }
 
   @Test

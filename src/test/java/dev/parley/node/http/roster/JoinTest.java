@@ -152,11 +152,10 @@ class JoinTest {
         admin, network.roster, OpType.REMOVE, revoked.key().address(), Role.INVITATION, Terms.NONE);
 
     Map.of("expired", old, "used_up", used, "revoked", revoked)
-        .forEach(
-            (reason, link) -> {
-              assertEnded(look(link), reason);
-              assertEnded(join(mara, link), reason);
-            });
+        .forEach((reason, link) -> {
+          assertEnded(look(link), reason);
+          assertEnded(join(mara, link), reason);
+        });
     assertThat(mara.get("/conversations").code()).isEqualTo("not_invited");
   }
 

@@ -146,9 +146,8 @@ class ListedGroupsTest {
   }
 
   private MembersPage members() {
-    return ask(
-        reader ->
-            reader.ask(new Query.Members(network.node.key.address(), juniors.id(), 500, null)));
+    return ask(reader ->
+        reader.ask(new Query.Members(network.node.key.address(), juniors.id(), 500, null)));
   }
 
   /** Null for a non-member. */
@@ -558,10 +557,9 @@ class ListedGroupsTest {
 
     Query.MaintenanceOf upkeep = new Query.MaintenanceOf(network.node.key.address(), List.of(chat));
     await()
-        .until(
-            () ->
-                ask(reader -> reader.ask(upkeep))
-                    .equals(new ListedGroup.Maintenance(List.of(), List.of())));
+        .until(() ->
+            ask(reader -> reader.ask(upkeep))
+                .equals(new ListedGroup.Maintenance(List.of(), List.of())));
 
     assertThat(
             ask(reader -> reader.listedGroup(new Query.ListedGroupOf(ada.address(), chat)))
@@ -650,10 +648,9 @@ class ListedGroupsTest {
     Query.MaintenanceOf query =
         new Query.MaintenanceOf(network.node.key.address(), List.of(juniors.id()));
     await()
-        .until(
-            () ->
-                ask(reader -> reader.ask(query))
-                    .equals(new ListedGroup.Maintenance(List.of(), List.of())));
+        .until(() ->
+            ask(reader -> reader.ask(query))
+                .equals(new ListedGroup.Maintenance(List.of(), List.of())));
   }
 
   @Test

@@ -462,16 +462,15 @@ class ReuploadAttackTest {
     HttpTestUser admin = network.member();
     makeAdmin(admin);
     List<MemberOp> ops =
-        Stream.generate(
-                () ->
-                    op(
-                        admin,
-                        group,
-                        OpType.SET_TITLE,
-                        admin,
-                        Role.MEMBER,
-                        picture,
-                        List.of(malloryAdded)))
+        Stream.generate(() ->
+                op(
+                    admin,
+                    group,
+                    OpType.SET_TITLE,
+                    admin,
+                    Role.MEMBER,
+                    picture,
+                    List.of(malloryAdded)))
             .limit(80)
             .toList();
 

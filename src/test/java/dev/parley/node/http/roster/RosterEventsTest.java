@@ -73,11 +73,10 @@ class RosterEventsTest {
   private static List<String> next(TestStream stream, int count) {
     return Stream.generate(stream::next)
         .limit(count)
-        .map(
-            event ->
-                event.kind()
-                    + " "
-                    + event.data().getString("target", event.data().getString("address")))
+        .map(event ->
+            event.kind()
+                + " "
+                + event.data().getString("target", event.data().getString("address")))
         .toList();
   }
 }

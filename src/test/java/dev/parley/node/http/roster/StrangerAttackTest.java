@@ -63,11 +63,9 @@ class StrangerAttackTest {
 
   private static List<Endpoint> signedEndpoints() {
     return Stream.of(Endpoint.values())
-        .filter(
-            one ->
-                one.maySign()
-                    || Set.of(Endpoint.Access.REQUEST, Endpoint.Access.RECORD)
-                        .contains(one.access()))
+        .filter(one ->
+            one.maySign()
+                || Set.of(Endpoint.Access.REQUEST, Endpoint.Access.RECORD).contains(one.access()))
         .toList();
   }
 

@@ -114,11 +114,10 @@ class MemoryBudgetTest {
     List<String> closed = new ArrayList<>();
     List<Lease> held = takeAll("ip", "a");
     for (Lease lease : held) {
-      lease.startTransfer(
-          () -> {
-            closed.add("closed");
-            lease.release();
-          });
+      lease.startTransfer(() -> {
+        closed.add("closed");
+        lease.release();
+      });
     }
     now += 3 * SECOND;
     budget.tick();

@@ -36,11 +36,10 @@ class OpenApiAgreementTest {
   @Test
   void describes_exactly_the_existing_query_parameters() {
     assertThat(api.operations())
-        .allSatisfy(
-            operation ->
-                assertThat(operation.parameters("query"))
-                    .as(operation.toString())
-                    .isEqualTo(new TreeSet<>(operation.endpoint().query())));
+        .allSatisfy(operation ->
+            assertThat(operation.parameters("query"))
+                .as(operation.toString())
+                .isEqualTo(new TreeSet<>(operation.endpoint().query())));
   }
 
   @Test
@@ -79,11 +78,10 @@ class OpenApiAgreementTest {
   @Test
   void lists_each_code_under_its_status() {
     assertThat(api.operations())
-        .allSatisfy(
-            operation ->
-                operation.statuses().stream()
-                    .filter(OpenApiAgreementTest::isError)
-                    .forEach(status -> assertCodes(operation, status)));
+        .allSatisfy(operation ->
+            operation.statuses().stream()
+                .filter(OpenApiAgreementTest::isError)
+                .forEach(status -> assertCodes(operation, status)));
   }
 
   private static void assertCodes(Operation operation, String status) {

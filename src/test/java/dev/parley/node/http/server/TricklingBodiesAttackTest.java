@@ -84,11 +84,10 @@ class TricklingBodiesAttackTest {
     for (int i = 0; i < SLOTS * PIECE / bytes; i++) {
       String ip = "ip " + i % addresses;
       Lease lease = budget.take(ip, "key " + i, bytes, true);
-      lease.startTransfer(
-          () -> {
-            closed.add(ip);
-            lease.release();
-          });
+      lease.startTransfer(() -> {
+        closed.add(ip);
+        lease.release();
+      });
       trickling.add(lease);
     }
   }

@@ -59,11 +59,10 @@ public final class TlsLoad {
     TlsLoad load = new TlsLoad(TestTls.node(Files.createTempDirectory("load"), TestTls.options()));
     // The node's threads would keep the process alive.
     Thread.currentThread()
-        .setUncaughtExceptionHandler(
-            (thread, failure) -> {
-              failure.printStackTrace();
-              System.exit(1);
-            });
+        .setUncaughtExceptionHandler((thread, failure) -> {
+          failure.printStackTrace();
+          System.exit(1);
+        });
     for (int round = 0; round < ROUNDS; round++) {
       for (Way way : Way.values()) {
         System.out.printf(Locale.ROOT, "%s %.0f us  ", way, load.measure(way, sends / CONNECTIONS));
@@ -97,10 +96,8 @@ public final class TlsLoad {
 
   private long nodeCpu() {
     long senders =
-        onLoop(
-            () ->
-                Future.succeededFuture(
-                    ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime()));
+        onLoop(() ->
+            Future.succeededFuture(ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime()));
     return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getProcessCpuTime()
         - senders;
   }

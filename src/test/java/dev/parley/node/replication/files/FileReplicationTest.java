@@ -142,12 +142,11 @@ class FileReplicationTest {
     await().until(() -> first.live(purged) == null && second.live(purged) == null);
     // A purge can be undone until the operator deletes the copies of its records.
     await()
-        .until(
-            () -> {
-              await(vertx.eventBus().request(Addresses.of(first.node().peerId()).purged(), null));
-              await(vertx.eventBus().request(Addresses.of(second.node().peerId()).purged(), null));
-              return allHold(2);
-            });
+        .until(() -> {
+          await(vertx.eventBus().request(Addresses.of(first.node().peerId()).purged(), null));
+          await(vertx.eventBus().request(Addresses.of(second.node().peerId()).purged(), null));
+          return allHold(2);
+        });
 
     passDays(2);
     Writers.expireNow(vertx);

@@ -106,11 +106,10 @@ final class MemoryFiles implements LocalFiles {
   @Override
   public Future<?> write(LiveFile file, int index, Bytes bytes) {
     return after(0, () -> store(file, index, bytes))
-        .compose(
-            refusal ->
-                refusal == null
-                    ? Future.succeededFuture()
-                    : Future.failedFuture(refusal.toException("refused")));
+        .compose(refusal ->
+            refusal == null
+                ? Future.succeededFuture()
+                : Future.failedFuture(refusal.toException("refused")));
   }
 
   private Refusal store(LiveFile file, int index, Bytes bytes) {

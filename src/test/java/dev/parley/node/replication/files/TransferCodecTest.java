@@ -30,11 +30,10 @@ class TransferCodecTest {
             "00" + NAME + NAME, new TransferRequest.Have(List.of(REF, REF)),
             "01" + NAME, new TransferRequest.Get(REF, FileRequest.LIST),
             "02" + NAME + "00000102", new TransferRequest.Get(REF, 258))
-        .forEach(
-            (hex, request) -> {
-              assertThat(HEX.formatHex(TransferCodec.encode(request))).isEqualTo(hex);
-              assertThat(TransferCodec.decodeRequest(HEX.parseHex(hex))).isEqualTo(request);
-            });
+        .forEach((hex, request) -> {
+          assertThat(HEX.formatHex(TransferCodec.encode(request))).isEqualTo(hex);
+          assertThat(TransferCodec.decodeRequest(HEX.parseHex(hex))).isEqualTo(request);
+        });
   }
 
   @Test

@@ -78,10 +78,9 @@ class LargeTablesTest {
   void the_latest_message_of_a_chat_is_found_also_at_the_edge_of_a_partition() {
     try (RocksIterator rows = database.within(Column.MESSAGES)) {
       assertThat(chats)
-          .allMatch(
-              chat ->
-                  DialogRows.seekLatest(rows, chat)
-                      && MessageKeys.hlcOf(rows.key()) == MESSAGES_OF_CHAT);
+          .allMatch(chat ->
+              DialogRows.seekLatest(rows, chat)
+                  && MessageKeys.hlcOf(rows.key()) == MESSAGES_OF_CHAT);
     }
   }
 

@@ -127,10 +127,9 @@ class UpgradeTest {
   @Test
   void a_migration_that_fails_leaves_nothing_behind() {
     DatabaseLayout failing =
-        newest(
-            rows -> {
-              throw new RocksDBException("No space left on device");
-            });
+        newest(rows -> {
+          throw new RocksDBException("No space left on device");
+        });
     assertThatThrownBy(() -> open(failing))
         .hasMessageContaining("from format 1: No space left on device. It is unchanged");
     assertThat(names()).containsExactly("db");

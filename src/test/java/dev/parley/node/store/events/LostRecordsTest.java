@@ -63,10 +63,9 @@ class LostRecordsTest {
       }
       TestFeed again = new TestFeed(after);
       assertThat(cursors)
-          .allSatisfy(
-              cursor ->
-                  assertThat(again.open(user(2), cursor).resyncs)
-                      .containsExactly(Resync.UNKNOWN_CURSOR));
+          .allSatisfy(cursor ->
+              assertThat(again.open(user(2), cursor).resyncs)
+                  .containsExactly(Resync.UNKNOWN_CURSOR));
       fresh = again.open(user(2)).cursor;
     }
     try (TestStore restarted = new TestStore(survivor)) {

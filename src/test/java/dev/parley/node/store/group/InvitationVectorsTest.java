@@ -95,10 +95,9 @@ class InvitationVectorsTest {
         result.get("unlisted"));
     assertSame(
         state.limited().values().stream()
-            .filter(
-                add ->
-                    add.role() == Role.INVITATION
-                        && invitations.state(chat, add) == Invitation.State.LIVE)
+            .filter(add ->
+                add.role() == Role.INVITATION
+                    && invitations.state(chat, add) == Invitation.State.LIVE)
             .map(LimitedAdd::key),
         result.get("live"));
     assertSame(

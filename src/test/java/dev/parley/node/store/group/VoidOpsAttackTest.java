@@ -76,15 +76,14 @@ class VoidOpsAttackTest {
     MemberOp awaited = group.add(mallory, mallory, ADMIN, NONE);
     push(chain(mallory, awaited.key()));
     push(
-        flood(
-            i ->
-                group.op(
-                    user(100 + i),
-                    OpType.REMOVE,
-                    user(100 + i),
-                    MEMBER,
-                    NONE,
-                    List.of(awaited.key()))));
+        flood(i ->
+            group.op(
+                user(100 + i),
+                OpType.REMOVE,
+                user(100 + i),
+                MEMBER,
+                NONE,
+                List.of(awaited.key()))));
     group.replica(awaited);
 
     assertThat(store.replays).isZero();

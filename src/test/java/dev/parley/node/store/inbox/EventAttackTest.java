@@ -148,10 +148,8 @@ class EventAttackTest {
     long later = NOW + 600_000;
     store.apply(
         IntStream.range(0, InboxChats.MAX_DIALOGS)
-            .mapToObj(
-                i ->
-                    RecordFactory.dialog(user(1_000 + i), bob, "spam", later)
-                        .withHlc(Hlc.of(later, i)))
+            .mapToObj(i ->
+                RecordFactory.dialog(user(1_000 + i), bob, "spam", later).withHlc(Hlc.of(later, i)))
             .toList(),
         Source.REPLICA);
     TestStream stream = feed.open(bob);

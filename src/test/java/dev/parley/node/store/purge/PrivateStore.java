@@ -139,12 +139,10 @@ final class PrivateStore implements AutoCloseable {
   /** Those of the records that the store serves to peers. */
   List<SignedRecord> served(SignedRecord... records) {
     return Stream.of(records)
-        .filter(
-            record -> {
-              SyncQuery.ByKey query =
-                  new SyncQuery.ByKey(record.domain(), List.of(record.key()), 1);
-              return !store.answer(query).records().isEmpty();
-            })
+        .filter(record -> {
+          SyncQuery.ByKey query = new SyncQuery.ByKey(record.domain(), List.of(record.key()), 1);
+          return !store.answer(query).records().isEmpty();
+        })
         .toList();
   }
 

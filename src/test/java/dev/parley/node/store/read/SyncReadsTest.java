@@ -97,11 +97,10 @@ class SyncReadsTest {
     SyncResponse.Records found = ask(new SyncQuery.ByShortKey(domain, ALL, SALT, some, ENOUGH));
     assertThat(found.records()).hasSize(3);
     assertThat(found.records())
-        .allMatch(
-            record -> {
-              long key = hash.hash(item(RecordCodec.decode(domain, record)));
-              return LongStream.of(some).anyMatch(wanted -> wanted == key);
-            });
+        .allMatch(record -> {
+          long key = hash.hash(item(RecordCodec.decode(domain, record)));
+          return LongStream.of(some).anyMatch(wanted -> wanted == key);
+        });
   }
 
   @ParameterizedTest

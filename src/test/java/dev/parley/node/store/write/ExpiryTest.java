@@ -137,14 +137,13 @@ class ExpiryTest {
     store.nowMs = LATER;
     vertx = Vertx.vertx();
     Promise<Object> stopped = Promise.promise();
-    vertx.runOnContext(
-        turn -> {
-          Expiry expiry = new Expiry(vertx, "test", store.database, store.writes);
-          expiry.stored(500);
-          expiry.slice();
-          expiry.slice();
-          expiry.stop().onComplete(stopped);
-        });
+    vertx.runOnContext(turn -> {
+      Expiry expiry = new Expiry(vertx, "test", store.database, store.writes);
+      expiry.stored(500);
+      expiry.slice();
+      expiry.slice();
+      expiry.stop().onComplete(stopped);
+    });
     await(stopped.future());
     assertThat(count()).isEqualTo(1_000 - 500 - 2 * Expiry.SLICE);
   }
@@ -290,10 +289,8 @@ class ExpiryTest {
     RunningStore running = run();
     running.expireNow();
     await()
-        .until(
-            () ->
-                store.database.property(Column.MESSAGES, "rocksdb.num-entries-active-mem-table")
-                    == 0);
+        .until(() ->
+            store.database.property(Column.MESSAGES, "rocksdb.num-entries-active-mem-table") == 0);
     close();
     vertx = null;
     store = new TestStore(store.options.directory(), LATER);

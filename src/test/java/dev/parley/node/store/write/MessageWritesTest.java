@@ -307,14 +307,13 @@ class MessageWritesTest {
     Map<String, String> before = store.dump();
     List<Bytes> roots = store.roots();
     store.nowMs = later;
-    assertThatThrownBy(
-            () ->
-                store.apply(
-                    List.of(
-                        RecordFactory.dialog(alice, bob, "hello", later),
-                        RecordFactory.create(alice, 1, ChatKind.GROUP, "title", later),
-                        known),
-                    Source.LOCAL))
+    assertThatThrownBy(() ->
+            store.apply(
+                List.of(
+                    RecordFactory.dialog(alice, bob, "hello", later),
+                    RecordFactory.create(alice, 1, ChatKind.GROUP, "title", later),
+                    known),
+                Source.LOCAL))
         .isInstanceOf(RuntimeException.class);
     store.writes.reset();
     assertThat(store.dump()).isEqualTo(before);

@@ -342,12 +342,11 @@ class WriterVerticleTest {
     store
         .database
         .tables()
-        .forEach(
-            (file, column) -> {
-              if (column.equals(Column.SEEN_MSG.columnName())) {
-                DamagedFiles.alter(store.database.directory().resolve(file), 10);
-              }
-            });
+        .forEach((file, column) -> {
+          if (column.equals(Column.SEEN_MSG.columnName())) {
+            DamagedFiles.alter(store.database.directory().resolve(file), 10);
+          }
+        });
   }
 
   private Message stamped(int number) {

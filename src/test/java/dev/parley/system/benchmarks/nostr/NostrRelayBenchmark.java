@@ -99,20 +99,19 @@ final class NostrRelayBenchmark {
     PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
     out.println("| median (range) | Parley | relay | Parley / relay |");
     out.println("|---|---|---|---|");
-    rows.forEach(
-        (name, row) -> {
-          List<Double> ratios =
-              IntStream.range(0, row.node().size())
-                  .mapToObj(round -> row.node().get(round) / row.relay().get(round))
-                  .toList();
-          out.printf(
-              Locale.ROOT,
-              "| %s | %s | %s | %s |%n",
-              name,
-              cell("%.1f", row.node()),
-              cell("%.1f", row.relay()),
-              cell("%.2f", ratios));
-        });
+    rows.forEach((name, row) -> {
+      List<Double> ratios =
+          IntStream.range(0, row.node().size())
+              .mapToObj(round -> row.node().get(round) / row.relay().get(round))
+              .toList();
+      out.printf(
+          Locale.ROOT,
+          "| %s | %s | %s | %s |%n",
+          name,
+          cell("%.1f", row.node()),
+          cell("%.1f", row.relay()),
+          cell("%.2f", ratios));
+    });
   }
 
   private static String cell(String number, List<Double> values) {

@@ -96,11 +96,10 @@ final class ParleyNode implements ComparedServer {
     return connection ->
         client
             .request(request)
-            .compose(
-                open ->
-                    open.send()
-                        .expecting(HttpResponseExpectation.SC_OK)
-                        .compose(HttpClientResponse::body))
+            .compose(open ->
+                open.send()
+                    .expecting(HttpResponseExpectation.SC_OK)
+                    .compose(HttpClientResponse::body))
             .map(body -> body.toString(StandardCharsets.ISO_8859_1))
             .expecting(body -> MESSAGE.matcher(body).results().count() == PAGE);
   }
@@ -120,11 +119,10 @@ final class ParleyNode implements ComparedServer {
       await(
           streams
               .request(get(user, "/events"))
-              .compose(
-                  open ->
-                      open.send()
-                          .expecting(HttpResponseExpectation.SC_OK)
-                          .compose(stream -> follow(stream, onDelivery))));
+              .compose(open ->
+                  open.send()
+                      .expecting(HttpResponseExpectation.SC_OK)
+                      .compose(stream -> follow(stream, onDelivery))));
     }
     return streams::close;
   }
@@ -134,15 +132,14 @@ final class ParleyNode implements ComparedServer {
     Promise<Void> ready = Promise.promise();
     RecordParser.newDelimited("\n\n", stream)
         .exceptionHandler(ready::tryFail)
-        .handler(
-            bytes -> {
-              String event = bytes.toString(StandardCharsets.ISO_8859_1);
-              if (event.contains("event: message")) {
-                onDelivery.run();
-              } else if (event.contains("event: ready")) {
-                ready.tryComplete();
-              }
-            });
+        .handler(bytes -> {
+          String event = bytes.toString(StandardCharsets.ISO_8859_1);
+          if (event.contains("event: message")) {
+            onDelivery.run();
+          } else if (event.contains("event: ready")) {
+            ready.tryComplete();
+          }
+        });
     return ready.future();
   }
 
@@ -166,11 +163,10 @@ final class ParleyNode implements ComparedServer {
     return connection ->
         client
             .request(request)
-            .compose(
-                open ->
-                    open.send(body)
-                        .expecting(HttpResponseExpectation.SC_CREATED)
-                        .compose(HttpClientResponse::body));
+            .compose(open ->
+                open.send(body)
+                    .expecting(HttpResponseExpectation.SC_CREATED)
+                    .compose(HttpClientResponse::body));
   }
 
   private static RequestOptions get(RequestSigner user, String path) {

@@ -63,11 +63,10 @@ final class Workload {
     AtomicLong sentNanos = new AtomicLong();
     Histogram delayNanos = new ConcurrentHistogram(3);
     Listeners listeners =
-        server.listen(
-            () -> {
-              delayNanos.recordValue(System.nanoTime() - sentNanos.get());
-              delivered.release();
-            });
+        server.listen(() -> {
+          delayNanos.recordValue(System.nanoTime() - sentNanos.get());
+          delivered.release();
+        });
     long cpuBefore = cpuMicros(server);
     for (int i = 0; i < BROADCASTS; i++) {
       Thread.sleep(BROADCAST_PAUSE_MS);

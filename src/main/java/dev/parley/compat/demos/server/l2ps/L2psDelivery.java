@@ -218,13 +218,12 @@ final class L2psDelivery {
   /** Queues a message whose recipient disconnected before confirming it. */
   private void deliverLater(Mailing mailing, PostResult posted) {
     toQueue(mailing, posted)
-        .onSuccess(
-            kept -> {
-              Member back = mailing.room().member(mailing.letter().to());
-              if (back != null) {
-                back.delivery().onNewMessage(posted.sequence());
-              }
-            })
+        .onSuccess(kept -> {
+          Member back = mailing.room().member(mailing.letter().to());
+          if (back != null) {
+            back.delivery().onNewMessage(posted.sequence());
+          }
+        })
         .onFailure(lost -> LOG.warn("demos letter lost reason=\"{}\"", lost.getMessage()));
   }
 
@@ -283,12 +282,11 @@ final class L2psDelivery {
             before == 0 ? Long.MAX_VALUE : before,
             before > 0 && beforeId.isText() ? beforeId.text() : null,
             limit)
-        .map(
-            page -> {
-              byte[] frame = answers.history(request.id(), room.network().uid(), page);
-              session.socket().send(frame);
-              return null;
-            });
+        .map(page -> {
+          byte[] frame = answers.history(request.id(), room.network().uid(), page);
+          session.socket().send(frame);
+          return null;
+        });
   }
 
   private static Throwable historyRefusal(Throwable failure) {

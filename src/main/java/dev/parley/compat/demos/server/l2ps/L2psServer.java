@@ -132,13 +132,12 @@ final class L2psServer implements SocketHandler {
       L2psSession session, @Nullable Bytes requestId, Supplier<Future<Void>> answer) {
     Future<Void> answered = session.turns.behind(answer);
     return Handled.when(
-        answered.onFailure(
-            failure -> {
-              if (!(failure instanceof L2psError)) {
-                LOG.debug("demos l2ps request failed reason=\"{}\"", failure.toString());
-              }
-              errors.increment();
-              session.socket().send(answers.error(L2psError.of(failure), requestId));
-            }));
+        answered.onFailure(failure -> {
+          if (!(failure instanceof L2psError)) {
+            LOG.debug("demos l2ps request failed reason=\"{}\"", failure.toString());
+          }
+          errors.increment();
+          session.socket().send(answers.error(L2psError.of(failure), requestId));
+        }));
   }
 }

@@ -57,19 +57,16 @@ final class Proofs {
     byte[] signature = bytes(PeerKey.withoutPrefix(proof));
     return workers
         .executeBlocking(() -> isSigned(key, texts, signature), false)
-        .compose(
-            right ->
-                right
-                    ? Future.<Void>succeededFuture()
-                    : Future.failedFuture(INVALID_PROOF.because("Signature verification failed")));
+        .compose(right ->
+            right
+                ? Future.<Void>succeededFuture()
+                : Future.failedFuture(INVALID_PROOF.because("Signature verification failed")));
   }
 
   private static boolean isSigned(byte[] key, List<String> texts, byte[] signature) {
     return texts.stream()
-        .anyMatch(
-            text ->
-                ProofAlgorithm.ED25519.verify(
-                    key, text.getBytes(StandardCharsets.UTF_8), signature));
+        .anyMatch(text ->
+            ProofAlgorithm.ED25519.verify(key, text.getBytes(StandardCharsets.UTF_8), signature));
   }
 
   /** Decodes hex; ignores an odd digit at the end, and returns no bytes for invalid hex. */
@@ -89,10 +86,9 @@ final class Proofs {
     String turn = realm + '/' + address;
     Future<?> before = turns.getOrDefault(turn, Future.succeededFuture());
     Future<Void> mine =
-        before.transform(
-            done ->
-                mail.value(realm, address)
-                    .compose(known -> remember(realm, address, known, request.timestampMs())));
+        before.transform(done ->
+            mail.value(realm, address)
+                .compose(known -> remember(realm, address, known, request.timestampMs())));
     turns.put(turn, mine);
     return mine.onComplete(done -> turns.remove(turn, mine));
   }

@@ -91,11 +91,10 @@ final class SignalingDelivery {
       return post(mailing(sender, members, messageId));
     } catch (ErrorType.Refused refused) {
       return Handled.when(
-          sender.turns.behind(
-              () -> {
-                replies.refuse(sender, refused, messageId);
-                return Future.succeededFuture();
-              }));
+          sender.turns.behind(() -> {
+            replies.refuse(sender, refused, messageId);
+            return Future.succeededFuture();
+          }));
     }
   }
 
@@ -251,13 +250,12 @@ final class SignalingDelivery {
   /** Queues a message whose recipient disconnected before confirming it. */
   private void deliverLater(Letter letter, PostResult posted) {
     toQueue(letter, posted)
-        .onSuccess(
-            kept -> {
-              Client back = clients.get(letter.to());
-              if (back != null) {
-                back.delivery.onNewMessage(posted.sequence());
-              }
-            })
+        .onSuccess(kept -> {
+          Client back = clients.get(letter.to());
+          if (back != null) {
+            back.delivery.onNewMessage(posted.sequence());
+          }
+        })
         .onFailure(lost -> LOG.warn("demos message lost reason=\"{}\"", lost.getMessage()));
   }
 
@@ -276,14 +274,13 @@ final class SignalingDelivery {
     SignalingSession sender = mailing.sender();
     mailing
         .place()
-        .answer(
-            () -> {
-              if (mailing.messageId() == null) {
-                sender.pushes().answerLater(frame);
-              } else {
-                sender.answer(frame);
-              }
-            });
+        .answer(() -> {
+          if (mailing.messageId() == null) {
+            sender.pushes().answerLater(frame);
+          } else {
+            sender.answer(frame);
+          }
+        });
   }
 
   private void refuse(Mailing mailing, String details) {

@@ -162,18 +162,17 @@ final class SignalingRegistration {
         vertx.setTimer(PROOF_MS, late -> verified.tryFail(INTERNAL_ERROR.because(FAILED)));
     workers
         .executeBlocking(() -> verified.future().isComplete() || wanted.proof().holds(), false)
-        .onComplete(
-            answer -> {
-              vertx.cancelTimer(timeoutTimer);
-              if (answer.failed()) {
-                LOG.debug("demos proof not verified reason=\"{}\"", answer.cause().getMessage());
-                verified.tryFail(INTERNAL_ERROR.because(FAILED));
-              } else if (answer.result()) {
-                verified.tryComplete();
-              } else {
-                verified.tryFail(INVALID_PROOF.because("Invalid proof"));
-              }
-            });
+        .onComplete(answer -> {
+          vertx.cancelTimer(timeoutTimer);
+          if (answer.failed()) {
+            LOG.debug("demos proof not verified reason=\"{}\"", answer.cause().getMessage());
+            verified.tryFail(INTERNAL_ERROR.because(FAILED));
+          } else if (answer.result()) {
+            verified.tryComplete();
+          } else {
+            verified.tryFail(INVALID_PROOF.because("Invalid proof"));
+          }
+        });
     return verified.future();
   }
 
@@ -192,13 +191,12 @@ final class SignalingRegistration {
         .compose(known -> permitted(wanted.id(), known, registering))
         .compose(may -> mail.setValue(SignalingServer.REALM, wanted.id(), registering.encoded()))
         .recover(failure -> Future.failedFuture(explained(failure)))
-        .map(
-            remembered -> {
-              Client client = new Client(wanted.id(), wanted.publicKey(), wanted.session());
-              wanted.session().receipts().useClientAcks(wanted.acknowledges());
-              clients.add(client);
-              return client;
-            });
+        .map(remembered -> {
+          Client client = new Client(wanted.id(), wanted.publicKey(), wanted.session());
+          wanted.session().receipts().useClientAcks(wanted.acknowledges());
+          clients.add(client);
+          return client;
+        });
   }
 
   /**
@@ -210,9 +208,8 @@ final class SignalingRegistration {
       return Future.succeededFuture();
     }
     return mail.waiting(SignalingServer.REALM, id, 0, 1)
-        .compose(
-            letters ->
-                letters.isEmpty() ? Future.succeededFuture() : Future.failedFuture(taken(id)));
+        .compose(letters ->
+            letters.isEmpty() ? Future.succeededFuture() : Future.failedFuture(taken(id)));
   }
 
   private static Throwable explained(Throwable failure) {

@@ -125,10 +125,8 @@ final class SignalingServer implements SocketHandler {
   private Future<Void> register(SignalingSession session, Json payload) {
     return registrations
         .register(session, payload)
-        .compose(
-            client ->
-                letters.welcome(
-                    client, () -> session.answer(ServerFrames.registered(client.id()))));
+        .compose(client ->
+            letters.welcome(client, () -> session.answer(ServerFrames.registered(client.id()))));
   }
 
   private Future<Void> discover(SignalingSession session) {
@@ -190,9 +188,8 @@ final class SignalingServer implements SocketHandler {
         session
             .pushes()
             .during(
-                answered.onFailure(
-                    failure ->
-                        replies.refuse(session, failure, "Failed to complete the request"))));
+                answered.onFailure(failure ->
+                    replies.refuse(session, failure, "Failed to complete the request"))));
   }
 
   private static ErrorType.Refused notFound(String id) {
