@@ -154,6 +154,7 @@ const OPTIONAL = {
     '.decapsulateBits',
     '.encapsulateBits',
     '.moveBefore',
+    '.resizable',
     '.yield',
     '.ZonedDateTime',
   ],
