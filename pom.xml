@@ -83,9 +83,8 @@
       <!-- Only the words of a key and what is derived from them are used: no transactions, no blobs, no contracts. -->
       <exclusions>
         <exclusion><groupId>io.consensys.protocols</groupId><artifactId>*</artifactId></exclusion>
-        <exclusion><groupId>io.tmio</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>io.consensys.tuweni</groupId><artifactId>*</artifactId></exclusion>
         <exclusion><groupId>org.web3j</groupId><artifactId>abi</artifactId></exclusion>
-        <exclusion><groupId>org.web3j</groupId><artifactId>rlp</artifactId></exclusion>
       </exclusions>
     </dependency>
     <dependency>

@@ -35,7 +35,7 @@ test('a draft never loses a keystroke, however typing and slow writes interleave
   const LENGTH = 10;
   for (let schedule = 0; schedule < 2 ** LENGTH; schedule++) {
     const chat = new SlowTable();
-    const drafts = new Drafts({ tables: { chat } } as unknown as Store, AbortSignal.abort());
+    const drafts = new Drafts({ tables: { chat }, db: { vault: {} } } as unknown as Store, AbortSignal.abort());
     let text = '';
     for (let turn = 0; turn < 2 * LENGTH; turn++) {
       if ((schedule >> turn) & 1) void drafts.save(CHAT, { text: (text += 'a'), mentions: [] });
