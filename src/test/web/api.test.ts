@@ -49,7 +49,7 @@ test('an operator learns that the clock is why a node refuses every request', as
   context.mock.method(globalThis, 'fetch', async (path: string) =>
     path === '/node'
       ? Response.json({ peer_id: '16Uiu2' }, { headers })
-      : Response.json({ code: 'stale_timestamp' }, { status: 401 }),
+      : Response.json({ code: 'stale_timestamp' }, { status: 401, headers: { 'WWW-Authenticate': 'Parley' } }),
   );
   const operator = new NodeOperator(new Api(new TestEnvironment(), '', keySigner(newPrivateKey(random))));
 
@@ -126,6 +126,27 @@ test('a redirect is not followed', async context => {
   await assert.rejects(new Api(env, node.url, keySigner(newPrivateKey(random))).node(), Unreachable);
 
   assert.deepEqual(paths, ['/node']);
+});
+
+test('a 401 that is not the node’s asks for a login whatever its body, until a signed request passes', async context => {
+  let isLoggedIn = false;
+  context.mock.method(globalThis, 'fetch', async (path: string) =>
+    isLoggedIn || path === '/node'
+      ? Response.json({ peer_id: '16Uiu2' })
+      : Response.json({ code: 'not_invited', reason: 'removed' }, { status: 401 }),
+  );
+  const own = new TestEnvironment();
+  const api = new Api(own, '', keySigner(newPrivateKey(random)));
+
+  await assert.rejects(api.forNode(undefined).get('/conversations'), Unreachable);
+  assert.equal(own.isLoginRequired.value, false);
+  await assert.rejects(api.get('/conversations'), Unreachable);
+  await api.node(true);
+  assert.equal(own.isLoginRequired.value, true);
+
+  isLoggedIn = true;
+  await api.get('/conversations');
+  assert.equal(own.isLoginRequired.value, false);
 });
 
 test('an abort ends a stream, also after a garbage collection', async context => {

@@ -271,7 +271,7 @@ test('a key that the node refused is published again, so that others can write',
   let refuses = true;
   const link = await startProxy(localNode, ({ method }, response) => {
     if (method !== 'PUT' || !refuses) return false;
-    response.writeHead(401).end('{"code":"wrong_node"}');
+    response.writeHead(401, { 'WWW-Authenticate': 'Parley' }).end('{"code":"wrong_node"}');
     return true;
   });
   context.after(() => link.close());

@@ -1,4 +1,5 @@
 /** Clocks, timers and randomness for the engine in tests. */
+import { signal } from '@preact/signals';
 import { inspect } from 'node:util';
 import { randomBytes } from '@noble/hashes/utils.js';
 import { CorrectedClock } from 'engine/base/corrected-clock';
@@ -14,6 +15,7 @@ export class TestEnvironment implements Environment {
   /** How far the wall clock is ahead. */
   aheadMs = 0;
   readonly random = random;
+  readonly isLoginRequired = signal(false);
   private readonly intervals = new Set<{ ms: number; run: () => void }>();
 
   readonly clock = new CorrectedClock(

@@ -27,3 +27,6 @@ export const notificationIcons = ({ href }: URL) => ({
   icon: `${href}client/icon-192.png`,
   badge: `${href}client/icon-badge.png`,
 });
+
+/** The query of a navigation that bypasses the service worker's cache, so that it reaches a login handler. */
+export const LOGIN_QUERY = '?login';

@@ -2,7 +2,7 @@
  * The service worker: it caches the web client for offline use, shows pushes and stores their messages, sends the
  * outbox, and forwards media requests and other apps' shares to a tab. It never intercepts or caches API requests.
  */
-import { filesCache } from './base-url';
+import { filesCache, LOGIN_QUERY } from './base-url';
 import { within } from './engine/base/environment';
 import { browserEnvironment } from './engine/browser/environment';
 import { base64 } from './engine/base/bytes';
@@ -85,7 +85,10 @@ addEventListener('unhandledrejection', event => {
 const withoutQuery = (url: string): string => url.replace(/[?#].*/, '');
 
 const isCached = ({ method, mode, url }: Request): boolean =>
-  method === 'GET' && HASHES.has(withoutQuery(url)) && (mode === 'navigate') === (withoutQuery(url) === PAGE);
+  method === 'GET' &&
+  new URL(url).search !== LOGIN_QUERY &&
+  HASHES.has(withoutQuery(url)) &&
+  (mode === 'navigate') === (withoutQuery(url) === PAGE);
 
 /** The cache key includes the hash, so that a waiting worker does not overwrite the files of the active one. */
 const keyOf = (url: string): string => `${url}?${HASHES.get(url)}`;
@@ -119,9 +122,12 @@ async function store(url: string, response: Response): Promise<boolean> {
   return copy !== undefined;
 }
 
+/** Fetches a file from the node. It follows no redirect, so that a login page is not taken for the file. */
+const fetchFile = (url: string, init?: RequestInit): Promise<Response> => fetch(url, { redirect: 'manual', ...init });
+
 /** Fetches a file from the node, bypassing the HTTP cache, which may be poisoned too. */
 async function download(url: string): Promise<Response> {
-  const response = await fetch(url, { cache: 'reload' });
+  const response = await fetchFile(url, { cache: 'reload' });
   await store(url, response);
   return response;
 }
@@ -134,7 +140,9 @@ async function page(): Promise<Response> {
   const kept = await cached(PAGE);
   if (!kept) return download(PAGE);
   if (!scope.registration.waiting) return kept;
-  const response = await fetch(PAGE, { cache: 'reload', signal: AbortSignal.timeout(TIMEOUT_MS) }).catch(() => kept);
+  const response = await fetchFile(PAGE, { cache: 'reload', signal: AbortSignal.timeout(TIMEOUT_MS) }).catch(
+    () => kept,
+  );
   return response.ok ? response : kept;
 }
 
@@ -154,13 +162,13 @@ async function manifest(name: string): Promise<Response> {
  */
 async function install(): Promise<void> {
   const add = async (url: string): Promise<void> => {
-    if (!(await store(url, await fetch(url))) && !(await download(url)).ok) throw new Error('a file is missing');
+    if (!(await store(url, await fetchFile(url))) && !(await download(url)).ok) throw new Error('a file is missing');
   };
   try {
     await caches.open(CACHE);
     await Promise.all([...HASHES.keys()].filter(url => !CACHED_ON_USE.includes(url)).map(add));
   } catch (e) {
-    if ((await fetch(MANIFEST)).status !== 404) throw e;
+    if ((await fetchFile(MANIFEST)).status !== 404) throw e;
   }
 }
 

@@ -1,4 +1,5 @@
 /** A tab with the page's engine. */
+import { signal } from '@preact/signals';
 import type { Environment } from 'engine/base/environment';
 import { pollFormat, voteFor } from 'engine/features/polls/format';
 import type { Database } from 'engine/store/database';
@@ -235,6 +236,7 @@ export class Tab extends App {
     const { clock } = device.world;
     const after = (ms: number, run: () => void) => clock.after(ms, () => this.isDead || run());
     return {
+      isLoginRequired: signal(false),
       ...clocksOf(() => clock.now() + device.clockErrorMs, clock.monotonic),
       after,
       every(ms, run) {

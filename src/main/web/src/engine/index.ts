@@ -48,6 +48,10 @@ export async function openParley(
   const groups = async () => new (await import('./features/actions/groups')).GroupActions(user);
   const status = computed(() => user()?.status.value ?? CONNECTING);
   const problems = computed(() => [
+    // The leader tab reports its own requests in the status.
+    ...(env.isLoginRequired.value && !status.value.problems.some(({ code }) => code === 'login_required')
+      ? [{ code: 'login_required' } as const]
+      : []),
     ...status.value.problems,
     ...(user()?.room.isFull.value ? [{ code: 'storage_full' } as const] : []),
     ...(user()?.stores.value === false || db.state.value === 'deleted' ? [{ code: 'storage_failed' } as const] : []),

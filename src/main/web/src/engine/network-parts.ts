@@ -5,6 +5,7 @@ import { activeUser, tolerate } from './base/errors';
 import type { Device } from './device';
 import { lostRequestsIn } from './features/network/lost-requests';
 import { codeIn, type PendingLink } from './features/network/pending-link';
+import { isLoginChallenge } from './sync/node/login';
 
 const ASK_AGAIN_MS = 3_000;
 
@@ -37,8 +38,11 @@ export function networkParts(device: Device, link: PendingLink): NetworkParts {
   /** Fetches the node's access mode before sign-in. Afterwards, the connection keeps it up to date. */
   async function fetchAccess(): Promise<void> {
     if (device.phase.peek() === 'ready' || device.phase.peek() === 'removed') return;
-    const info = await fetch(new URL('node', device.base).href, { cache: 'no-store', credentials: 'omit' })
-      .then(response => (response.ok ? response.json() : undefined))
+    const info = await fetch(new URL('node', device.base).href, { cache: 'no-store', redirect: 'manual' })
+      .then(response => {
+        if (!device.env.isSelfHosted) device.env.isLoginRequired.value = isLoginChallenge(response);
+        return response.ok ? response.json() : undefined;
+      })
       .catch(() => undefined);
     if (info) answered.value = info.access;
     else device.env.after(ASK_AGAIN_MS, () => void fetchAccess());

@@ -36,6 +36,8 @@ export type Problem =
         | 'group_busy'
         | 'group_frozen';
     }
+  /** The session at the application or proxy in front of the node has ended. Unsent messages wait for the login. */
+  | { readonly code: 'login_required' }
   /** The browser's storage is full. The engine resumes automatically once there is space. */
   | { readonly code: 'storage_full' }
   /** The other user of the dialog is out of the network. */

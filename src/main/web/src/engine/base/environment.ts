@@ -1,6 +1,7 @@
 /**
  * The engine's injected dependencies: clocks, timers, randomness and error reporting. Tests give each device its own.
  */
+import type { Signal } from '@preact/signals';
 import type { Time } from '../../model';
 import { CorrectedClock } from './corrected-clock';
 
@@ -22,6 +23,8 @@ export interface Environment {
   readonly isSelfHosted?: boolean;
   /** Resolves when the page has painted its first screen. The engine neither connects nor starts a job before. */
   readonly firstScreen?: Promise<void>;
+  /** Set while the application or proxy in front of the home node rejects this tab's requests for lack of a session. */
+  readonly isLoginRequired: Signal<boolean>;
   readonly clock: CorrectedClock;
   /** The corrected time of `clock`. It may still be wrong, and may jump. */
   readonly now: () => Time;

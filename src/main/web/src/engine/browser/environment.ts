@@ -1,5 +1,6 @@
 /** The only part of the engine that uses the browser's clocks, timers, randomness and threads. */
 import { randomBytes } from '@noble/hashes/utils.js';
+import { signal } from '@preact/signals';
 import { type ErrorSummary, summaryOf } from '../../diagnostics';
 import { clocksOf, type Environment } from '../base/environment';
 import { scriptUrl } from './script-urls';
@@ -7,6 +8,7 @@ import { scriptUrl } from './script-urls';
 /** @param keep receives the redacted summary of each reported error, for the diagnostics */
 export const browserEnvironment = (keep: (summary: ErrorSummary) => void): Environment => ({
   isSelfHosted: globalThis.document?.documentElement.hasAttribute('data-self-hosted'),
+  isLoginRequired: signal(false),
   ...clocksOf(
     () => Date.now(),
     () => performance.now(),

@@ -52,7 +52,7 @@ export class StatusBoard {
   }
 
   /** Sets or clears a component's problem. Being offline is reported as the state instead. */
-  report(part: 'stream' | 'list' | 'keys' | 'outbox' | 'start', problem: Problem | undefined): void {
+  report(part: 'stream' | 'list' | 'keys' | 'outbox' | 'start' | 'login', problem: Problem | undefined): void {
     if (problem?.code === 'storage_full') this.room.ranOut();
     if (!problem || problem.code === 'storage_full' || problem.code === 'offline') this.problems.delete(part);
     else this.problems.set(part, problem);

@@ -110,8 +110,12 @@ export class Sync {
 
   private async connect(streamEnd: AbortSignal, end: AbortSignal): Promise<void> {
     const stopWatching = this.parts.failover.start(() => this.switched());
+    const stopReporting = this.parts.session.env.isLoginRequired.subscribe(isRequired =>
+      this.parts.board.report('login', isRequired ? { code: 'login_required' } : undefined),
+    );
     end.addEventListener('abort', () => {
       stopWatching();
+      stopReporting();
       this.cancelResync?.();
       this.inbox?.close();
     });

@@ -19,7 +19,8 @@ export const appName = ({ networkName }: Parley): string => networkName.value ||
  * links no manifest, because Safari may keep the first that it sees.
  */
 export function followAppName(parley: Parley): void {
-  const manifest = Object.assign(document.createElement('link'), { rel: 'manifest' });
+  // Browsers fetch a manifest without cookies by default, even from the page's origin.
+  const manifest = Object.assign(document.createElement('link'), { rel: 'manifest', crossOrigin: 'use-credentials' });
   const title = Object.assign(document.createElement('meta'), { name: 'apple-mobile-web-app-title' });
   const workers: ServiceWorkerContainer | undefined = navigator.serviceWorker;
   const hasWorker = signal(Boolean(workers?.controller));

@@ -1,4 +1,5 @@
 import { signal } from '@preact/signals';
+import { LOGIN_QUERY } from '../../base-url';
 import type { Address, ChatId } from '../../model';
 import type { Reported } from '../../report-link';
 
@@ -49,7 +50,7 @@ const stored = (): HistoryEntry => (isHistoryEntry(history.state) ? history.stat
 
 let here = stored();
 // Give the initial entry a state, so that only entries of newly opened links have none.
-history.replaceState(here, '');
+history.replaceState(here, '', location.search === LOGIN_QUERY ? location.pathname + location.hash : undefined);
 
 export const route = signal<Route>(here.route);
 

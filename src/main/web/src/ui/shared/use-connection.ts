@@ -10,7 +10,9 @@ export function useConnectionTrouble(): 'offline' | 'updating' | undefined {
   const parley = useParley();
   const { state, catchingUp } = parley.connection.value;
   const isExplained =
-    isOutside(parley) || isNodeRemoved(parley) || parley.problems.value.some(({ code }) => code === 'unexpected');
+    isOutside(parley) ||
+    isNodeRemoved(parley) ||
+    parley.problems.value.some(({ code }) => code === 'unexpected' || code === 'login_required');
   const isLive = state === 'live';
   const [hasWaited, setHasWaited] = useState(false);
   useEffect(() => {

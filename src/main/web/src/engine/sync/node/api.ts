@@ -2,6 +2,7 @@
  * The HTTP client for the current node. It authenticates requests by signing them with the user's key, corrects the
  * clock, and converts error responses to `ApiError`. Each tab has its own instances.
  */
+import { signal } from '@preact/signals';
 import { type Access, Refusal, type Time } from '../../../model';
 import { childController } from '../../base/abort';
 import { Activity } from '../../base/activity';
@@ -11,6 +12,7 @@ import { ExpectedError } from '../../base/errors';
 import { type RecordKind, type Signable, signingString } from '../../protocol/records';
 import type { Signature, SignedWrite, Signer } from '../../protocol/signing';
 import type { NodeAddress } from '../../store/documents';
+import { isLoginChallenge } from './login';
 import { Siblings } from './siblings';
 
 const TIMEOUT_MS = 20_000;
@@ -172,7 +174,8 @@ export class Api {
    * @param node undefined for the home node
    */
   forNode(node: NodeAddress | undefined, end?: AbortSignal, siblings?: Siblings): Api {
-    const env = { ...this.env, ...clocksOf(this.env.clock.deviceNow, this.env.monotonic) };
+    const clocks = clocksOf(this.env.clock.deviceNow, this.env.monotonic);
+    const env = { ...this.env, ...clocks, isLoginRequired: signal(false) };
     return new Api(env, this.base, this.signer, () => node, end, siblings);
   }
 
@@ -368,13 +371,12 @@ export class Api {
   private async fetchOnce(path: string, { isLongPoll, ...init }: Outgoing): Promise<Response> {
     const { clock } = this.env;
     const sent = clock.deviceNow();
+    const isHome = !this.isAway && !this.env.isSelfHosted;
     const cancelTimer = isLongPoll ? undefined : this.env.after(SLOW_MS, this.onSlow);
     let response: Response;
     try {
       response = await fetch(this.url.replace(/\/$/, '') + path, {
         cache: 'no-store',
-        credentials: 'omit',
-        // A redirect is not followed, and fails below. With 'error', Node.js 20 can miss the abort of a stream.
         redirect: 'manual',
         ...init,
       });
@@ -383,6 +385,14 @@ export class Api {
     } finally {
       cancelTimer?.();
     }
+    if (isLoginChallenge(response)) {
+      // Cookies go only to the page's own origin, so no login helps with another node.
+      if (isHome) this.env.isLoginRequired.value = true;
+      void response.body?.cancel().catch(() => undefined);
+      throw new Unreachable('a login is required');
+    }
+    // A host may let unsigned requests pass without a session, since other nodes send them too.
+    if (response.ok && init.headers?.['X-Sig']) this.env.isLoginRequired.value = false;
     const written = response.headers.get('x-written');
     if (written) this.siblings.wrote(this.signer.address, written);
     const error = response.ok ? undefined : await errorOf(response);

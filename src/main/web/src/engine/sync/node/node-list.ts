@@ -76,7 +76,7 @@ export async function newUrlIn(env: Environment, info: NodeInfo, base: string): 
   const url = baseOf(info.url, base);
   if (!url || url === base || !info.former_urls?.some(former => baseOf(former, base) === base)) return undefined;
   const signal = timeoutSignal(env, NEW_URL_TIMEOUT_MS);
-  const response = await fetch(`${url}node`, { cache: 'no-store', credentials: 'omit', signal }).catch(cause =>
+  const response = await fetch(`${url}node`, { cache: 'no-store', signal }).catch(cause =>
     Promise.reject(new Unreachable('no answer at the new address', { cause })),
   );
   const there = await jsonOf<NodeInfo | null>(response);

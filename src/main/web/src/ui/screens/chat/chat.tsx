@@ -7,6 +7,7 @@ import { Strip } from '../../components/strip';
 import { useParley } from '../../shared/context';
 import { describeProblem } from '../../shared/descriptions';
 import { lazy } from '../../shared/lazy';
+import { isLoginRequired, LoginStrip } from '../../shared/login-strip';
 import { isNodeRemoved, isOutside } from '../../shared/membership';
 import { NameWarning, titleOf } from '../../shared/person';
 import { replace, route } from '../../shared/route';
@@ -113,6 +114,7 @@ function OfflineStrip(): JSX.Element | null {
   const trouble = useConnectionTrouble();
   const parley = useParley();
   if (isNodeRemoved(parley)) return <Strip urgent>{t('problem.node_removed')}</Strip>;
+  if (isLoginRequired(parley)) return <LoginStrip />;
   const isOffline = trouble === 'offline';
   const problem = parley.problems.value.find(({ code }) => code === 'op_failed' || (isOffline && code === 'clock'));
   return problem ? <Strip urgent>{describeProblem(problem)}</Strip> : <SendingStrip isOffline={isOffline} />;

@@ -11,6 +11,7 @@ import { describeProblem } from '../../shared/descriptions';
 import { currentTime } from '../../shared/environment';
 import { copyDiagnostics } from '../../shared/errors';
 import { lazy } from '../../shared/lazy';
+import { LoginStrip } from '../../shared/login-strip';
 import { isOutside } from '../../shared/membership';
 import { snoozeReminder } from '../../shared/recovery-words';
 import { go } from '../../shared/route';
@@ -81,11 +82,15 @@ export function Notices(): JSX.Element {
     <div class="notices">
       {parley.devices.transfers.value.length > 0 && <Transfers />}
       {newDevice && <NewDevice device={newDevice} />}
-      {problems.map(problem => (
-        <Strip key={problem.code} urgent actions={remedy(problem, parley)}>
-          {describeProblem(problem)}
-        </Strip>
-      ))}
+      {problems.map(problem =>
+        problem.code === 'login_required' ? (
+          <LoginStrip key={problem.code} />
+        ) : (
+          <Strip key={problem.code} urgent actions={remedy(problem, parley)}>
+            {describeProblem(problem)}
+          </Strip>
+        ),
+      )}
       {elsewhere?.isHomeRemoved && <ElsewhereStrip of={elsewhere} />}
       <ConnectionStrip />
       <LockOutStrip />

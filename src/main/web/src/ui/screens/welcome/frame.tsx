@@ -1,16 +1,20 @@
 import type { ComponentChildren, JSX } from 'preact';
-import { useEffect, useRef } from 'preact/hooks';
+import { useContext, useEffect, useRef } from 'preact/hooks';
 import { IconButton } from '../../components/button';
 import { Logo } from '../../components/flag';
 import { Icon, type IconName } from '../../components/icon';
-import { useParley } from '../../shared/context';
+import { ParleyContext, useParley } from '../../shared/context';
+import { isLoginRequired, LoginStrip } from '../../shared/login-strip';
 import { t } from '../../shared/texts';
 import { Bunting } from './bunting';
 
 /** The frame of all screens before sign-in. It holds one `Step`. */
 export function WelcomeFrame({ children }: { children: ComponentChildren }): JSX.Element {
+  // The screen for a failed startup has no engine.
+  const parley = useContext(ParleyContext);
   return (
     <main class="welcome">
+      {parley && isLoginRequired(parley) && <LoginStrip />}
       <div class="welcome-top">
         <p class="wordmark name">
           <Logo size={22} />
