@@ -3,6 +3,7 @@ package dev.parley.crypto;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.parley.base.SecretFile;
+import dev.parley.base.failure.FailureText;
 import dev.parley.base.secp256k1.Secp256k1;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,6 +27,12 @@ public final class Wallet {
   private static final int IV_LENGTH = 16;
   private static final int DERIVED_KEY_LENGTH = 32;
   private static final int MAX_PBKDF2_ITERATIONS = 5_000_000;
+
+  /** The parameter r of scrypt in the wallets that web3j creates. */
+  private static final int BLOCK_SIZE = 8;
+
+  /** The memory that scrypt takes for each of its n * r blocks. */
+  private static final int BLOCK_BYTES = 128;
 
   /** Limits n * r, and so the memory, to that of the standard cost: 256 MiB. */
   private static final long MAX_SCRYPT_BLOCKS = 1 << 21;
@@ -75,8 +82,11 @@ public final class Wallet {
   static byte[] encrypt(SigningKey key, char[] passphrase, int n, int p) {
     try {
       return JSON.writeValueAsBytes(
-          org.web3j.crypto.Wallet.create(
-              new String(passphrase), ECKeyPair.create(key.privateKey()), n, p));
+          withHeapFor(
+              (long) n * BLOCK_SIZE,
+              () ->
+                  org.web3j.crypto.Wallet.create(
+                      new String(passphrase), ECKeyPair.create(key.privateKey()), n, p)));
     } catch (CipherException | IOException e) {
       throw new IllegalStateException("cannot encrypt the key", e);
     }
@@ -97,12 +107,42 @@ public final class Wallet {
     file.setVersion(3);
     file.setCrypto(readCrypto(crypto));
     try {
-      ECKeyPair pair = org.web3j.crypto.Wallet.decrypt(new String(passphrase), file);
+      long blocks =
+          file.getCrypto().getKdfparams() instanceof WalletFile.ScryptKdfParams scrypt
+              ? (long) scrypt.getN() * scrypt.getR()
+              : 0;
+      ECKeyPair pair =
+          withHeapFor(blocks, () -> org.web3j.crypto.Wallet.decrypt(new String(passphrase), file));
       return SigningKey.of(
           Numeric.toBytesPadded(pair.getPrivateKey(), Secp256k1.PRIVATE_KEY_LENGTH));
     } catch (CipherException e) {
       throw new UnusableKeyException("wrong passphrase");
     }
+  }
+
+  private interface KeyDerivation<T> {
+    T run() throws CipherException;
+  }
+
+  /**
+   * Runs scrypt, and explains a lack of memory. A heap that cannot suffice is rejected in advance,
+   * since filling it would also fail the application's other threads.
+   */
+  private static <T> T withHeapFor(long blocks, KeyDerivation<T> scrypt) throws CipherException {
+    long bytes = blocks * BLOCK_BYTES;
+    if (bytes >= Runtime.getRuntime().maxMemory()) {
+      throw heapTooSmall(bytes);
+    }
+    try {
+      return scrypt.run();
+    } catch (OutOfMemoryError e) {
+      throw heapTooSmall(bytes);
+    }
+  }
+
+  private static UnusableKeyException heapTooSmall(long bytes) {
+    return new UnusableKeyException(
+        "scrypt needs " + (bytes >> 20) + " MiB for a key file, and " + FailureText.heapTooSmall());
   }
 
   private static JsonNode parse(byte[] json) {

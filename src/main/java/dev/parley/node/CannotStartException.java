@@ -14,7 +14,7 @@ public final class CannotStartException extends ParleyException {
   public enum Reason {
     /** A port is in use, or the process may not listen on it. */
     PORT_UNAVAILABLE,
-    /** Another node with the same key runs in this Vert.x or cluster. */
+    /** Another node with the same key or data directory runs in this Vert.x or cluster. */
     ALREADY_RUNNING,
     /** The data directory or its database is locked, damaged or not writable. */
     STORAGE,

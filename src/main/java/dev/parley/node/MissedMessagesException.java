@@ -5,7 +5,9 @@ import dev.parley.base.Stable;
 
 /**
  * A stream of committed messages cannot continue without a gap: its reader is more than a million
- * records behind, the database was replaced, or the node closes before the reader has finished.
+ * records behind, its cursor is from another node or from before a restore, or the node closes
+ * before the reader has finished. To catch up, call {@link Parley#committed(String)} with null, and
+ * skip the messages whose {@code key()} you already have.
  */
 @Stable
 public final class MissedMessagesException extends ParleyException {

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A running node inside a Vert.x. Several nodes can run in the same one. */
@@ -57,8 +58,8 @@ public final class Parley {
    * Starts a node. The future succeeds when all ports are open. It fails with a message for the
    * operator, and then everything is closed again.
    *
-   * <p>A node that is started from a verticle stops with that verticle, and each node stops with
-   * its Vert.x.
+   * <p>A node that is started from a verticle is that verticle's child, so Vert.x stops it before
+   * it calls the verticle's {@code stop()}. Each node stops with its Vert.x.
    */
   public static Future<Parley> create(Vertx vertx, ParleyOptions options) {
 
@@ -105,16 +106,38 @@ public final class Parley {
    * @throws IllegalStateException if the node is closed
    */
   public ReadStream<SignedMessage> committed() {
+    requireOpen();
+    return parts.streams().fromNow();
+  }
+
+  /**
+   * Returns the messages that the node has committed after a cursor, and then the new ones. Store
+   * each item's cursor after you have processed its message, and pass the last one after a restart:
+   * you then get every message at least once, unless the node has deleted it meanwhile.
+   *
+   * <p>The stream has backpressure, like {@link #committed()}. It ends when the node closes. It
+   * fails with {@link MissedMessagesException} if the node cannot continue the cursor, and with the
+   * exception of a handler that throws, so that no later cursor skips that message.
+   *
+   * @param after a {@link MessageWithCursor#cursor}, or a cursor of {@code parley export --follow};
+   *     null to start at the oldest of the last million records
+   * @throws IllegalStateException if the node is closed
+   */
+  public ReadStream<MessageWithCursor> committed(@Nullable String after) {
+    requireOpen();
+    return parts.streams().after(after);
+  }
+
+  private void requireOpen() {
     if (closers.isClosing()) {
       throw new IllegalStateException("the node is closed");
     }
-    return parts.streams().open();
   }
 
   /**
    * Returns the event-bus address {@code parley.PEERID.committed}, to which the node publishes
-   * {@link CommittedMessages} after each commit. Unlike {@link #committed}, it has no backpressure,
-   * and a message is published again if a peer has it with an earlier timestamp.
+   * {@link CommittedMessages} after each commit. Unlike {@link #committed()}, it has no
+   * backpressure, and a message is published again if a peer has it with an earlier timestamp.
    */
   public String committedAddress() {
     return Addresses.of(peerId()).committed();
@@ -182,12 +205,40 @@ public final class Parley {
    */
   public Future<Void> admit(Address user) {
     Objects.requireNonNull(user, "user");
+    return changeRoster(() -> parts.store().admit(user));
+  }
+
+  /**
+   * Removes a user from the node's private network, also under a key that has replaced the given
+   * one. What the user has written stays. If the user joined by an invite link that still admits
+   * people without approval, that link is revoked. The call is idempotent.
+   *
+   * <p>The future fails with an {@link IllegalStateException} as that of {@link #admit} does, and
+   * at a node that is not private. It fails with an {@link IllegalArgumentException} for the
+   * address of a node or of the root key.
+   */
+  public Future<Void> remove(Address user) {
+    Objects.requireNonNull(user, "user");
+    return changeRoster(() -> parts.store().remove(user));
+  }
+
+  /**
+   * Creates a link by which one more node can join the private network within a day. Give its URL
+   * to that node as the setting {@code join}. Whoever has the link can replicate all records.
+   *
+   * <p>The future fails with an {@link IllegalStateException} as that of {@link #admit} does, and
+   * at a node that is not private.
+   */
+  public Future<JoinLink> inviteNode() {
+    return changeRoster(parts.store()::inviteNode);
+  }
+
+  private <T> Future<T> changeRoster(Supplier<Future<T>> change) {
     if (closers.isClosing()) {
       return Future.failedFuture(new IllegalStateException("the node is closed"));
     }
     // The caller's handlers must run on its own context, not on the node's.
-    return Future.fromCompletionStage(
-        parts.store().admit(user).toCompletionStage(), vertx.getOrCreateContext());
+    return Future.fromCompletionStage(change.get().toCompletionStage(), vertx.getOrCreateContext());
   }
 
   /**

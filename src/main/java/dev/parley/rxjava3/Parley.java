@@ -2,9 +2,11 @@ package dev.parley.rxjava3;
 
 import static dev.parley.rxjava3.Adapters.completable;
 import static dev.parley.rxjava3.Adapters.flowable;
+import static dev.parley.rxjava3.Adapters.single;
 
 import dev.parley.base.Stable;
 import dev.parley.crypto.JoinLink;
+import dev.parley.node.MessageWithCursor;
 import dev.parley.node.ParleyOptions;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
@@ -61,10 +63,18 @@ public final class Parley {
 
   /**
    * Returns the messages that the node commits from the subscription on, with backpressure; see
-   * {@link dev.parley.node.Parley#committed}.
+   * {@link dev.parley.node.Parley#committed()}.
    */
   public Flowable<SignedMessage> committed() {
     return flowable(delegate::committed);
+  }
+
+  /**
+   * Returns the messages after a stored cursor, with backpressure; see {@link
+   * dev.parley.node.Parley#committed(String)}. Each subscription starts at that cursor.
+   */
+  public Flowable<MessageWithCursor> committed(@Nullable String after) {
+    return flowable(() -> delegate.committed(after));
   }
 
   /** Returns the event-bus address to which the node publishes its commits. */
@@ -125,6 +135,16 @@ public final class Parley {
   /** Makes a user a member of the node's private network, without a link. */
   public Completable admit(Address user) {
     return completable(() -> delegate.admit(user));
+  }
+
+  /** Removes a user from the node's private network. */
+  public Completable remove(Address user) {
+    return completable(() -> delegate.remove(user));
+  }
+
+  /** Creates a link by which one more node can join the private network within a day. */
+  public Single<JoinLink> inviteNode() {
+    return single(delegate::inviteNode);
   }
 
   /** Returns the one-time code that makes a user the operator; null if there is an operator. */

@@ -56,7 +56,7 @@ public final class FailureText {
   }
 
   /** Suggests twice the current heap, and at least what the unlocking of a key file needs. */
-  private static String heapTooSmall() {
+  public static String heapTooSmall() {
     long heapMib = Runtime.getRuntime().maxMemory() >> 20;
     long suggested = Math.max(SUGGESTED_HEAP_MIB, 2 * heapMib);
     return "the Java heap is too small: raise it, for instance with -Xmx" + suggested + "m";

@@ -1,12 +1,9 @@
 package dev.parley.cli.node;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.LateInit;
 import dev.parley.cli.shell.Failure;
 import dev.parley.client.ApiException;
 import dev.parley.client.http.Retries;
-import dev.parley.node.bus.Query;
 import dev.parley.node.config.UrlFile;
 import dev.parley.node.export.FeedWriter;
 import java.io.PrintWriter;
@@ -50,7 +47,7 @@ final class Follower {
   private void readWhileReachable() throws InterruptedException {
     try (RunningNode node = new RunningNode(operator)) {
       while (true) {
-        Query.Arrivals.Page page = node.arrivals(cursor);
+        RunningNode.Arrivals page = node.arrivals(cursor);
         report(false);
         write(page);
         if (!page.more()) {
@@ -72,8 +69,8 @@ final class Follower {
     }
   }
 
-  private void write(Query.Arrivals.Page page) {
-    if (!requireNonNull(page.cursor()).equals(cursor)) {
+  private void write(RunningNode.Arrivals page) {
+    if (!page.cursor().equals(cursor)) {
       cursor = page.cursor();
       page.records().forEach(feed::write);
       feed.cursor(cursor);

@@ -7,7 +7,6 @@ import dev.parley.client.ClientOptions;
 import dev.parley.client.UnreachableException;
 import dev.parley.node.bus.Compaction;
 import dev.parley.node.bus.Outcome;
-import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.config.UrlFile;
 import dev.parley.node.http.operator.DataApi;
@@ -85,13 +84,21 @@ final class RunningNode implements AutoCloseable {
     };
   }
 
+  /**
+   * A page of the node's arrival log.
+   *
+   * @param cursor the position after this page
+   * @param more whether the next page is available immediately
+   */
+  record Arrivals(List<SignedRecord> records, String cursor, boolean more) {}
+
   /** The records after a cursor. A failure has the client's exception as its cause. */
-  Query.Arrivals.Page arrivals(String cursor) {
+  Arrivals arrivals(String cursor) {
     JsonObject json =
         await(link.client().requests().get(RECORDS + "?after=" + cursor, body -> body));
     List<SignedRecord> records =
         json.getJsonArray("records").stream().map(entry -> DataApi.decode((String) entry)).toList();
-    return new Query.Arrivals.Page(records, json.getString("cursor"), json.getBoolean("more"));
+    return new Arrivals(records, json.getString("cursor"), json.getBoolean("more"));
   }
 
   Compaction startCompaction() {

@@ -28,7 +28,8 @@ import org.slf4j.LoggerFactory;
 /**
  * A user's key file, opened. The file is the whole account: the signing key, the secret for
  * encrypted messages, and the node. So a copy of it is enough to read and send on another machine.
- * The methods block.
+ * The methods block. Creating or opening the file takes 256 MiB of heap for a moment, for scrypt;
+ * {@link ChatStorage#at} needs neither.
  *
  * <p>The file is an Ethereum wallet with two further fields: {@code parley} has the encrypted
  * secret, and {@code parley_node} the URL of the node. It is replaced atomically when one of them
@@ -66,6 +67,7 @@ public final class Account {
    * As a side effect, web3j appends Bouncy Castle to the security providers of the JVM.
    *
    * @throws java.nio.file.FileAlreadyExistsException if the file exists
+   * @throws UnusableKeyException if the heap is too small
    */
   public static Account create(Path keyFile, char[] passphrase) throws IOException {
     SecureRandom random = new SecureRandom();

@@ -62,6 +62,21 @@ public final class OwnKeys {
     new Device(store).update(state -> state.withFirstSecret(UserSecret.of(words), true));
   }
 
+  /** Gives a device the secret that an application keeps for the user. */
+  public static void supply(DeviceStore store, byte[] secret) {
+    supply(new Device(store), UserSecret.of(secret));
+  }
+
+  static void supply(Device device, UserSecret secret) {
+    if (!secret.equals(device.state().secret())) {
+      // Either secret may be the newer one, so the identity published at the node has to decide.
+      device.update(state ->
+          state.secret() == null
+              ? state.withSecret(secret, false)
+              : state.withNext(secret).withOwn(state.own().unchecked()));
+    }
+  }
+
   /**
    * Returns the key status, cached for up to a day. Tries to publish the first key if that is still
    * pending.

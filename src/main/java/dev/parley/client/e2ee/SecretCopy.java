@@ -1,7 +1,5 @@
 package dev.parley.client.e2ee;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.MalformedException;
 import dev.parley.client.cipher.ByteReader;
 import dev.parley.client.cipher.Hkdf;
@@ -75,13 +73,7 @@ public final class SecretCopy implements DeviceStore {
       }
       return;
     }
-    if (!copied.equals(device.state().secret())) {
-      // Either secret may be the newer one, so the identity published at the node has to decide.
-      device.update(state ->
-          state.secret() == null
-              ? state.withSecret(requireNonNull(copied), false)
-              : state.withNext(requireNonNull(copied)).withOwn(state.own().unchecked()));
-    }
+    OwnKeys.supply(device, copied);
   }
 
   private void copy(DeviceState state) {

@@ -132,6 +132,12 @@ final class LinkCreator {
 
   NewLink forGroup(Hash group, LinkOptions options) {
     Network network = lists.network().orElse(null);
+    if (network != null && network.id().equals(group)) {
+      throw new RefusedException(
+          NOT_ALLOWED,
+          "this is the id of the network, not of a group. An admin's link to a group also admits"
+              + " newcomers to the network");
+    }
     if (network != null && lists.listedIds().contains(group)) {
       throw new RefusedException(
           NOT_ALLOWED, "a listed group has no links: everybody in the network can join it");

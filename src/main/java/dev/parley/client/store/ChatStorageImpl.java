@@ -58,8 +58,12 @@ public final class ChatStorageImpl implements ChatStorage {
    */
   public static ChatStorageImpl beside(
       Path keyFile, SigningKey key, UnaryOperator<DeviceStore> watchKeys) {
+    return at(fileBeside(keyFile), key, watchKeys);
+  }
+
+  static ChatStorageImpl at(Path file, SigningKey key, UnaryOperator<DeviceStore> watchKeys) {
     DeviceDatabase database =
-        new DeviceDatabase(fileBeside(keyFile), new RowCipher(key.privateKey()));
+        new DeviceDatabase(file.toAbsolutePath(), new RowCipher(key.privateKey()));
     return new ChatStorageImpl(database, MAX_FILE_BYTES, watchKeys);
   }
 

@@ -218,8 +218,15 @@ public sealed interface Query<R>
    */
   record LiveFiles(@Nullable FileRef after, int limit) implements Query<LiveFile.Page> {}
 
-  /** The records of all users that have reached the node after a cursor, in that order. */
-  record Arrivals(String after) implements Query<Arrivals.Page> {
+  /**
+   * The records of all users that have reached the node after a cursor, in that order.
+   *
+   * @param after null for the start of the arrival log
+   */
+  record Arrivals(@Nullable String after) implements Query<Arrivals.Page> {
+
+    /** A record, and the position after it. */
+    public record Entry(SignedRecord record, String cursor) {}
 
     /**
      * A page of the arrival log.
@@ -227,7 +234,7 @@ public sealed interface Query<R>
      * @param cursor the position after this page; null if the store does not know {@code after}
      * @param more whether the next page is available immediately
      */
-    public record Page(List<SignedRecord> records, @Nullable String cursor, boolean more) {}
+    public record Page(List<Entry> entries, @Nullable String cursor, boolean more) {}
   }
 
   /** Statistics of the store. */

@@ -1,25 +1,34 @@
 package dev.parley.node.roster;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.parley.client.network.LinkOptions;
+import dev.parley.crypto.JoinLink;
+import dev.parley.crypto.JoinLinks;
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.RosterStatus;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.records.Term;
 import dev.parley.protocol.records.Terms;
 import io.vertx.core.Future;
+import java.net.URI;
+import java.security.SecureRandom;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds the users of an application to the roster, with the root key. Confined to one Vert.x
- * context.
+ * Changes the roster for an embedding application, with the root key. Changes are serialized, so
+ * that two calls for one user create one op. Confined to one Vert.x context.
  */
 final class Admissions {
 
   private final LocalNode node;
   private final @Nullable Hash network;
   private final ReaderClient reader;
-  private Future<Void> last = Future.succeededFuture();
+  private Future<?> last = Future.succeededFuture();
 
   Admissions(LocalNode node, @Nullable Hash network) {
     this.node = node;
@@ -27,29 +36,76 @@ final class Admissions {
     this.reader = new ReaderClient(node.vertx(), node.addresses(), 1);
   }
 
-  /** Adds a user to the roster. Calls are serialized, so that two for one user create one op. */
   Future<Void> admit(Address user) {
-    last =
-        last.transform(earlier -> reader.rosterStatuses(List.of(user)))
-            .compose(found -> addUnlessIn(user, found.get(0)));
-    return last;
+    return asRoot(
+        "admit a user",
+        root ->
+            statusOfUser(user)
+                // A second add would demote an admin.
+                .compose(status ->
+                    status.isPerson()
+                        ? Future.succeededFuture()
+                        : root.add(user, Role.MEMBER, Terms.NONE)));
   }
 
-  /** Adds a user who is not yet in the roster. A second add would demote an admin. */
-  private Future<Void> addUnlessIn(Address user, RosterStatus rosterStatus) {
-    if (rosterStatus.isPerson()) {
-      return Future.succeededFuture();
-    }
-    if (rosterStatus == RosterStatus.NODE) {
-      throw new IllegalArgumentException(user + " is a node of the network, not a user");
-    }
-    return OpWriter.ofRoot(node, network)
-        .compose(root -> {
-          if (root == null) {
-            throw new IllegalStateException(
-                "this node cannot admit a user without " + RootKeyFile.in(node.data()));
+  Future<Void> remove(Address user) {
+    return asRoot(
+        "remove a user",
+        root -> {
+          if (user.equals(root.address())) {
+            throw new IllegalArgumentException(
+                user + " is the root key of the network, not a user");
           }
-          return root.add(user, Role.MEMBER, Terms.NONE);
+          UserRemoval removal = new UserRemoval(node, requireNonNull(network), root);
+          return statusOfUser(user).compose(status -> removal.remove(user, status));
+        });
+  }
+
+  /**
+   * @param url the node's public URL
+   */
+  Future<JoinLink> inviteNode(URI url) {
+    return asRoot(
+        "invite a node",
+        root -> {
+          JoinLink link =
+              JoinLinks.random(
+                  url, JoinLink.Form.NETWORK, requireNonNull(network), new SecureRandom());
+          Terms terms =
+              Terms.NONE
+                  .with(
+                      Term.EXPIRES, node.clock().millis() + LinkOptions.NODE.lifetime().toMillis())
+                  .with(Term.USES, LinkOptions.NODE.uses())
+                  .with(Term.FOR_NODES);
+          return node.vertx()
+              .executeBlocking(() -> link.key().address())
+              .compose(address -> root.add(address, Role.INVITATION, terms))
+              .map(link);
+        });
+  }
+
+  private <T> Future<T> asRoot(String action, Function<OpWriter, Future<T>> change) {
+    Future<T> done =
+        last.transform(earlier -> OpWriter.ofRoot(node, network))
+            .compose(root -> {
+              if (root == null) {
+                throw new IllegalStateException(
+                    "this node cannot " + action + " without " + RootKeyFile.in(node.data()));
+              }
+              return change.apply(root);
+            });
+    last = done;
+    return done;
+  }
+
+  private Future<RosterStatus> statusOfUser(Address user) {
+    return reader
+        .rosterStatuses(List.of(user))
+        .map(found -> {
+          if (found.getFirst() == RosterStatus.NODE) {
+            throw new IllegalArgumentException(user + " is a node of the network, not a user");
+          }
+          return found.getFirst();
         });
   }
 }

@@ -14,10 +14,10 @@ import dev.parley.node.bus.WriterClient;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.records.MemberOp;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import java.net.URI;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +36,7 @@ public final class MembershipVerticle extends VerticleBase {
   private final AdminLinks adminLinks;
   private final Admissions admissions;
   @LateInit private DepartedAdmins departedAdmins;
+  @LateInit private volatile URI publicUrl;
   private @Nullable ListedGroupMaintenance maintenance;
   private @Nullable RosterWatch watch;
 
@@ -124,23 +125,33 @@ public final class MembershipVerticle extends VerticleBase {
   }
 
   /**
-   * Creates a new invite link for the first admin, unless the network has an admin. Never fails.
-   *
-   * @param url the node's public URL
+   * Sets the URL of invite links, and creates a new one for the first admin, unless the network has
+   * an admin. Never fails.
    */
-  public Future<Void> renewFirstLink(URI url) {
-    Promise<Void> renewed = Promise.promise();
-    context.runOnContext(turn -> adminLinks.renewFirst(url).onComplete(renewed));
-    return renewed
-        .future()
+  public Future<Void> setPublicUrl(URI url) {
+    publicUrl = url;
+    return onContext(() -> adminLinks.renewFirst(url))
         .onFailure(e -> LOG.warn("cannot make a link for the first admin: {}", e.getMessage()))
         .otherwiseEmpty();
   }
 
   /** Makes a user a member of the private network. Thread-safe. */
   public Future<Void> admit(Address user) {
-    return Future.future(
-        done -> context.runOnContext(turn -> admissions.admit(user).onComplete(done)));
+    return onContext(() -> admissions.admit(user));
+  }
+
+  /** Removes a user from the private network. Thread-safe. */
+  public Future<Void> remove(Address user) {
+    return onContext(() -> admissions.remove(user));
+  }
+
+  /** Creates an invite link for one node. Thread-safe. */
+  public Future<JoinLink> inviteNode() {
+    return onContext(() -> admissions.inviteNode(publicUrl));
+  }
+
+  private <T> Future<T> onContext(Supplier<Future<T>> work) {
+    return Future.future(done -> context.runOnContext(turn -> work.get().onComplete(done)));
   }
 
   /**

@@ -38,6 +38,6 @@ record AnnouncementPart(
         .executeBlocking(() -> Exposure.url(options, port, http.httpsPort()))
         .onSuccess(
             found -> http.urlWorks().onSuccess(works -> p2p.announce(isKnown ? found : null)))
-        .compose(store::renewFirstLink);
+        .compose(store::setPublicUrl);
   }
 }

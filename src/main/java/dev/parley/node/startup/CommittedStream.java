@@ -1,6 +1,7 @@
 package dev.parley.node.startup;
 
 import dev.parley.base.netty.NettyContext;
+import dev.parley.node.MessageWithCursor;
 import dev.parley.node.MissedMessagesException;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.Committed;
@@ -23,6 +24,7 @@ import java.util.Deque;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +33,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Any thread may call the methods. The handlers run on the context that created the stream.
  */
-final class CommittedStream implements ReadStream<SignedMessage> {
+final class CommittedStream<T> implements ReadStream<T> {
+
+  private record Item(SignedMessage message, String cursor) implements MessageWithCursor {}
 
   private static final long RETRY_MILLIS = 1_000;
   private static final long FINISH_MILLIS = 5_000;
@@ -39,26 +43,52 @@ final class CommittedStream implements ReadStream<SignedMessage> {
   private final Vertx vertx;
   private final Context context;
   private final Addresses addresses;
+  private final Function<Item, T> view;
+
+  /** Whether the reader stores a cursor, and so can get the remaining messages later. */
+  private final boolean isResumable;
+
   private final Promise<Void> closed = Promise.promise();
   private final MessageConsumer<Committed> commits;
   private final AtomicLong demand = new AtomicLong(Long.MAX_VALUE);
-  private volatile @Nullable Handler<SignedMessage> handler;
+  private volatile @Nullable Handler<T> handler;
   private final AtomicReference<Handler<Throwable>> exceptionHandler = new AtomicReference<>();
   private final AtomicReference<Handler<Void>> endHandler = new AtomicReference<>();
 
   // These fields are confined to the context.
-  private final Deque<SignedMessage> page = new ArrayDeque<>();
-  private Future<String> cursor;
+  private final Deque<Item> page = new ArrayDeque<>();
+  private Future<@Nullable String> cursor;
   private long retryTimer = -1;
   private boolean reading;
   private boolean finishing;
   private boolean mayHaveMore = true;
 
-  CommittedStream(Vertx vertx, Addresses addresses) {
+  /** Opens a stream that starts at the end of the arrival log. */
+  static CommittedStream<SignedMessage> fromNow(Vertx vertx, Addresses addresses) {
+    Future<@Nullable String> newest =
+        vertx.eventBus().<String>request(addresses.newestArrival(), null).map(Message::body);
+    return new CommittedStream<>(vertx, addresses, newest, Item::message, false);
+  }
+
+  /** Opens a stream that starts after a cursor, or with null at the start of the arrival log. */
+  static CommittedStream<MessageWithCursor> after(
+      Vertx vertx, Addresses addresses, @Nullable String cursor) {
+    return new CommittedStream<>(
+        vertx, addresses, Future.succeededFuture(cursor), item -> item, true);
+  }
+
+  private CommittedStream(
+      Vertx vertx,
+      Addresses addresses,
+      Future<@Nullable String> start,
+      Function<Item, T> view,
+      boolean isResumable) {
     this.vertx = vertx;
     this.context = vertx.getOrCreateContext();
     this.addresses = addresses;
-    cursor = request(addresses.newestArrival(), null);
+    this.view = view;
+    this.isResumable = isResumable;
+    cursor = start;
     commits = vertx.eventBus().consumer(addresses.committed());
     // Vert.x unregisters the consumer when the reader's verticle is undeployed.
     commits.endHandler(closed::tryComplete);
@@ -67,12 +97,8 @@ final class CommittedStream implements ReadStream<SignedMessage> {
     closed().onComplete(ended -> notifyEnd(), this::notifyFailure);
   }
 
-  private <T> Future<T> request(String address, @Nullable Object body) {
-    return vertx.eventBus().<T>request(address, body).map(Message::body);
-  }
-
   @Override
-  public CommittedStream handler(@Nullable Handler<SignedMessage> handler) {
+  public CommittedStream<T> handler(@Nullable Handler<T> handler) {
     this.handler = handler;
     if (handler == null) {
       endHandler.set(null);
@@ -84,7 +110,7 @@ final class CommittedStream implements ReadStream<SignedMessage> {
   }
 
   @Override
-  public CommittedStream exceptionHandler(@Nullable Handler<Throwable> handler) {
+  public CommittedStream<T> exceptionHandler(@Nullable Handler<Throwable> handler) {
     exceptionHandler.set(handler);
     if (handler != null && closed().failed()) {
       notifyFailure(closed().cause());
@@ -93,7 +119,7 @@ final class CommittedStream implements ReadStream<SignedMessage> {
   }
 
   @Override
-  public CommittedStream endHandler(Handler<Void> handler) {
+  public CommittedStream<T> endHandler(Handler<Void> handler) {
     endHandler.set(handler);
     if (closed().succeeded()) {
       notifyEnd();
@@ -102,18 +128,18 @@ final class CommittedStream implements ReadStream<SignedMessage> {
   }
 
   @Override
-  public CommittedStream pause() {
+  public CommittedStream<T> pause() {
     demand.set(0);
     return this;
   }
 
   @Override
-  public CommittedStream resume() {
+  public CommittedStream<T> resume() {
     return fetch(Long.MAX_VALUE);
   }
 
   @Override
-  public CommittedStream fetch(long amount) {
+  public CommittedStream<T> fetch(long amount) {
     if (amount < 0) {
       throw new IllegalArgumentException("amount must not be negative");
     }
@@ -126,8 +152,15 @@ final class CommittedStream implements ReadStream<SignedMessage> {
     return closed.future();
   }
 
-  /** Delivers the remaining messages, and ends. The future completes on the caller's context. */
+  /**
+   * Ends the stream. Unless it is resumable, it first delivers the remaining messages. The future
+   * completes on the caller's context.
+   */
   Future<Void> finish() {
+    if (isResumable) {
+      closed.tryComplete();
+      return Future.succeededFuture();
+    }
     context.runOnContext(turn -> {
       finishing = true;
       wake();
@@ -154,7 +187,7 @@ final class CommittedStream implements ReadStream<SignedMessage> {
 
   private void drain() {
     while (!closed().isComplete()) {
-      Handler<SignedMessage> target = handler;
+      Handler<T> target = handler;
       if (page.isEmpty()) {
         readPage();
         return;
@@ -163,9 +196,12 @@ final class CommittedStream implements ReadStream<SignedMessage> {
         return;
       }
       try {
-        target.handle(page.remove());
+        target.handle(view.apply(page.remove()));
       } catch (RuntimeException e) {
-        NettyContext.of(context).reportException(e);
+        // If a resumable stream went on, the next stored cursor would skip this message.
+        if (!(isResumable && closed.tryFail(e))) {
+          NettyContext.of(context).reportException(e);
+        }
       }
     }
   }
@@ -180,8 +216,11 @@ final class CommittedStream implements ReadStream<SignedMessage> {
     reading = true;
     mayHaveMore = false;
     cursor
-        .<Query.Arrivals.Page>compose(
-            after -> request(addresses.reader(), new Query.Arrivals(after)))
+        .compose(after ->
+            vertx
+                .eventBus()
+                .<Query.Arrivals.Page>request(addresses.reader(), new Query.Arrivals(after)))
+        .map(Message::body)
         .onComplete(read -> context.runOnContext(turn -> pageRead(read)));
   }
 
@@ -203,11 +242,17 @@ final class CommittedStream implements ReadStream<SignedMessage> {
     } else if (read.result().cursor() == null) {
       closed.tryFail(
           new MissedMessagesException(
-              "the position of the stream is no longer in the arrival log"));
+              "the cursor is from another node, from before a restore, or more than a million"
+                  + " records old. Call committed(null) to read all that the node still has in its"
+                  + " arrival log, and skip the messages whose key() you already have"));
     } else {
       cursor = Future.succeededFuture(read.result().cursor());
       mayHaveMore |= read.result().more();
-      page.addAll(new Committed(read.result().records()).messages());
+      for (Query.Arrivals.Entry entry : read.result().entries()) {
+        if (entry.record() instanceof SignedMessage message) {
+          page.add(new Item(message, entry.cursor()));
+        }
+      }
       drain();
     }
   }

@@ -27,6 +27,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
 import java.net.URI;
 import java.util.concurrent.Executors;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -73,18 +74,36 @@ public final class StorePart implements NodePart {
     return founder == null ? null : founder.firstLink();
   }
 
-  Future<Void> renewFirstLink(URI url) {
-    return founder == null ? Future.succeededFuture() : founder.renewFirstLink(url);
+  Future<Void> setPublicUrl(URI url) {
+    return founder == null ? Future.succeededFuture() : founder.setPublicUrl(url);
   }
 
   public Future<Void> admit(Address user) {
+    return membership.isPrivate()
+        ? changeRoster(verticle -> verticle.admit(user))
+        : Future.succeededFuture();
+  }
+
+  public Future<Void> remove(Address user) {
+    return changeRoster(verticle -> verticle.remove(user));
+  }
+
+  public Future<JoinLink> inviteNode() {
+    return changeRoster(MembershipVerticle::inviteNode);
+  }
+
+  private <T> Future<T> changeRoster(Function<MembershipVerticle, Future<T>> change) {
     if (!membership.isPrivate()) {
-      return Future.succeededFuture();
+      return Future.failedFuture(
+          new IllegalStateException(
+              "the node has no roster, since its access is "
+                  + membership.access()
+                  + ", not private"));
     }
     return founder == null
         ? Future.failedFuture(
-            new IllegalStateException("only the process with the role store can admit a user"))
-        : founder.admit(user);
+            new IllegalStateException("only the process with the role store can change the roster"))
+        : change.apply(founder);
   }
 
   private Future<?> deploy(Closers closers) {

@@ -4,11 +4,13 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.base.MalformedException;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ClientTestNode;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.RefusedException;
+import dev.parley.client.StorageException;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Draft;
@@ -28,6 +30,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -163,5 +166,28 @@ class ApplicationTest {
         .hasMessageNotContaining("\n")
         .isInstanceOfSatisfying(
             RefusedException.class, refused -> assertThat(refused.reason()).isEqualTo(reason));
+  }
+
+  @Test
+  void a_key_and_secret_from_a_vault_keep_their_history_in_a_file_and_after_its_loss() {
+    SigningKey key = SigningKey.random();
+    byte[] secret = SigningKey.random().privateKey();
+    Path file = directory.resolve("shop.db");
+    ChatClient friend = newUser(SigningKey.random());
+    ChatClient first = client(key, ChatStorage.at(file, key, secret));
+    await(first.publishKey());
+    await(friend.send(to(first), "hello"));
+    assertThat(newest(first, to(friend)).text()).isEqualTo("hello");
+    await(first.close());
+
+    for (Path storage : List.of(file, directory.resolve("replacement.db"))) {
+      ChatClient again = client(key, ChatStorage.at(storage, key, secret));
+      assertThat(newest(again, to(friend)).text()).isEqualTo("hello");
+      await(again.close());
+    }
+    assertThatThrownBy(() -> ChatStorage.at(file, SigningKey.random(), secret))
+        .isInstanceOf(StorageException.class);
+    assertThatThrownBy(() -> ChatStorage.at(file, key, new byte[31]))
+        .isInstanceOf(MalformedException.class);
   }
 }

@@ -256,4 +256,16 @@ class KeyChangeClientTest {
 
     await().until(() -> !serves.test(second, doraKey) && serves.test(second, nextKey));
   }
+
+  @Test
+  void an_application_that_removes_the_old_key_removes_the_new_one() {
+    lockOut();
+    assertThat(club.network.roster(club.network.first()).members())
+        .anyMatch(member -> member.address().equals(nextKey.address()));
+
+    await(club.network.first().remove(dora.address()));
+
+    assertThat(club.network.roster(club.network.first()).members())
+        .noneMatch(member -> member.address().equals(nextKey.address()));
+  }
 }

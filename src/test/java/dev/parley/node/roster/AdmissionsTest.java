@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.client.ParleyClient;
+import dev.parley.client.network.LinkClient;
+import dev.parley.client.network.LinkOptions;
+import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.Signatures;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.Parley;
@@ -12,6 +15,8 @@ import dev.parley.node.TestNetwork;
 import dev.parley.node.bus.MembersPage.Member;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.records.Term;
+import dev.parley.protocol.records.Terms;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
@@ -22,6 +27,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -101,9 +107,75 @@ class AdmissionsTest {
   }
 
   @Test
+  void a_removed_user_is_refused_and_can_be_admitted_again() {
+    ParleyClient client = network.client(node, ada);
+    await(node.admit(ada.address()));
+
+    await(Future.all(node.remove(ada.address()), node.remove(ada.address())));
+    await(node.remove(SigningKey.random().address()));
+
+    await()
+        .untilAsserted(() ->
+            assertThatThrownBy(() -> await(client.conversations(10, null)))
+                .hasMessageContaining("not_invited"));
+    await(node.admit(ada.address()));
+    assertThat(withRole(Role.MEMBER)).containsExactly(ada.address());
+  }
+
+  @Test
+  @Tag("slow")
+  void a_removal_revokes_only_the_link_that_the_user_joined_by() {
+    JoinLink used = network.link(Terms.NONE.with(Term.USES, 5));
+    JoinLink other = network.link(Terms.NONE.with(Term.USES, 5));
+    Address leaving = network.join(node, used).address();
+    Address staying = network.join(node, used).address();
+
+    await(node.remove(leaving));
+
+    assertThatThrownBy(() -> network.join(node, used)).hasMessageContaining("turned off");
+    Address newcomer = network.join(node, other).address();
+    assertThat(withRole(Role.MEMBER)).containsExactlyInAnyOrder(staying, newcomer);
+  }
+
+  @Test
+  void neither_a_node_nor_the_root_key_is_removed() {
+    assertThatThrownBy(() -> await(node.remove(Signatures.addressOf(node.peerId()))))
+        .hasMessageContaining("is a node");
+    assertThatThrownBy(() -> await(node.remove(network.root().address())))
+        .hasMessageContaining("is the root key");
+  }
+
+  @Test
+  @Tag("slow")
+  void an_invited_node_changes_the_roster_once_it_has_the_root_key() throws IOException {
+    await(node.admit(ada.address()));
+    JoinLink link = await(node.inviteNode());
+    Parley second = network.start("second", options -> options.withJoinLink(link));
+    network.converged();
+    assertThat(second.networkId()).isEqualTo(node.networkId());
+    for (Future<?> change :
+        List.of(second.admit(ada.address()), second.remove(ada.address()), second.inviteNode())) {
+      assertThatThrownBy(() -> await(change)).hasMessageContaining("root.key");
+    }
+
+    Files.copy(RootKeyFile.in(network.data("first")), RootKeyFile.in(network.data("second")));
+    await(second.remove(ada.address()));
+
+    await().untilAsserted(() -> assertThat(withRole(Role.MEMBER)).isEmpty());
+  }
+
+  @Test
   void a_closed_node_admits_nobody() {
     network.stop("first");
 
     assertThatThrownBy(() -> await(node.admit(ada.address()))).hasMessageContaining("is closed");
+  }
+
+  @Test
+  void the_id_of_the_network_is_no_group_to_invite_to() {
+    LinkClient links = LinkClient.of(network.client(node, network.addPerson(Role.ADMIN)));
+
+    assertThatThrownBy(() -> await(links.forGroup(network.id(), LinkOptions.PERSON)))
+        .hasMessageContaining("the id of the network");
   }
 }

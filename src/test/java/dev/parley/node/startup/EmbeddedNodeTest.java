@@ -12,6 +12,7 @@ import dev.parley.client.WriteConcern;
 import dev.parley.client.content.Draft;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.CannotStartException;
+import dev.parley.node.MessageWithCursor;
 import dev.parley.node.MissedMessagesException;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
@@ -160,9 +161,128 @@ class EmbeddedNodeTest {
     vertx.eventBus().consumer(replaced.newestArrival(), ask -> ask.reply("7-00000000"));
     Promise<Throwable> failure = Promise.promise();
 
-    collect(new CommittedStream(vertx, replaced).exceptionHandler(failure::complete));
+    collect(CommittedStream.fromNow(vertx, replaced).exceptionHandler(failure::complete));
 
     assertThat(await(failure.future())).isInstanceOf(MissedMessagesException.class);
+  }
+
+  private List<MessageWithCursor> read(String after, int count) {
+    List<MessageWithCursor> items = new CopyOnWriteArrayList<>();
+    ReadStream<MessageWithCursor> stream = node.committed(after).pause().handler(items::add);
+    stream.fetch(count);
+    await().until(() -> items.size() == count);
+    return items;
+  }
+
+  private static List<String> textsOf(List<MessageWithCursor> items) {
+    return items.stream().map(item -> item.message().text()).toList();
+  }
+
+  private Throwable failureAfter(String cursor) {
+    Promise<Throwable> failure = Promise.promise();
+    node.committed(cursor).exceptionHandler(failure::complete).handler(item -> {});
+    return await(failure.future());
+  }
+
+  @Test
+  void a_cursor_continues_after_its_message_when_the_node_has_restarted() {
+    write(List.of("one", "two", "three"));
+    List<MessageWithCursor> before = read(null, 2);
+    assertThat(textsOf(before)).containsExactly("one", "two");
+
+    await(node.close());
+    node = await(create("first", 0));
+    write(List.of("four"));
+
+    assertThat(textsOf(read(before.getLast().cursor(), 2))).containsExactly("three", "four");
+  }
+
+  @Test
+  @Tag("slow")
+  void a_stream_from_the_start_of_the_log_crosses_pages() {
+    List<String> all = IntStream.range(0, 2_100).mapToObj(Integer::toString).toList();
+    for (int from = 0; from < all.size(); from += 100) {
+      write(all.subList(from, from + 100));
+    }
+
+    assertThat(textsOf(read(null, all.size()))).isEqualTo(all);
+  }
+
+  @Test
+  void the_cursor_of_a_replica_is_refused_although_it_names_the_same_record() {
+    write(List.of("unseen at the replica", "at both"));
+    MessageWithCursor ofFirst = read(null, 2).getLast();
+    await(node.close());
+    node = await(create("second", 0));
+    write(List.of("only here"));
+    List<SignedRecord> copy = List.of((SignedRecord) ofFirst.message());
+    await(
+        vertx
+            .eventBus()
+            .request(
+                Addresses.of(node.peerId()).writer(),
+                new Submission(copy, Submission.Source.REPLICA, false)));
+    assertThat(textsOf(read(null, 2))).containsExactly("only here", "at both");
+
+    assertThat(failureAfter(ofFirst.cursor()))
+        .isInstanceOf(MissedMessagesException.class)
+        .hasMessageContaining("committed(null)");
+  }
+
+  @Test
+  void a_malformed_cursor_is_refused() {
+    for (String cursor : List.of("", "-", "-1-00000000", "7", Long.MAX_VALUE + "-00000000")) {
+      assertThat(failureAfter(cursor)).as(cursor).isInstanceOf(MissedMessagesException.class);
+    }
+  }
+
+  @Test
+  void a_resumable_stream_does_not_pass_a_message_whose_handler_has_thrown() {
+    write(List.of("x", "..two"));
+    Promise<Throwable> failure = Promise.promise();
+
+    node.committed(null)
+        .exceptionHandler(failure::complete)
+        .handler(item -> texts.add(item.message().text().substring(2)));
+
+    assertThat(await(failure.future())).isInstanceOf(IndexOutOfBoundsException.class);
+    await(node.close());
+    assertThat(texts).isEmpty();
+  }
+
+  @Test
+  void a_resumable_stream_ends_without_a_failure_if_the_node_closes_first() {
+    write(List.of("unread"));
+    Promise<Void> ended = Promise.promise();
+    node.committed(null).pause().exceptionHandler(ended::fail).endHandler(ended::complete);
+
+    await(node.close());
+
+    await(ended.future());
+  }
+
+  @Test
+  void a_second_node_on_the_directory_is_pointed_to_the_verticle() {
+    Vertx other = Vertx.vertx();
+    try {
+      for (Vertx host : List.of(vertx, other)) {
+        JsonObject settings = JsonObject.of("data", directory.resolve("first").toString());
+        assertThatThrownBy(() -> await(Parley.create(host, ParleyOptions.fromJson(settings))))
+            .hasMessageContaining("another node in this JVM")
+            .hasMessageContaining("ParleyVerticle");
+      }
+    } finally {
+      await(other.close());
+    }
+    write(List.of("unharmed"));
+    assertThat(textsOf(read(null, 1))).containsExactly("unharmed");
+  }
+
+  @Test
+  void a_node_that_is_not_private_removes_and_invites_nobody() {
+    assertThatThrownBy(() -> await(node.remove(SigningKey.random().address())))
+        .hasMessageContaining("not private");
+    assertThatThrownBy(() -> await(node.inviteNode())).hasMessageContaining("not private");
   }
 
   @Test

@@ -78,7 +78,7 @@ public final class DataApi {
             throw HttpError.invalid("after", "is too old, or is not a cursor of this database");
           }
           JsonWriter json = new JsonWriter(1_024).object().name(RECORDS).array();
-          page.records().forEach(record -> json.string(encode(record)));
+          page.entries().forEach(entry -> json.string(encode(entry.record())));
           json.endArray().field("cursor", page.cursor()).field("more", page.more());
           call.answer(200, json.end());
         });

@@ -74,6 +74,7 @@ public final class Database implements AutoCloseable {
 
   private boolean lacksWrites;
   private int epoch;
+  private int lineage;
 
   /**
    * @param recovery the logs of the last process; null to read only
@@ -110,6 +111,7 @@ public final class Database implements AutoCloseable {
       throw e;
     }
     tableDamage = new TableDamage(this);
+    lineage = Epoch.lineageOf(directory);
   }
 
   /**
@@ -154,6 +156,14 @@ public final class Database implements AutoCloseable {
     return database;
   }
 
+  /** Explains why a second node of the same JVM cannot open a directory. */
+  public static String inUseInThisJvm(Path directory) {
+    return "the data directory "
+        + directory
+        + " is in use by another node in this JVM. Start the node once, and share it among your"
+        + " verticles, or deploy ParleyVerticle, which runs one node for any number of instances";
+  }
+
   /** Detects and records lost writes, then replaces the high-water mark that reveals them. */
   private void opened() {
     damage.retainTables(tables().keySet());
@@ -162,6 +172,7 @@ public final class Database implements AutoCloseable {
       damage.setMissing(0);
     }
     epoch = Epoch.of(directory, lacksWrites || recovery.hasDamagedLogs());
+    lineage = Epoch.lineageOf(directory);
     mark = HighWaterMark.open(directory, new Mark(newest(), 0));
   }
 
@@ -260,6 +271,11 @@ public final class Database implements AutoCloseable {
   /** A number that changes after a restore, a repair, and any other way to lose writes. */
   public int epoch() {
     return epoch;
+  }
+
+  /** A number that identifies this database until it is restored or is known to lack writes. */
+  public int lineage() {
+    return lineage;
   }
 
   /** The column family with this number; null for RocksDB's default one. */

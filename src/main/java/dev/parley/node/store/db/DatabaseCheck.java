@@ -151,7 +151,10 @@ final class DatabaseCheck {
   /** Turns a failure to open the database into an explanation. */
   StoreException explain(RocksDBException e) {
     String message = String.valueOf(e.getMessage());
-    if (message.contains("While lock file") || message.contains("lock hold by")) {
+    if (message.contains("lock hold by")) {
+      return new StoreException(Database.inUseInThisJvm(directory), e);
+    }
+    if (message.contains("While lock file")) {
       return new StoreException(
           "the data directory " + directory + " is in use by another process", e);
     }

@@ -39,6 +39,19 @@ final class Epoch {
     }
   }
 
+  /**
+   * Derives a number from the file's content alone, so it survives a reboot and a change of owner.
+   * It differs between nodes, and changes with a restore from a backup and with a noticed loss.
+   */
+  static int lineageOf(Path directory) {
+    try {
+      return Files.readString(directory.resolve(FILE)).hashCode();
+    } catch (IOException e) {
+      // The node could not write the file, and has logged that.
+      return 0;
+    }
+  }
+
   private static String changed(Path file) throws IOException {
     boolean isUnix = file.getFileSystem().supportedFileAttributeViews().contains("unix");
     return Files.getAttribute(file, isUnix ? "unix:ctime" : "creationTime").toString();

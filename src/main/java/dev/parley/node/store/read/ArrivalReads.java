@@ -33,30 +33,35 @@ final class ArrivalReads {
   }
 
   Query.Arrivals.Page page(Query.Arrivals asked) {
+    String after = asked.after();
     // Read the cursor's own row in the same scan, to detect a concurrent truncation of the log.
     List<Arrival> arrivals = new ArrayList<>();
-    long number = Arrival.numberIn(asked.after());
+    long number = after == null ? 0 : Arrival.numberIn(after);
     if (number >= 0) {
       ArrivalLog.after(database, number - 1, 1 + MAX_ARRIVALS_PER_PAGE, arrivals::add);
     }
-    if (arrivals.isEmpty() || !arrivals.get(0).cursor().equals(asked.after())) {
+    if (arrivals.isEmpty() || (after != null && !after.equals(cursorOf(arrivals.getFirst())))) {
       return new Query.Arrivals.Page(List.of(), null, false);
     }
-    Map<Hash, SignedRecord> records = new LinkedHashMap<>();
-    int last = 0;
-    for (long bytes = 0; last + 1 < arrivals.size() && bytes < MAX_CONTENT_BYTES_PER_PAGE; ) {
-      Arrival arrival = arrivals.get(++last);
+    Map<Hash, Query.Arrivals.Entry> entries = new LinkedHashMap<>();
+    int next = after == null ? 0 : 1;
+    for (long bytes = 0; next < arrivals.size() && bytes < MAX_CONTENT_BYTES_PER_PAGE; next++) {
+      Arrival arrival = arrivals.get(next);
       SignedRecord record = arrival.isRestamping() ? null : record(arrival);
       if (record != null) {
         bytes += record.contentBytes();
         if (!purged.hides(record)) {
-          records.put(record.key(), record);
+          entries.putIfAbsent(record.key(), new Query.Arrivals.Entry(record, cursorOf(arrival)));
         }
       }
     }
-    boolean more = last + 1 < arrivals.size() || last == MAX_ARRIVALS_PER_PAGE;
+    boolean more = next < arrivals.size() || next > MAX_ARRIVALS_PER_PAGE;
     return new Query.Arrivals.Page(
-        List.copyOf(records.values()), arrivals.get(last).cursor(), more);
+        List.copyOf(entries.values()), cursorOf(arrivals.get(next - 1)), more);
+  }
+
+  private String cursorOf(Arrival arrival) {
+    return arrival.exportCursor(database);
   }
 
   /** The record that is now stored under the key of an arrival; null if it was deleted. */

@@ -46,7 +46,7 @@ public final class RecordSnapshot implements AutoCloseable {
 
   /** Returns the arrival log's cursor after the newest record of this snapshot. */
   public String cursor() {
-    return requireNonNull(ArrivalLog.last(database)).cursor();
+    return requireNonNull(ArrivalLog.last(database)).exportCursor(database);
   }
 
   /** Returns the warnings about known database corruption. */

@@ -1,6 +1,7 @@
 package dev.parley.node.store.rows;
 
 import dev.parley.base.MalformedException;
+import dev.parley.node.store.db.Database;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.MemberOp;
@@ -79,6 +80,15 @@ public record Arrival(long number, Domain domain, Hash key, long version, long t
   /** The position after this arrival, which is this node's part of a client's cursor. */
   public String cursor() {
     return number + "-" + HexFormat.of().formatHex(key.view(), 0, CHECKED_BYTES);
+  }
+
+  /**
+   * The position after this arrival for an export or a stream of committed messages. Replicas often
+   * have the same record at the same number, after different ones, so it names the database too.
+   */
+  public String exportCursor(Database database) {
+    int check = ByteBuffer.wrap(key.view()).getInt() ^ database.lineage();
+    return number + "-" + HexFormat.of().toHexDigits(check);
   }
 
   /** The number in a cursor, negative if the cursor is malformed. */

@@ -127,7 +127,7 @@ public final class WriterVerticle extends VerticleBase {
             .eventBus()
             .consumer(
                 addresses.newestArrival(),
-                ask -> ask.reply(requireNonNull(ArrivalLog.last(database)).cursor()));
+                ask -> ask.reply(requireNonNull(ArrivalLog.last(database)).exportCursor(database)));
     return Future.all(
         consumer.completion(),
         cursors.completion(),

@@ -83,7 +83,7 @@ class DatabaseTest {
   void a_directory_that_is_open_already_is_refused() {
     Path blocks = directory.resolve("BLOCKS");
     try (TestStore store = new TestStore(blocks)) {
-      assertRefused(blocks, "in use by another process");
+      assertRefused(blocks, "in use by another node in this JVM");
       assertThat(store.dump()).isEmpty();
     }
   }

@@ -133,7 +133,7 @@ class EventFeedTest {
     Message message = RecordFactory.dialog(alice, bob, "hi", NOW);
     store.replica(message.withHlc(Hlc.of(NOW, 5)));
     feed.advance();
-    String exported = ArrivalLog.last(store.database).cursor();
+    String exported = ArrivalLog.last(store.database).exportCursor(store.database);
     for (int counter : new int[] {5, 6, 3, 3}) {
       store.replica(message.withHlc(Hlc.of(NOW, counter)));
     }
@@ -141,7 +141,9 @@ class EventFeedTest {
 
     assertThat(stream.events).extracting(Event::isSilent).containsExactly(false, true);
     assertThat(stream.events.get(1).record().hlc()).isEqualTo(Hlc.of(NOW, 3));
-    assertThat(store.reads.answer(new Query.Arrivals(exported)).records()).isEmpty();
+    Query.Arrivals.Page export = store.reads.answer(new Query.Arrivals(exported));
+    assertThat(export.cursor()).isNotNull();
+    assertThat(export.entries()).isEmpty();
   }
 
   private String cursorOf(long number) {
