@@ -12,6 +12,7 @@
 
   <dependencyManagement>
     <dependencies>
+      <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>6.1.3</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>io.vertx</groupId><artifactId>vertx-stack-depchain</artifactId><version>${vertx.version}</version><type>pom</type><scope>import</scope></dependency>
     </dependencies>
   </dependencyManagement>
@@ -20,6 +21,9 @@
     <dependency><groupId>dev.parley</groupId><artifactId>parley</artifactId><version>${parley.version}</version></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-rx-java3</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-opentelemetry</artifactId></dependency>
+    <dependency><groupId>io.vertx</groupId><artifactId>vertx-junit5</artifactId></dependency>
+    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><version>2.0.20</version></dependency>
   </dependencies>
 
   <build>

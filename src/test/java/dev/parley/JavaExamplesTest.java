@@ -62,7 +62,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The Java snippets of the documentation compile, run, and print what their comments say. Only
- * their ports and directories are replaced. Whole programs are run by {@code ExamplesIT}.
+ * their ports and directories are replaced. Whole programs are run by {@code ExamplesIT}, and tests
+ * by {@code VertxVersionsIT}.
  */
 @Tag("slow")
 public class JavaExamplesTest {
@@ -93,6 +94,7 @@ public class JavaExamplesTest {
       import io.vertx.core.buffer.Buffer;
       import io.vertx.core.json.*;
       import io.vertx.ext.web.*;
+      import io.vertx.core.streams.ReadStream;
       import java.net.URI;
       import java.nio.file.Files;
       import java.nio.file.Path;
@@ -141,7 +143,9 @@ public class JavaExamplesTest {
       return json.copy()
           .mergeIn(
               JsonObject.of(
-                  "data", home.resolve("data").toString(),
+                  "data",
+                      home.resolve(Path.of(json.getString("data", "data")).getFileName())
+                          .toString(),
                   "http", JsonObject.of("port", 0),
                   "p2p", JsonObject.of("listen", JsonArray.of("/ip4/127.0.0.1/tcp/0"))),
               true);
@@ -221,7 +225,7 @@ public class JavaExamplesTest {
     for (String page : Stream.concat(STABLE_PAGES.stream(), INTERNAL_PAGES.stream()).toList()) {
       List<String> blocks = blocks(page, "java").toList();
       for (int i = 0; i < blocks.size(); i++) {
-        if (!blocks.get(i).contains("void main(")) {
+        if (!blocks.get(i).contains("void main(") && !blocks.get(i).contains("@Test")) {
           snippets.add(
               new Snippet(
                   (STABLE_PAGES.contains(page) ? "stable_" : "internal_")

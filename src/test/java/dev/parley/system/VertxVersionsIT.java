@@ -22,6 +22,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs the programs of {@code src/test/vertx-versions} with the jars that Maven chooses under the
@@ -45,6 +47,7 @@ class VertxVersionsIT {
   private static final String OLDEST = "5.0.7";
   private static final String UNSUPPORTED = "4.5.27";
   private static final String SEND = "POST /dialogs/{peer}/messages";
+  private static final String NATIVE_ACCESS = "--enable-native-access=ALL-UNNAMED";
   private static final int SENDS = 20;
 
   /** Settings as Java code, which keep the README's node away from the default ports. */
@@ -69,7 +72,8 @@ class VertxVersionsIT {
   }
 
   private static InteractiveProcess run(String version, String program) throws IOException {
-    return project.java("-cp", version + "/*", program + ".java", program + "-" + version);
+    return project.java(
+        NATIVE_ACCESS, "-cp", version + "/*", program + ".java", program + "-" + version);
   }
 
   @ParameterizedTest
@@ -78,6 +82,71 @@ class VertxVersionsIT {
     try (InteractiveProcess program = run(version, "TwoNodes")) {
       program.sees("replicated: hello");
       assertThat(program.errors()).doesNotContain("Exception", "Error");
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("supported")
+  void a_slow_consumer_gets_every_message_across_two_redeploys_and_a_crash(String version)
+      throws Exception {
+    List<String> received = new ArrayList<>();
+    try (InteractiveProcess program = run(version, "SlowConsumer")) {
+      program.type("send");
+      for (int deployments : List.of(2, 3)) {
+        awaitMoreMessages(program);
+        program.type("redeploy");
+        await().until(() -> Collections.frequency(program.lines(), "deployed") == deployments);
+      }
+      awaitMoreMessages(program);
+      program.signal("KILL");
+      program.exitCode();
+      received.addAll(messagesOf(program));
+      assertThat(program.errors()).doesNotContain("Exception");
+    }
+    assertThat(received).hasSizeLessThan(400);
+
+    try (InteractiveProcess program = run(version, "SlowConsumer")) {
+      await()
+          .until(() ->
+              Stream.concat(received.stream(), messagesOf(program).stream()).distinct().count()
+                  == 400);
+      // Each of the three interruptions may repeat the message that was being processed.
+      assertThat(received.size() + messagesOf(program).size()).isBetween(400, 403);
+    }
+  }
+
+  private static List<String> messagesOf(InteractiveProcess program) {
+    return program.lines().stream().filter(line -> line.startsWith("got ")).toList();
+  }
+
+  private static void awaitMoreMessages(InteractiveProcess program) {
+    int before = messagesOf(program).size();
+    await().until(() -> messagesOf(program).size() >= before + 20);
+  }
+
+  @ParameterizedTest
+  @MethodSource("supported")
+  void the_test_of_the_guide_passes_and_logs_no_warning(String version) throws Exception {
+    String guide = Files.readString(Path.of("src/main/resources/docs/build/embedding.md"));
+    String test = guide.split("## Test with vertx-junit5")[1].split("```java\n")[1].split("```")[0];
+    Files.writeString(directory.resolve("ChatTest.java"), test);
+
+    try (InteractiveProcess program = run(version, "RunChatTest")) {
+      assertThat(program.exitCode()).as(program.errors()).isZero();
+      assertThat(program.output()).as(program.errors()).contains("passed: 1");
+      assertThat(program.errors()).contains("INFO").doesNotContain("WARN", "ERROR");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-Xmx128m", "-Xmx270m"})
+  void a_small_heap_is_explained_for_a_key_file_and_suffices_without_one(String heap)
+      throws IOException {
+    try (InteractiveProcess program =
+        project.java(
+            heap, "-XX:+UseSerialGC", "-cp", OLDEST + "/*", "SmallHeap.java", "heap" + heap)) {
+      program.sees("scrypt needs 256 MiB for a key file, and the Java heap is too small");
+      program.sees("opened");
     }
   }
 
