@@ -36,6 +36,7 @@
     <excludedGroups>release,fuzz</excludedGroups>
     <skipTests>false</skipTests>
     <skipSurefire>${skipTests}</skipSurefire>
+    <skipITs>${skipTests}</skipITs>
     <parley.web.skip>false</parley.web.skip>
     <skipWebTests>${skipTests}</skipWebTests>
     <!-- The minutes without progress after which tests are stopped, in Java and in Node.js. -->
