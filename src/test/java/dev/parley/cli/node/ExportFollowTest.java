@@ -1,6 +1,7 @@
 package dev.parley.cli.node;
 
 import static dev.parley.Wait.await;
+import static dev.parley.Wait.failure;
 import static dev.parley.cli.node.DataCommands.importBytes;
 import static dev.parley.cli.node.DataCommands.run;
 import static dev.parley.cli.node.DataCommands.succeeds;
@@ -12,11 +13,14 @@ import dev.parley.cli.InProcessCli.Result;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.crypto.SigningKey;
+import dev.parley.node.MessageWithCursor;
+import dev.parley.node.MissedMessagesException;
 import dev.parley.node.Parley;
 import dev.parley.node.TestNetwork;
 import dev.parley.node.export.SampleRecords;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.records.SignedRecord;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
@@ -165,6 +169,38 @@ class ExportFollowTest {
     assertThat(after).filteredOn(ExportFollowTest::isCursor).hasSize(2);
     assertThat(Stream.concat(recordsOf(before).stream(), recordsOf(after).stream()).sorted())
         .isEqualTo(exported().stream().sorted().toList());
+  }
+
+  @Test
+  void shares_its_cursor_with_an_embedding_application_until_a_restore(Vertx vertx)
+      throws Exception {
+    store(samples.messages(2));
+    Following first = new Following();
+    String cursor = cursorOf(first.linesWith(2));
+    first.stop();
+    store(samples.messages(1));
+
+    MessageWithCursor third = await(nextAfter(cursor));
+    store(samples.messages(1));
+    Following second = new Following("--after", third.cursor());
+    assertThat(recordsOf(second.linesWith(1)))
+        .hasSize(1)
+        .noneMatch(line -> line.contains(third.message().key().toHex()));
+    second.stop();
+
+    await(node.close());
+    String backups = directory.resolve("backups").toString();
+    Path restored = directory.resolve("restored");
+    assertThat(new InProcessCli().run("backup", "--data=" + data, "--to", backups).code()).isZero();
+    assertThat(new InProcessCli().run("restore", "--from", backups, "--data=" + restored).code())
+        .isZero();
+    node = await(Parley.create(vertx, TestNetwork.options(restored)));
+    assertThat(failure(nextAfter(cursor))).isInstanceOf(MissedMessagesException.class);
+  }
+
+  private Future<MessageWithCursor> nextAfter(String cursor) {
+    return Future.future(
+        next -> node.committed(cursor).exceptionHandler(next::tryFail).handler(next::tryComplete));
   }
 
   @Test

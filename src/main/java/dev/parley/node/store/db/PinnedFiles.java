@@ -43,10 +43,12 @@ public final class PinnedFiles implements AutoCloseable {
 
   /**
    * Files that a copy does not need. {@code LOCK} must never be opened: when a process closes a
-   * file, it loses its lock on that file.
+   * file, it loses its lock on that file. Without {@code EPOCH}, a restored database accepts no
+   * cursor of the original.
    */
   private static final Pattern LEFT_OUT =
-      Pattern.compile("LOCK|WRITTEN|LOG(\\.old\\..*)?|(OPTIONS|MANIFEST)-\\d+|.*\\.(dbtmp|new)");
+      Pattern.compile(
+          "LOCK|WRITTEN|EPOCH|LOG(\\.old\\..*)?|(OPTIONS|MANIFEST)-\\d+|.*\\.(dbtmp|new)");
 
   /**
    * The limit on pinned SST files, so that a node's own backup cannot exhaust its file descriptors.
