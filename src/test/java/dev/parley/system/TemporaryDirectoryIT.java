@@ -172,7 +172,7 @@ class TemporaryDirectoryIT {
   void a_heap_that_is_too_small_gives_a_one_line_error() throws Exception {
     ProcessBuilder starting =
         Jar.process(directory, Map.of(), "node", "--http", "127.0.0.1:0", "--data", "data");
-    starting.command().replaceAll(word -> word.startsWith("-Xmx") ? "-Xmx12m" : word);
+    starting.command().replaceAll(word -> word.startsWith("-Xmx") ? "-Xmx15m" : word);
     Process process = starting.redirectErrorStream(true).start();
     try {
       assertThat(process.inputReader().lines().filter(line -> !line.startsWith("20")))
