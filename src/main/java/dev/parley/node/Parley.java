@@ -210,12 +210,14 @@ public final class Parley {
 
   /**
    * Removes a user from the node's private network, also under a key that has replaced the given
-   * one. What the user has written stays. If the user joined by an invite link that still admits
-   * people without approval, that link is revoked. The call is idempotent.
+   * one. What the user has written stays, and so do the people and nodes that she has added as an
+   * admin. The invite links that she joined by or that replace her key are revoked, unless they
+   * need approval. The call is idempotent.
    *
    * <p>The future fails with an {@link IllegalStateException} as that of {@link #admit} does, and
-   * at a node that is not private. It fails with an {@link IllegalArgumentException} for the
-   * address of a node or of the root key.
+   * at a node that is not private; with an {@link IllegalArgumentException} for the address of a
+   * node or of the root key; and with a {@link dev.parley.client.RefusedException} whose reason is
+   * {@code NOT_FOUND} if this node knows of no admission of the user.
    */
   public Future<Void> remove(Address user) {
     Objects.requireNonNull(user, "user");

@@ -311,7 +311,7 @@ public final class KeyChanges {
   }
 
   /** Returns the keys whose chain of next keys leads to a key. */
-  Set<Address> predecessors(Address key) {
+  public Set<Address> predecessors(Address key) {
     Map<Address, List<NewKey>> byNext = steps().collect(Collectors.groupingBy(NewKey::key));
     return reachable(
         List.of(key), next -> byNext.getOrDefault(next, List.of()).stream().map(NewKey::old));

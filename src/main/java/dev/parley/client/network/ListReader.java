@@ -20,14 +20,15 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.membership.GroupOp;
 import dev.parley.protocol.records.MemberOp;
 import io.vertx.core.json.JsonObject;
+import java.math.BigInteger;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.NavigableSet;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -139,7 +140,10 @@ final class ListReader {
   }
 
   private static @Nullable String cursorBefore(Address address) {
-    return Objects.toString(MemberCursor.before(address), null);
+    BigInteger number = new BigInteger(address.toString().substring(2), 16);
+    return number.signum() == 0
+        ? null
+        : String.format(Locale.ROOT, "0x%040x", number.subtract(BigInteger.ONE));
   }
 
   /** The groups that these keys have created and that nobody else uses, up to a limit. */

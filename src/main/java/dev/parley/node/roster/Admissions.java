@@ -2,6 +2,7 @@ package dev.parley.node.roster;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.parley.client.RefusedException;
 import dev.parley.client.network.LinkOptions;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.JoinLinks;
@@ -56,8 +57,17 @@ final class Admissions {
             throw new IllegalArgumentException(
                 user + " is the root key of the network, not a user");
           }
-          UserRemoval removal = new UserRemoval(node, requireNonNull(network), root);
-          return statusOfUser(user).compose(status -> removal.remove(user, status));
+          return statusOfUser(user)
+              .compose(status -> {
+                // Success would be wrong if another node has admitted the user a moment ago.
+                if (status == RosterStatus.STRANGER) {
+                  throw new RefusedException(
+                      RefusedException.Reason.NOT_FOUND,
+                      user
+                          + " has never been in this network, or this node has not synced that yet");
+                }
+                return new UserRemoval(node, requireNonNull(network), root).remove(user);
+              });
         });
   }
 

@@ -1,9 +1,9 @@
 package dev.parley.node.roster;
 
 import dev.parley.base.async.AsyncLoop;
+import dev.parley.client.RefusedException;
 import dev.parley.client.groups.Change;
 import dev.parley.client.network.KeyChanges;
-import dev.parley.client.network.MemberCursor;
 import dev.parley.node.bus.Invitation;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.ReaderClient;
@@ -15,29 +15,39 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.OpType;
 import io.vertx.core.Future;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Removes a user from the roster with the root key, as {@code parley network remove} does. Confined
- * to one Vert.x context.
+ * Removes one user from the roster with the root key, under all her keys. Confined to one Vert.x
+ * context.
  */
 final class UserRemoval {
 
   private static final int PAGE = 100;
+  private static final int ROUNDS = 3;
+
+  /**
+   * @param own the key by which the application knows the user, and those that have replaced it
+   * @param inviters the links and admins that have added these keys, or earlier ones of the user
+   */
+  private record Keys(List<Address> own, Set<Address> inviters) {}
 
   private final LocalNode node;
   private final Hash network;
   private final OpWriter root;
   private final ReaderClient reader;
+  private final Map<Hash, MemberOp> ops = new HashMap<>();
+  private @Nullable Bytes cursor;
 
   UserRemoval(LocalNode node, Hash network, OpWriter root) {
     this.node = node;
@@ -46,94 +56,100 @@ final class UserRemoval {
     this.reader = new ReaderClient(node.vertx(), node.addresses(), 1);
   }
 
-  Future<Void> remove(Address user, RosterStatus status) {
-    // An application knows a user by the first key, which the user may have replaced since.
-    Future<Set<Address>> successors =
-        status == RosterStatus.FORMER ? successorsOf(user) : Future.succeededFuture(Set.of());
-    return successors.compose(found -> {
-      List<Address> keys = new ArrayList<>(found);
-      keys.add(user);
-      return AsyncLoop.forEach(keys, key -> removeIfListed(key, keys));
-    });
+  /**
+   * Removes the user's keys until none is left, since a hostile user can race a removal with
+   * another replacement of her key.
+   */
+  Future<Void> remove(Address user) {
+    return remove(user, ROUNDS);
   }
 
-  private Future<Void> removeIfListed(Address key, List<Address> allKeys) {
-    return reader
-        .rosterStatuses(List.of(key))
-        .map(List::getFirst)
-        .compose(status ->
-            !key.equals(root.address()) && (status.isPerson() || status == RosterStatus.WAITING)
-                ? revokeLinks(key, allKeys)
-                    .compose(revoked -> root.make(Change.remove(key, Role.MEMBER)))
-                : Future.succeededFuture());
-  }
-
-  /** Revokes the links by which the user has joined, and could join again with a new key. */
-  private Future<Void> revokeLinks(Address key, List<Address> allKeys) {
-    // Combines both sources: a link lists only some of its joins, and the member list shows only
-    // the add of the current role.
-    return reader
-        .ask(new Query.Members(root.address(), network, 1, MemberCursor.before(key)))
-        .compose(page -> {
-          Set<Address> addedBy = new HashSet<>();
-          page.members().stream()
-              .filter(member -> member.address().equals(key))
-              .forEach(member -> addedBy.add(member.by()));
-          return revokeLinks(addedBy, allKeys, null);
+  private Future<Void> remove(Address user, int rounds) {
+    return readOps()
+        .compose(read -> readLockOuts(null))
+        .compose(read -> node.vertx().executeBlocking(() -> keysOf(user)))
+        .compose(keys -> revokeLinks(keys, null).compose(revoked -> listed(keys.own())))
+        .compose(listed -> {
+          if (listed.isEmpty()) {
+            return Future.succeededFuture();
+          }
+          if (rounds == 0) {
+            throw new RefusedException(
+                RefusedException.Reason.CONFLICT,
+                listed.getFirst() + " is still in the network: try again");
+          }
+          return AsyncLoop.forEach(listed, key -> root.make(Change.remove(key, Role.MEMBER)))
+              .compose(removed -> remove(user, rounds - 1));
         });
   }
 
-  private Future<Void> revokeLinks(
-      Set<Address> addedBy, List<Address> keys, @Nullable Address after) {
+  private Keys keysOf(Address user) {
+    KeyChanges changes = KeyChanges.of(List.copyOf(ops.values()));
+    Set<Address> own = new HashSet<>(changes.followers(List.of(user)));
+    own.add(user);
+    own.remove(root.address());
+    Set<Address> ever = new HashSet<>(own);
+    ever.addAll(changes.predecessors(user));
+    Set<Address> inviters =
+        ops.values().stream()
+            .filter(op -> op.type() == OpType.ADD && ever.contains(op.target()))
+            .map(MemberOp::author)
+            .collect(Collectors.toSet());
+    return new Keys(List.copyOf(own), inviters);
+  }
+
+  /** Returns those of the keys that are members, or wait for approval. */
+  private Future<List<Address>> listed(List<Address> keys) {
+    return reader
+        .rosterStatuses(keys)
+        .map(statuses ->
+            IntStream.range(0, keys.size())
+                .filter(i -> statuses.get(i).isPerson() || statuses.get(i) == RosterStatus.WAITING)
+                .mapToObj(keys::get)
+                .toList());
+  }
+
+  /** Revokes the links by which the user could come back with a new key. */
+  private Future<Void> revokeLinks(Keys keys, @Nullable Address after) {
     return reader
         .ask(new Query.Invitations(root.address(), network, PAGE, after))
         .compose(page -> {
-          List<Invitation> used =
+          List<Invitation> known =
               page.invitations().stream()
                   .filter(link -> link.state() == Invitation.State.LIVE && !link.needsApproval())
                   .filter(link ->
-                      addedBy.contains(link.address())
-                          || !Collections.disjoint(link.joined(), keys))
+                      keys.inviters().contains(link.address())
+                          || (link.replaces() != null && keys.own().contains(link.replaces())))
                   .toList();
           Future<Void> done =
-              AsyncLoop.forEach(used, link -> root.revoke(link.address(), joins -> {}));
-          return page.next() == null
-              ? done
-              : done.compose(all -> revokeLinks(addedBy, keys, page.next()));
+              AsyncLoop.forEach(known, link -> root.revoke(link.address(), joins -> {}));
+          return page.next() == null ? done : done.compose(all -> revokeLinks(keys, page.next()));
         });
   }
 
-  private Future<Set<Address>> successorsOf(Address user) {
-    Map<Hash, MemberOp> ops = new HashMap<>();
-    return readOps(ops, null)
-        .compose(read -> readLockOuts(ops, null))
-        .compose(read ->
-            node.vertx()
-                .executeBlocking(
-                    () -> KeyChanges.of(List.copyOf(ops.values())).followers(List.of(user))));
-  }
-
-  private Future<Void> readOps(Map<Hash, MemberOp> into, @Nullable Bytes after) {
+  /** Reads the ops that are new since the last round. */
+  private Future<Void> readOps() {
     return reader
-        .ask(new Query.GroupOps(root.address(), network, PAGE, after))
+        .ask(new Query.GroupOps(root.address(), network, PAGE, cursor))
         .compose(page -> {
-          page.ops().forEach(op -> into.put(op.key(), op));
-          return page.hasMore() ? readOps(into, page.cursor()) : Future.succeededFuture();
+          page.ops().forEach(op -> ops.put(op.key(), op));
+          cursor = page.cursor();
+          return page.hasMore() ? readOps() : Future.succeededFuture();
         });
   }
 
   /** Reads the leaves that name a successor, some of which the list of ops may omit. */
-  private Future<Void> readLockOuts(Map<Hash, MemberOp> into, @Nullable Address after) {
+  private Future<Void> readLockOuts(@Nullable Address after) {
     return reader
         .rosterOps(new RosterQuery.Leaves(PAGE, after))
         .compose(ids -> reader.records(Domain.MEMBERS, ids))
         .compose(records -> {
           List<MemberOp> leaves = records.stream().map(MemberOp.class::cast).toList();
-          leaves.forEach(leave -> into.put(leave.key(), leave));
+          leaves.forEach(leave -> ops.put(leave.key(), leave));
           return leaves.stream()
               .map(MemberOp::author)
               .max(Comparator.naturalOrder())
-              .map(last -> readLockOuts(into, last))
+              .map(this::readLockOuts)
               .orElseGet(Future::succeededFuture);
         });
   }

@@ -1,13 +1,19 @@
 package dev.parley.node.roster;
 
 import static dev.parley.Wait.await;
+import static dev.parley.Wait.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.client.ParleyClient;
+import dev.parley.client.RefusedException;
+import dev.parley.client.groups.Change;
 import dev.parley.client.network.LinkClient;
 import dev.parley.client.network.LinkOptions;
+import dev.parley.client.network.NetworkClient;
+import dev.parley.crypto.Consent;
 import dev.parley.crypto.JoinLink;
+import dev.parley.crypto.JoinLinks;
 import dev.parley.crypto.Signatures;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.Parley;
@@ -15,6 +21,7 @@ import dev.parley.node.TestNetwork;
 import dev.parley.node.bus.MembersPage.Member;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.records.OpType;
 import dev.parley.protocol.records.Term;
 import dev.parley.protocol.records.Terms;
 import io.vertx.core.Future;
@@ -23,6 +30,7 @@ import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -112,7 +120,6 @@ class AdmissionsTest {
     await(node.admit(ada.address()));
 
     await(Future.all(node.remove(ada.address()), node.remove(ada.address())));
-    await(node.remove(SigningKey.random().address()));
 
     await()
         .untilAsserted(() ->
@@ -135,6 +142,86 @@ class AdmissionsTest {
     assertThatThrownBy(() -> network.join(node, used)).hasMessageContaining("turned off");
     Address newcomer = network.join(node, other).address();
     assertThat(withRole(Role.MEMBER)).containsExactlyInAnyOrder(staying, newcomer);
+  }
+
+  @Test
+  void the_removal_of_an_unknown_user_fails_since_another_node_may_have_admitted_her() {
+    assertThat(failure(node.remove(ada.address())))
+        .isInstanceOfSatisfying(
+            RefusedException.class,
+            refusal -> assertThat(refusal.reason()).isEqualTo(RefusedException.Reason.NOT_FOUND));
+  }
+
+  private void send(SigningKey author, Change change) {
+    await(network.client(node, author).groups().sender().send(network.id(), change));
+  }
+
+  /** Lets an admin replace her own key, and returns the new one. The old one stays an admin. */
+  private SigningKey successorOf(SigningKey admin) {
+    JoinLink link =
+        JoinLinks.random(
+            TestNetwork.url(node), JoinLink.Form.NETWORK, network.id(), new SecureRandom());
+    Terms terms =
+        Terms.NONE
+            .with(Term.REPLACES, admin.address())
+            .with(Term.USES, 1)
+            .with(Term.EXPIRES, System.currentTimeMillis() + 3_600_000);
+    send(admin, Change.invite(link.key().address(), terms));
+    SigningKey next = SigningKey.random();
+    await(LinkClient.of(network.client(node, next)).joinAsSuccessor(link));
+    send(admin, Change.add(next.address(), Role.ADMIN));
+    return next;
+  }
+
+  @Test
+  @Tag("slow")
+  void an_admin_does_not_survive_under_a_successor_that_she_has_kept_in_reserve() {
+    SigningKey admin = network.addPerson(Role.ADMIN);
+    SigningKey next = successorOf(admin);
+
+    await(node.remove(admin.address()));
+
+    assertThat(withRole(Role.ADMIN)).doesNotContain(admin.address(), next.address());
+  }
+
+  @Test
+  @Tag("slow")
+  void a_user_who_has_left_first_does_not_keep_her_link() {
+    JoinLink link = network.link(Terms.NONE.with(Term.USES, 5));
+    SigningKey user = network.join(node, link);
+    send(user, Change.remove(user.address(), Role.MEMBER));
+
+    await(node.remove(user.address()));
+
+    assertThatThrownBy(() -> network.join(node, link)).hasMessageContaining("turned off");
+  }
+
+  @Test
+  @Tag("slow")
+  void a_removal_revokes_the_link_that_an_earlier_key_joined_by() {
+    JoinLink link = network.link(Terms.NONE.with(Term.USES, 5));
+    SigningKey old = network.join(node, link);
+    network.byRoot(OpType.ADD, old.address(), Role.ADMIN, Terms.NONE);
+    SigningKey next = successorOf(old);
+    Terms lockOut = Consent.leaveTerms(network.id(), old.address(), next);
+    send(old, Change.remove(old.address(), Role.MEMBER).withTerms(lockOut));
+
+    await(node.remove(next.address()));
+
+    assertThatThrownBy(() -> network.join(node, link)).hasMessageContaining("turned off");
+  }
+
+  @Test
+  @Tag("slow")
+  void a_removal_revokes_a_link_that_replaces_the_key() {
+    await(node.admit(ada.address()));
+    NetworkClient admin = NetworkClient.of(network.client(node, network.addPerson(Role.ADMIN)));
+    JoinLink link = await(admin.replace(ada.address())).link();
+
+    await(node.remove(ada.address()));
+
+    LinkClient next = LinkClient.of(network.client(node, SigningKey.random()));
+    assertThat(failure(next.joinAsSuccessor(link))).hasMessageContaining("turned off");
   }
 
   @Test
