@@ -197,7 +197,7 @@ final class CommittedStream<T> implements ReadStream<T> {
       }
       try {
         target.handle(view.apply(page.remove()));
-      } catch (RuntimeException e) {
+      } catch (Throwable e) {
         // If a resumable stream went on, the next stored cursor would skip this message.
         if (!(isResumable && closed.tryFail(e))) {
           NettyContext.of(context).reportException(e);

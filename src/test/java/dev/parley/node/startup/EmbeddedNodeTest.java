@@ -31,12 +31,16 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.streams.ReadStream;
 import io.vertx.junit5.VertxExtension;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -230,6 +234,25 @@ class EmbeddedNodeTest {
   }
 
   @Test
+  @Tag("slow")
+  void a_copy_of_the_directory_refuses_the_cursors_of_the_original() throws IOException {
+    write(List.of("one"));
+    String cursor = read(null, 1).getLast().cursor();
+    await(node.close());
+    Path original = directory.resolve("first");
+    try (Stream<Path> files = Files.walk(original)) {
+      for (Path file : files.toList()) {
+        Path copy = directory.resolve("copy").resolve(original.relativize(file));
+        Files.copy(file, copy, StandardCopyOption.COPY_ATTRIBUTES);
+      }
+    }
+
+    node = await(create("copy", 0));
+
+    assertThat(failureAfter(cursor)).isInstanceOf(MissedMessagesException.class);
+  }
+
+  @Test
   void a_malformed_cursor_is_refused() {
     for (String cursor : List.of("", "-", "-1-00000000", "7", Long.MAX_VALUE + "-00000000")) {
       assertThat(failureAfter(cursor)).as(cursor).isInstanceOf(MissedMessagesException.class);
@@ -243,9 +266,14 @@ class EmbeddedNodeTest {
 
     node.committed(null)
         .exceptionHandler(failure::complete)
-        .handler(item -> texts.add(item.message().text().substring(2)));
+        .handler(item -> {
+          if (item.message().text().equals("x")) {
+            throw new NoClassDefFoundError();
+          }
+          texts.add(item.message().text());
+        });
 
-    assertThat(await(failure.future())).isInstanceOf(IndexOutOfBoundsException.class);
+    assertThat(await(failure.future())).isInstanceOf(NoClassDefFoundError.class);
     await(node.close());
     assertThat(texts).isEmpty();
   }

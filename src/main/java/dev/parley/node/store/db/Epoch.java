@@ -40,12 +40,15 @@ final class Epoch {
   }
 
   /**
-   * Derives a number from the file's content alone, so it survives a reboot and a change of owner.
-   * It differs between nodes, and changes with a restore from a backup and with a noticed loss.
+   * Derives a number from the file's content and creation time. Like the epoch, it differs between
+   * nodes, and changes with a copy and with a noticed loss. Unlike the epoch, it survives a reboot,
+   * and the change of owner with which some container platforms mount a volume.
    */
   static int lineageOf(Path directory) {
+    Path file = directory.resolve(FILE);
     try {
-      return Files.readString(directory.resolve(FILE)).hashCode();
+      return Objects.hash(
+          Files.readString(file), Files.getAttribute(file, "creationTime").toString());
     } catch (IOException e) {
       // The node could not write the file, and has logged that.
       return 0;
