@@ -12,6 +12,7 @@ import dev.parley.client.content.IdentityBlob;
 import dev.parley.client.http.Retries;
 import dev.parley.crypto.Mnemonic;
 import dev.parley.crypto.SharedRandom;
+import dev.parley.crypto.UnusableKeyException;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.records.Identity;
 import io.vertx.core.Future;
@@ -62,18 +63,17 @@ public final class OwnKeys {
     new Device(store).update(state -> state.withFirstSecret(UserSecret.of(words), true));
   }
 
-  /** Gives a device the secret that an application keeps for the user. */
+  /**
+   * Gives a device the secret that an application keeps for the user.
+   *
+   * @throws UnusableKeyException if the device has another one, which the application could not
+   *     restore
+   */
   public static void supply(DeviceStore store, byte[] secret) {
-    supply(new Device(store), UserSecret.of(secret));
-  }
-
-  static void supply(Device device, UserSecret secret) {
-    if (!secret.equals(device.state().secret())) {
-      // Either secret may be the newer one, so the identity published at the node has to decide.
-      device.update(state ->
-          state.secret() == null
-              ? state.withSecret(secret, false)
-              : state.withNext(secret).withOwn(state.own().unchecked()));
+    UserSecret supplied = UserSecret.of(secret);
+    DeviceState state = new Device(store).update(old -> old.withFirstSecret(supplied, false));
+    if (!supplied.equals(state.secret())) {
+      throw new UnusableKeyException("this storage was created with another encryption secret");
     }
   }
 

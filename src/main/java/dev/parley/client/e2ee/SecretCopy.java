@@ -1,5 +1,7 @@
 package dev.parley.client.e2ee;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.MalformedException;
 import dev.parley.client.cipher.ByteReader;
 import dev.parley.client.cipher.Hkdf;
@@ -73,7 +75,13 @@ public final class SecretCopy implements DeviceStore {
       }
       return;
     }
-    OwnKeys.supply(device, copied);
+    if (!copied.equals(device.state().secret())) {
+      // Either secret may be the newer one, so the identity published at the node has to decide.
+      device.update(state ->
+          state.secret() == null
+              ? state.withSecret(requireNonNull(copied), false)
+              : state.withNext(requireNonNull(copied)).withOwn(state.own().unchecked()));
+    }
   }
 
   private void copy(DeviceState state) {

@@ -26,6 +26,7 @@ public interface ChatStorage {
    * @param key the user's signing key, which also encrypts the file
    * @param secret 32 random bytes, from which the user's encryption key derives
    * @throws dev.parley.base.MalformedException if the secret has another length
+   * @throws dev.parley.crypto.UnusableKeyException if the file was created with another secret
    * @throws dev.parley.client.StorageException if the file cannot be used, or is another user's
    */
   static ChatStorage at(Path file, SigningKey key, byte[] secret) {

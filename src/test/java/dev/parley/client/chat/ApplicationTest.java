@@ -20,6 +20,7 @@ import dev.parley.client.network.LinkRefusedException;
 import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;
+import dev.parley.crypto.UnusableKeyException;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -187,6 +188,8 @@ class ApplicationTest {
     }
     assertThatThrownBy(() -> ChatStorage.at(file, SigningKey.random(), secret))
         .isInstanceOf(StorageException.class);
+    assertThatThrownBy(() -> ChatStorage.at(file, key, new byte[32]))
+        .isInstanceOf(UnusableKeyException.class);
     assertThatThrownBy(() -> ChatStorage.at(file, key, new byte[31]))
         .isInstanceOf(MalformedException.class);
   }
