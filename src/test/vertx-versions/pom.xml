@@ -4,7 +4,7 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
-  <!-- An application whose BOM chooses the version of Vert.x. VertxVersionsIT sets both properties. -->
+  <!-- An application whose BOM chooses the version of Vert.x. VertxVersionsIT sets the properties. -->
   <groupId>org.example</groupId>
   <artifactId>vertx-versions</artifactId>
   <version>1.0</version>
@@ -12,7 +12,7 @@
 
   <dependencyManagement>
     <dependencies>
-      <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>6.1.3</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>io.vertx</groupId><artifactId>vertx-stack-depchain</artifactId><version>${vertx.version}</version><type>pom</type><scope>import</scope></dependency>
     </dependencies>
   </dependencyManagement>

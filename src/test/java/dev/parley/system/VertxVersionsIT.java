@@ -67,7 +67,10 @@ class VertxVersionsIT {
     project = new HostProject(Path.of("src/test/vertx-versions"), directory);
     for (String version : Stream.concat(supported().stream(), Stream.of(UNSUPPORTED)).toList()) {
       project.maven(
-          "-Dvertx.version=" + version, "-Dparley.version=" + Parley.version(), "package");
+          "-Dvertx.version=" + version,
+          "-Djunit.version=" + (version.equals(supported().getLast()) ? "6.1.3" : "5.12.2"),
+          "-Dparley.version=" + Parley.version(),
+          "package");
     }
   }
 
