@@ -279,6 +279,7 @@ export class GroupView {
       founding.every(({ from }) => from >= BigInt(op.hlc));
     return ops
       .filter(op => hasEffect(state, op) && !isBeforeUser(op) && !isFounding(op) && !banned.has(op.op_id))
+      .sort((a, b) => compareHlc(a.hlc, b.hlc))
       .map(op => ({
         op,
         shown: timeOf(op.hlc),
