@@ -27,6 +27,7 @@ async function withTwoKeys({ world, ada, ben, cem }: Cast): Promise<{ team: Room
   await accountActions.replaceKey(cem, cem.person.replacementLink!);
   await endRound(world);
   await mention(ada, team, 'second', cem.person);
+  await world.settle();
   await say(cem, team, { name: 'new' });
   return { team, laptop };
 }

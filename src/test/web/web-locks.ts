@@ -1,4 +1,4 @@
-/** The exclusive locks of the Web Locks API, which Node.js 20 lacks. */
+/** The exclusive locks of the Web Locks API, for the tests of leader election. All others run without locks. */
 interface Request {
   grant(): void;
   reject(reason: unknown): void;

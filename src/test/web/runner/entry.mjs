@@ -5,6 +5,9 @@ import { progress } from '../wait.mjs';
 import { send, sendFailure } from './reporter.mjs';
 import { stopHooks } from './stop-hooks.mjs';
 
+// A test closes a tab without ending a process, so the Web Locks of Node.js would stay held. See web-locks.ts.
+Reflect.deleteProperty(Object.getPrototypeOf(navigator), 'locks');
+
 const loaded = import(pathToFileURL(process.argv[2]).href);
 
 beforeEach(async ({ name }) => {
