@@ -115,7 +115,7 @@ export function Notices(): JSX.Element {
           {t('strip.words')}
         </Strip>
       )}
-      {elsewhere?.isHomeRemoved === false && <ElsewhereStrip of={elsewhere} />}
+      {elsewhere && !elsewhere.isHomeRemoved && <ElsewhereStrip of={elsewhere} />}
       <QuotaStrip />
       <SetupRow />
     </div>
