@@ -16,6 +16,7 @@ const line = ({ page }) =>
 const isBack = device =>
   line(device)
     .or(device.page.locator('.list-pane').getByText(/^(Updating…|Can’t reach the server\.)/))
+    .first()
     .waitFor({ state: 'detached' });
 
 async function say(from, to, text) {
