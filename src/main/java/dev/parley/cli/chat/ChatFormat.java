@@ -232,7 +232,8 @@ final class ChatFormat {
     SharedSettings settings = link.settings();
     Instant now = Instant.ofEpochMilli(link.client().nowMs());
     chats.stream()
-        .sorted(Comparator.comparing(line -> settings.rank(line.recipient(), line.lastHlc(), now)))
+        .sorted(
+            Comparator.comparingLong(line -> settings.rank(line.recipient(), line.lastHlc(), now)))
         .forEach(line ->
             lines.add(
                 inbox(

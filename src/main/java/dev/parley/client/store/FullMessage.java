@@ -67,8 +67,8 @@ public record FullMessage(Posted posted, List<StoredMessage> attempts, List<Post
             .max(
                 Comparator.comparing(FullMessage::isDeleted)
                     .thenComparing(FullMessage::hasWords)
-                    .thenComparing(FullMessage::staysUntil)
-                    .thenComparing(one -> one.posted().ts()))
+                    .thenComparingLong(FullMessage::staysUntil)
+                    .thenComparingLong(one -> one.posted().ts()))
             .orElseThrow()
             .posted();
     Posted earliest = attempts.get(0).posted();

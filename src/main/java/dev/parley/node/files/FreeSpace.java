@@ -53,7 +53,7 @@ public interface FreeSpace {
         return free.isEmpty() || free.getAsLong() - bytes >= low;
       }
 
-      /** Also tries a write, because the free space reflects neither quotas nor inodes. */
+      // Also tries a write, because the free space reflects neither quotas nor inodes.
       @Override
       public boolean isExhausted() {
         Path disk = disk();

@@ -44,7 +44,7 @@ final class PeerLog {
     peers.sort(
         Comparator.comparing(PeerView::state)
             .thenComparing(view -> !view.peer().outbound())
-            .thenComparing(view -> view.peer().connectedAt()));
+            .thenComparingLong(view -> view.peer().connectedAt()));
     return peers;
   }
 }

@@ -138,7 +138,7 @@ public final class RecoveryReadiness {
           long time = equalAt.getOrDefault(other.peerId(), 0L);
           return new Replica(other.name(), time, riskOf(time, connected.contains(other.peerId())));
         })
-        .sorted(Comparator.comparing(Replica::risk).reversed().thenComparing(Replica::equalAt))
+        .sorted(Comparator.comparing(Replica::risk).reversed().thenComparingLong(Replica::equalAt))
         .toList();
   }
 
