@@ -32,7 +32,6 @@ struct Peer {
 #[derive(Clone, Default)]
 struct Frames;
 
-#[async_trait::async_trait]
 impl requests::Codec for Frames {
     type Protocol = StreamProtocol;
     type Request = Vec<u8>;
