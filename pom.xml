@@ -22,9 +22,9 @@
     <!--
       Most tests are over before the C2 compiler pays off. Without it, the code cache is too small by default.
       Some tests measure the heap, so a full collection must leave no dead objects in it.
-      Huge pages save CPU time; only Java on Linux knows that option.
+      Huge pages save CPU time; only Java on Linux knows that option, and warns where the system has none.
     -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -Xms1500m -Xmx1500m -Xmn600m -XX:+UseSerialGC -XX:MarkSweepDeadRatio=0 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages --enable-native-access=ALL-UNNAMED ${test.locale} ${test.jvm}</argLine>
+    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -Xms1500m -Xmx1500m -Xmn600m -XX:+UseSerialGC -XX:MarkSweepDeadRatio=0 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off --enable-native-access=ALL-UNNAMED ${test.locale} ${test.jvm}</argLine>
     <!-- Defaults that expose code which depends on them: Turkish with its dotless i, Arabic digits, and no UTF-8. -->
     <test.locale>-Duser.language=tr -Duser.country=TR -Duser.extensions=u-nu-arab -Dfile.encoding=ISO-8859-9</test.locale>
     <!-- Far from UTC, by no whole number of hours. Processes that tests start inherit it. -->
