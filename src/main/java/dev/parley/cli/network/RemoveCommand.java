@@ -76,16 +76,19 @@ final class RemoveCommand extends Command implements Runnable {
       removeWithData(session, target);
       return;
     }
-    Set<Address> successors = session.link().await(session.admin().successorsOf(target));
-    if (!successors.isEmpty() && !removeInvitees.get()) {
+    boolean isPerson =
+        network.waiting().contains(target)
+            || session.link().await(session.admin().isPerson(target));
+    Set<Address> successors =
+        removeInvitees.get()
+            ? Set.of()
+            : session.link().await(session.admin().successorsOf(target));
+    if (!isPerson && !successors.isEmpty()) {
       err().println(target + " has changed keys.");
       successors.forEach(key -> run(session, key));
       return;
     }
-    Set<Address> removed = new HashSet<>();
-    boolean isPerson =
-        network.waiting().contains(target)
-            || session.link().await(session.admin().isPerson(target));
+    Set<Address> removed = new HashSet<>(successors);
     if (isPerson || network.hasNode(target)) {
       List<Address> alsoRemoved =
           alone.get() ? List.of() : session.link().await(session.admin().alsoRemoved(target));
@@ -93,6 +96,7 @@ final class RemoveCommand extends Command implements Runnable {
         confirmNodes(network, target, alsoRemoved);
       }
       removed.addAll(remove(session, target, alsoRemoved));
+      successors.forEach(key -> print(session, "removed", key));
     } else {
       removed.addAll(revoke(session, target));
     }
@@ -179,9 +183,12 @@ final class RemoveCommand extends Command implements Runnable {
     Optional<Link> link = session.links(yes.get()).find(session.network().id(), target);
     List<Address> invitees = removeInvitees.get() ? removeInvitees(session, target) : List.of();
     if (link.isEmpty()) {
-      if (invitees.isEmpty()) {
+      List<Address> links =
+          alone.get() ? List.of() : session.link().await(session.admin().alsoRemoved(target));
+      if (invitees.isEmpty() && links.isEmpty()) {
         throw new Failure(target + " is no person, node or link of this network");
       }
+      links.forEach(key -> revoke(session, key));
     } else if (removeInvitees.get()) {
       session.links(yes.get()).printRevoked(link.get());
     } else {

@@ -1,5 +1,7 @@
 package dev.parley.client.network;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.crypto.Consent;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -349,6 +351,33 @@ public final class KeyChanges {
   /** Returns the keys that have consented to succeed some keys, transitively. */
   public Set<Address> followers(Collection<Address> keys) {
     return reachable(keys, this::directFollowers);
+  }
+
+  /** Returns the keys that a removal of some keys covers: these, and then their followers. */
+  public Stream<Address> withFollowers(Collection<Address> keys) {
+    return Stream.concat(keys.stream(), followers(keys).stream());
+  }
+
+  /**
+   * Returns the links by which a removed user could come back with a new key: those that replace
+   * her key or a follower, and those by which these keys or an earlier one have joined. Includes
+   * links that have ended or need approval.
+   */
+  public Set<Address> linksKnownTo(Address user) {
+    List<Address> own = withFollowers(List.of(user)).toList();
+    Stream<Address> earlier =
+        Stream.concat(named.keySet().stream(), replacements.keySet().stream())
+            .filter(old -> followers(List.of(old)).contains(user));
+    Stream<Address> joinedBy =
+        Stream.concat(own.stream(), earlier)
+            .flatMap(key -> state.membership(key).grants().stream())
+            .filter(this::isJoin)
+            .map(Grant::by);
+    Stream<Address> replacing =
+        own.stream()
+            .flatMap(key -> replacements.getOrDefault(key, List.of()).stream())
+            .map(one -> requireNonNull(state.limited().get(one.link())).key());
+    return Stream.concat(joinedBy, replacing).collect(Collectors.toSet());
   }
 
   private Stream<Address> directFollowers(Address old) {

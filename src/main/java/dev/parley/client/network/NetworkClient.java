@@ -277,22 +277,25 @@ public final class NetworkClient {
 
   /**
    * Removes a person or a node, who can then return only by {@link #add}. Ends the links that they
-   * created or joined by, except an approval link that they joined by; people invited by those
-   * links stay. Removing a node also removes the other nodes that joined by its link. If the key
-   * has been replaced, its successor is removed. May fail with {@link ManyJoinsException}.
+   * created or joined by, except an approval link that they joined by, and those that replace their
+   * key; people invited by those links stay. Removing a node also removes the other nodes that
+   * joined by its link. If the key has been replaced, its successors are removed too. May fail with
+   * {@link ManyJoinsException}.
    */
   public Future<Receipt> remove(Address address) {
     return procedures.call(() -> removal(address).withLink());
   }
 
-  /** Like {@link #remove}, but keeps the link by which a person joined, and all other nodes. */
+  /**
+   * Like {@link #remove}, but keeps the links by which a person could return, and all other nodes.
+   */
   public Future<Receipt> removeAlone(Address address) {
     return procedures.call(() -> removal(address).alone());
   }
 
   /**
-   * Returns what {@link #remove} would also remove: the links by which a person joined, or the
-   * nodes that share a node's link.
+   * Returns what {@link #remove} would also remove: the links by which a person could return, or
+   * the nodes that share a node's link.
    */
   public Future<List<Address>> alsoRemoved(Address address) {
     return procedures.call(() -> removal(address).alsoRemoved());

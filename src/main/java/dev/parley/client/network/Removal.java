@@ -72,16 +72,23 @@ final class Removal {
   }
 
   /**
-   * Removes only the target. A node's link is revoked too, since the node still has the link's key.
+   * Removes only the target and its successors. A node's link is revoked too, since the node still
+   * has the link's key.
    */
   Receipt alone() {
     if (network.hasNode(target)) {
       revokeOwnLinks();
       return removeNode(target);
     }
-    // A replaced key is out already, so its successors are removed instead.
-    Set<Address> successors = successors();
-    List<Address> keys = successors.isEmpty() ? List.of(target) : List.copyOf(successors);
+    // A replaced key is usually out already, but an admin can keep a successor in reserve. The
+    // user's own leave comes last, since it ends the authority to remove others.
+    List<Address> members =
+        lists
+            .membersAmong(network.id(), keyChanges().withFollowers(List.of(target)).toList())
+            .stream()
+            .sorted(Comparator.comparing(client.address()::equals))
+            .toList();
+    List<Address> keys = members.isEmpty() ? List.of(target) : members;
     Receipt first = remove(keys.get(0));
     keys.subList(1, keys.size()).forEach(this::remove);
     return first;
@@ -106,8 +113,8 @@ final class Removal {
   }
 
   /**
-   * Returns the links by which the target joined and could rejoin without approval. Empty if the
-   * user is leaving.
+   * Returns the links by which the target could rejoin without approval. Empty if the user is
+   * leaving.
    */
   private List<Link> ownLinks() {
     if (network.hasNode(target)) {
@@ -118,15 +125,15 @@ final class Removal {
       return List.of();
     }
     Optional<Address> addedBy = lists.addedBy(network.id(), target);
-    KeyChanges changes = keyChanges();
-    // Combines both sources: a link lists only some of its joins, and the member list shows only
-    // the add of the current role.
-    Predicate<Link> cameBy =
+    Set<Address> known = keyChanges().linksKnownTo(target);
+    // The node's lists also work if the roster is flooded. Both are needed: a link lists only some
+    // of its joins, and the member list shows only the add of the current role.
+    Predicate<Link> isKnown =
         link ->
-            link.joined().contains(target)
-                || changes.followers(link.joined()).contains(target)
+            known.contains(link.address())
+                || link.joined().contains(target)
                 || addedBy.equals(Optional.of(link.address()));
-    return links(cameBy.and(link -> link.state() == Link.State.LIVE && !link.needsApproval()));
+    return links(isKnown.and(link -> link.state() == Link.State.LIVE && !link.needsApproval()));
   }
 
   /**
@@ -246,7 +253,8 @@ final class Removal {
 
   /** Returns some keys and their successors, except the user's key and the root key. */
   private Stream<Address> withFollowers(Collection<Address> keys, KeyChanges changes) {
-    return Stream.concat(keys.stream(), changes.followers(keys).stream())
+    return changes
+        .withFollowers(keys)
         .filter(key -> !key.equals(client.address()) && !key.equals(network.root()));
   }
 

@@ -15,15 +15,12 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.MemberOp;
-import dev.parley.protocol.records.OpType;
 import io.vertx.core.Future;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,9 +35,9 @@ final class UserRemoval {
 
   /**
    * @param own the key by which the application knows the user, and those that have replaced it
-   * @param inviters the links and admins that have added these keys, or earlier ones of the user
+   * @param links the links by which the user could come back
    */
-  private record Keys(List<Address> own, Set<Address> inviters) {}
+  private record Keys(List<Address> own, Set<Address> links) {}
 
   private final LocalNode node;
   private final Hash network;
@@ -85,17 +82,9 @@ final class UserRemoval {
 
   private Keys keysOf(Address user) {
     KeyChanges changes = KeyChanges.of(List.copyOf(ops.values()));
-    Set<Address> own = new HashSet<>(changes.followers(List.of(user)));
-    own.add(user);
-    own.remove(root.address());
-    Set<Address> ever = new HashSet<>(own);
-    ever.addAll(changes.predecessors(user));
-    Set<Address> inviters =
-        ops.values().stream()
-            .filter(op -> op.type() == OpType.ADD && ever.contains(op.target()))
-            .map(MemberOp::author)
-            .collect(Collectors.toSet());
-    return new Keys(List.copyOf(own), inviters);
+    return new Keys(
+        changes.withFollowers(List.of(user)).filter(key -> !key.equals(root.address())).toList(),
+        changes.linksKnownTo(user));
   }
 
   /** Returns those of the keys that are members, or wait for approval. */
@@ -117,9 +106,7 @@ final class UserRemoval {
           List<Invitation> known =
               page.invitations().stream()
                   .filter(link -> link.state() == Invitation.State.LIVE && !link.needsApproval())
-                  .filter(link ->
-                      keys.inviters().contains(link.address())
-                          || (link.replaces() != null && keys.own().contains(link.replaces())))
+                  .filter(link -> keys.links().contains(link.address()))
                   .toList();
           Future<Void> done =
               AsyncLoop.forEach(known, link -> root.revoke(link.address(), joins -> {}));

@@ -179,6 +179,26 @@ class NetworkClientTest {
   }
 
   @Test
+  void a_removal_revokes_a_link_that_replaces_the_key() {
+    JoinLink link = await(admin.replace(ben.address())).link();
+    await(admin.add(ben.address(), Role.MEMBER));
+
+    await(admin.remove(ben.address()));
+
+    assertThatThrownBy(() -> club.joinAsSuccessor(link)).hasMessageContaining("turned off");
+  }
+
+  @Test
+  void an_admin_who_keeps_a_successor_in_reserve_is_removed_under_both_keys() {
+    await(admin.add(ben.address(), Role.ADMIN));
+    club.replace(ben.encrypted().plain(), ben.address(), SigningKey.random());
+
+    await(admin.remove(ben.address()));
+
+    assertThat(club.people()).containsExactly(ada.address());
+  }
+
+  @Test
   void the_new_key_of_the_only_admin_is_an_admin_and_that_of_a_member_is_not() {
     NetworkClient root = NetworkClient.of(club.root());
 

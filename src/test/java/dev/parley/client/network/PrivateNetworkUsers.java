@@ -145,7 +145,8 @@ public final class PrivateNetworkUsers implements AutoCloseable {
     await(roster.send(network.id(), Change.remove(old.address(), Role.MEMBER).withTerms(consent)));
   }
 
-  private void replace(ParleyClientImpl admin, Address old, SigningKey next) {
+  /** Lets a key join by an admin's link that replaces another key, which is not removed. */
+  public void replace(ParleyClientImpl admin, Address old, SigningKey next) {
     ListReader lists = new ListReader(admin);
     Terms terms = Terms.NONE.with(Term.REPLACES, old);
     NewLink made =

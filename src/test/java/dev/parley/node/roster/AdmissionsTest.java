@@ -213,6 +213,18 @@ class AdmissionsTest {
 
   @Test
   @Tag("slow")
+  void the_removal_of_a_successor_in_reserve_revokes_the_link_that_the_old_key_joined_by() {
+    JoinLink link = network.link(Terms.NONE.with(Term.USES, 5));
+    SigningKey old = network.join(node, link);
+    network.byRoot(OpType.ADD, old.address(), Role.ADMIN, Terms.NONE);
+
+    await(node.remove(successorOf(old).address()));
+
+    assertThatThrownBy(() -> network.join(node, link)).hasMessageContaining("turned off");
+  }
+
+  @Test
+  @Tag("slow")
   void a_removal_revokes_a_link_that_replaces_the_key() {
     await(node.admit(ada.address()));
     NetworkClient admin = NetworkClient.of(network.client(node, network.addPerson(Role.ADMIN)));
