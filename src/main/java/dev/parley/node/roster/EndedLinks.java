@@ -1,20 +1,15 @@
 package dev.parley.node.roster;
 
-import dev.parley.base.async.AsyncLoop;
 import dev.parley.client.ManyJoinsException;
 import dev.parley.client.groups.JoinBudget;
 import dev.parley.node.bus.Invitation;
-import dev.parley.node.bus.Query;
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.RosterSummary;
 import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.bus.network.P2pClient;
-import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
 import java.time.Duration;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Revokes the root key's links that have not been live for an hour. The revocation is an admin's op
@@ -27,7 +22,6 @@ final class EndedLinks {
 
   private static final long GRACE_MS = Duration.ofHours(1).toMillis();
   private static final long STATE_TIMEOUT_MS = 5_000;
-  private static final int PAGE = 100;
 
   private final LocalNode node;
   private final Hash network;
@@ -55,7 +49,7 @@ final class EndedLinks {
             roster -> peers.currentState(STATE_TIMEOUT_MS).map(state -> isInSync(roster, state)))
         .compose(inSync ->
             inSync
-                ? reader.confirmedTimeMs().compose(nowMs -> revoke(root, null, nowMs))
+                ? reader.confirmedTimeMs().compose(nowMs -> revoke(root, nowMs))
                 : Future.succeededFuture());
   }
 
@@ -67,17 +61,10 @@ final class EndedLinks {
     return !state.catchingUp() && (roster.nodes().size() <= 1 || !state.peers().isEmpty());
   }
 
-  private Future<Void> revoke(OpWriter root, @Nullable Address after, long nowMs) {
-    return reader
-        .ask(new Query.Invitations(root.address(), network, PAGE, after))
-        .compose(page -> {
-          List<Invitation> ended =
-              page.invitations().stream()
-                  .filter(link -> link.author().equals(root.address()) && hasEnded(link, nowMs))
-                  .toList();
-          Future<Void> done = AsyncLoop.forEach(ended, link -> revokeWithinBudget(root, link));
-          return page.next() == null ? done : done.compose(all -> revoke(root, page.next(), nowMs));
-        });
+  private Future<Void> revoke(OpWriter root, long nowMs) {
+    return root.forEachLink(
+        link -> link.author().equals(root.address()) && hasEnded(link, nowMs),
+        link -> revokeWithinBudget(root, link));
   }
 
   private static boolean hasEnded(Invitation link, long nowMs) {

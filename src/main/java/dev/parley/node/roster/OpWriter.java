@@ -7,6 +7,7 @@ import dev.parley.client.groups.Change;
 import dev.parley.client.groups.OpAttempts;
 import dev.parley.client.http.RequestSigner;
 import dev.parley.crypto.SigningKey;
+import dev.parley.node.bus.Invitation;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.ReaderClient;
@@ -25,7 +26,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +41,7 @@ final class OpWriter implements OpAttempts.Target<Void> {
   private static final int BUSY_ATTEMPTS = 50;
 
   private static final long RETRY_MS = 100;
+  private static final int PAGE = 100;
 
   private static final class Refused extends RuntimeException {
 
@@ -100,6 +104,22 @@ final class OpWriter implements OpAttempts.Target<Void> {
    */
   Future<Void> revoke(Address link, IntConsumer budget) {
     return OpAttempts.run(this, Change.remove(link, Role.INVITATION), budget);
+  }
+
+  /** Runs a step for each of the chat's invite links that match, one after the other. */
+  Future<Void> forEachLink(Predicate<Invitation> wanted, Function<Invitation, Future<?>> step) {
+    return forLinksAfter(
+        null, link -> wanted.test(link) ? step.apply(link) : Future.succeededFuture());
+  }
+
+  private Future<Void> forLinksAfter(
+      @Nullable Address after, Function<Invitation, Future<?>> step) {
+    return reader
+        .ask(new Query.Invitations(address(), chat, PAGE, after))
+        .compose(page -> {
+          Future<Void> done = AsyncLoop.forEach(page.invitations(), step);
+          return page.next() == null ? done : done.compose(all -> forLinksAfter(page.next(), step));
+        });
   }
 
   @Override

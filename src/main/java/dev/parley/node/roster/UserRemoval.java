@@ -15,6 +15,7 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.OpType;
 import io.vertx.core.Future;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -46,6 +47,9 @@ final class UserRemoval {
   private final Map<Hash, MemberOp> ops = new HashMap<>();
   private @Nullable Bytes cursor;
 
+  /** The user's keys and links; null if an op that could change them has been read since. */
+  private @Nullable Keys resolved;
+
   UserRemoval(LocalNode node, Hash network, OpWriter root) {
     this.node = node;
     this.network = network;
@@ -64,8 +68,14 @@ final class UserRemoval {
   private Future<Void> remove(Address user, int rounds) {
     return readOps()
         .compose(read -> readLockOuts(null))
-        .compose(read -> node.vertx().executeBlocking(() -> keysOf(user)))
-        .compose(keys -> revokeLinks(keys, null).compose(revoked -> listed(keys.own())))
+        .compose(read ->
+            resolved != null
+                ? Future.succeededFuture(resolved)
+                : node.vertx().executeBlocking(() -> keysOf(user)))
+        .compose(keys -> {
+          resolved = keys;
+          return revokeLinks(keys.links()).compose(revoked -> listed(keys.own()));
+        })
         .compose(listed -> {
           if (listed.isEmpty()) {
             return Future.succeededFuture();
@@ -99,19 +109,24 @@ final class UserRemoval {
   }
 
   /** Revokes the links by which the user could come back with a new key. */
-  private Future<Void> revokeLinks(Keys keys, @Nullable Address after) {
-    return reader
-        .ask(new Query.Invitations(root.address(), network, PAGE, after))
-        .compose(page -> {
-          List<Invitation> known =
-              page.invitations().stream()
-                  .filter(link -> link.state() == Invitation.State.LIVE && !link.needsApproval())
-                  .filter(link -> keys.links().contains(link.address()))
-                  .toList();
-          Future<Void> done =
-              AsyncLoop.forEach(known, link -> root.revoke(link.address(), joins -> {}));
-          return page.next() == null ? done : done.compose(all -> revokeLinks(keys, page.next()));
-        });
+  private Future<Void> revokeLinks(Set<Address> links) {
+    return root.forEachLink(
+        link ->
+            links.contains(link.address())
+                && link.state() == Invitation.State.LIVE
+                && !link.needsApproval(),
+        link -> root.revoke(link.address(), joins -> {}));
+  }
+
+  /**
+   * Keeps an op. A removal by the root key, such as those of the last round, gives the user no new
+   * key or link, so it is no reason to resolve the roster again.
+   */
+  private void keep(MemberOp op) {
+    boolean isRemovalByRoot = op.type() == OpType.REMOVE && op.author().equals(root.address());
+    if (ops.put(op.key(), op) == null && !isRemovalByRoot) {
+      resolved = null;
+    }
   }
 
   /** Reads the ops that are new since the last round. */
@@ -119,7 +134,7 @@ final class UserRemoval {
     return reader
         .ask(new Query.GroupOps(root.address(), network, PAGE, cursor))
         .compose(page -> {
-          page.ops().forEach(op -> ops.put(op.key(), op));
+          page.ops().forEach(this::keep);
           cursor = page.cursor();
           return page.hasMore() ? readOps() : Future.succeededFuture();
         });
@@ -132,7 +147,7 @@ final class UserRemoval {
         .compose(ids -> reader.records(Domain.MEMBERS, ids))
         .compose(records -> {
           List<MemberOp> leaves = records.stream().map(MemberOp.class::cast).toList();
-          leaves.forEach(leave -> ops.put(leave.key(), leave));
+          leaves.forEach(this::keep);
           return leaves.stream()
               .map(MemberOp::author)
               .max(Comparator.naturalOrder())
