@@ -1,12 +1,11 @@
 package dev.parley.node.roster;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.LateInit;
 import dev.parley.base.SecretFile;
+import dev.parley.base.async.SerialQueue;
 import dev.parley.base.failure.FailureText;
+import dev.parley.client.network.LinkOptions;
 import dev.parley.crypto.JoinLink;
-import dev.parley.crypto.JoinLinks;
 import dev.parley.node.bus.Invitation;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.ReaderClient;
@@ -24,9 +23,6 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.time.Duration;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,13 +43,11 @@ final class AdminLinks {
    */
   private static final String FILE = "first-link";
 
-  private static final Duration LIFETIME = Duration.ofDays(7);
-
   private final LocalNode node;
   private final @Nullable Hash network;
   private final ReaderClient reader;
+  private final SerialQueue queue = new SerialQueue();
   private NetworkFile file;
-  private Future<?> last = Future.succeededFuture();
   @LateInit private Future<Void> nextCheck;
   private boolean isCheckWaiting;
   private volatile @Nullable JoinLink link;
@@ -75,7 +69,7 @@ final class AdminLinks {
    * admin.
    */
   Future<Void> renewFirst(URI url) {
-    return inTurn(() -> file.awaitsAdmin() ? renew(url) : Future.succeededFuture());
+    return queue.submit(() -> file.awaitsAdmin() ? renew(url) : Future.succeededFuture());
   }
 
   private Future<Void> renew(URI url) {
@@ -103,7 +97,7 @@ final class AdminLinks {
     if (!isCheckWaiting) {
       isCheckWaiting = true;
       nextCheck =
-          inTurn(() -> {
+          queue.submit(() -> {
             isCheckWaiting = false;
             return reader
                 .rosterOps(new RosterQuery.JoinsOfNewAdmins())
@@ -133,12 +127,6 @@ final class AdminLinks {
                     .compose(appointed -> appointAll(root)));
   }
 
-  private Future<Void> inTurn(Supplier<Future<Void>> step) {
-    Future<Void> done = last.transform(earlier -> step.get());
-    last = done;
-    return done;
-  }
-
   private Future<Void> revokeFirst(OpWriter root) {
     if (file.firstLink() == null) {
       return Future.succeededFuture();
@@ -153,18 +141,9 @@ final class AdminLinks {
   }
 
   private Future<Void> create(OpWriter root, URI url) {
-    JoinLink created =
-        JoinLinks.random(url, JoinLink.Form.NETWORK, requireNonNull(network), new SecureRandom());
-    Terms terms =
-        Terms.NONE
-            .with(Term.EXPIRES, node.clock().millis() + LIFETIME.toMillis())
-            .with(Term.USES, 1)
-            .with(Term.ADMIN);
-    return node.vertx()
-        .executeBlocking(() -> created.key().address())
-        .compose(address -> save(file.withFirstLink(address)))
-        .compose(saved -> root.add(requireNonNull(file.firstLink()), Role.INVITATION, terms))
-        .compose(added -> publish(created));
+    return root.invite(
+            url, LinkOptions.PERSON, Term.ADMIN, address -> save(file.withFirstLink(address)))
+        .compose(this::publish);
   }
 
   private Future<?> appoint(OpWriter root, Address newcomer) {

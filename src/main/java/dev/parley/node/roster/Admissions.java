@@ -2,10 +2,10 @@ package dev.parley.node.roster;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.parley.base.async.SerialQueue;
 import dev.parley.client.RefusedException;
 import dev.parley.client.network.LinkOptions;
 import dev.parley.crypto.JoinLink;
-import dev.parley.crypto.JoinLinks;
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.RosterStatus;
 import dev.parley.protocol.Address;
@@ -15,7 +15,6 @@ import dev.parley.protocol.records.Term;
 import dev.parley.protocol.records.Terms;
 import io.vertx.core.Future;
 import java.net.URI;
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +28,7 @@ final class Admissions {
   private final LocalNode node;
   private final @Nullable Hash network;
   private final ReaderClient reader;
-  private Future<?> last = Future.succeededFuture();
+  private final SerialQueue queue = new SerialQueue();
 
   Admissions(LocalNode node, @Nullable Hash network) {
     this.node = node;
@@ -77,35 +76,19 @@ final class Admissions {
   Future<JoinLink> inviteNode(URI url) {
     return asRoot(
         "invite a node",
-        root -> {
-          JoinLink link =
-              JoinLinks.random(
-                  url, JoinLink.Form.NETWORK, requireNonNull(network), new SecureRandom());
-          Terms terms =
-              Terms.NONE
-                  .with(
-                      Term.EXPIRES, node.clock().millis() + LinkOptions.NODE.lifetime().toMillis())
-                  .with(Term.USES, LinkOptions.NODE.uses())
-                  .with(Term.FOR_NODES);
-          return node.vertx()
-              .executeBlocking(() -> link.key().address())
-              .compose(address -> root.add(address, Role.INVITATION, terms))
-              .map(link);
-        });
+        root -> root.invite(url, LinkOptions.NODE, Term.FOR_NODES, _ -> Future.succeededFuture()));
   }
 
   private <T> Future<T> asRoot(String action, Function<OpWriter, Future<T>> change) {
-    Future<T> done =
-        last.transform(earlier -> OpWriter.ofRoot(node, network))
+    return queue.submit(() ->
+        OpWriter.ofRoot(node, network)
             .compose(root -> {
               if (root == null) {
                 throw new IllegalStateException(
                     "this node cannot " + action + " without " + RootKeyFile.in(node.data()));
               }
               return change.apply(root);
-            });
-    last = done;
-    return done;
+            }));
   }
 
   private Future<RosterStatus> statusOfUser(Address user) {

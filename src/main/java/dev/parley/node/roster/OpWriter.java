@@ -6,6 +6,9 @@ import dev.parley.base.async.AsyncLoop;
 import dev.parley.client.groups.Change;
 import dev.parley.client.groups.OpAttempts;
 import dev.parley.client.http.RequestSigner;
+import dev.parley.client.network.LinkOptions;
+import dev.parley.crypto.JoinLink;
+import dev.parley.crypto.JoinLinks;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.bus.Invitation;
 import dev.parley.node.bus.Outcome;
@@ -20,8 +23,11 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.SigningString;
+import dev.parley.protocol.records.Term;
 import dev.parley.protocol.records.Terms;
 import io.vertx.core.Future;
+import java.net.URI;
+import java.security.SecureRandom;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -85,6 +91,27 @@ final class OpWriter implements OpAttempts.Target<Void> {
 
   Future<Void> add(Address target, Role role, Terms terms) {
     return make(Change.add(target, role).withTerms(terms));
+  }
+
+  /**
+   * Creates a random invite link to the network.
+   *
+   * @param purpose the term that says whom the link admits
+   * @param beforeAdd a step that gets the link's address before the link exists
+   */
+  Future<JoinLink> invite(
+      URI url, LinkOptions options, Term purpose, Function<Address, Future<?>> beforeAdd) {
+    JoinLink link = JoinLinks.random(url, JoinLink.Form.NETWORK, chat, new SecureRandom());
+    Terms terms =
+        Terms.NONE
+            .with(Term.EXPIRES, node.clock().millis() + options.lifetime().toMillis())
+            .with(Term.USES, options.uses())
+            .with(purpose);
+    return node.vertx()
+        .executeBlocking(() -> link.key().address())
+        .compose(
+            address -> beforeAdd.apply(address).compose(_ -> add(address, Role.INVITATION, terms)))
+        .map(link);
   }
 
   /** Signs an op whose parents are the current heads. */

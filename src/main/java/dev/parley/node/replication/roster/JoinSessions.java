@@ -1,6 +1,7 @@
 package dev.parley.node.replication.roster;
 
 import dev.parley.base.BoundedMap;
+import dev.parley.base.async.SerialQueue;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Guest;
 import dev.parley.libp2p.Loop;
@@ -36,7 +37,7 @@ final class JoinSessions implements JoinSession.Shared {
   private final Map<Connection, JoinSession> sessions = new HashMap<>();
   private final Map<PeerId, Long> nextLookup = new BoundedMap<>(MAX_REMEMBERED);
   private final Map<PeerId, Long> quietUntil = new BoundedMap<>(MAX_REMEMBERED);
-  private Future<?> lastTask = Future.succeededFuture();
+  private final SerialQueue queue = new SerialQueue();
   private long nextLine = Long.MIN_VALUE;
 
   JoinSessions(JoinContext context) {
@@ -61,9 +62,7 @@ final class JoinSessions implements JoinSession.Shared {
 
   @Override
   public <T> Future<T> inTurn(Supplier<Future<T>> task) {
-    Future<T> result = lastTask.transform(ended -> task.get());
-    lastTask = result;
-    return result;
+    return queue.submit(task);
   }
 
   @Override
