@@ -111,7 +111,6 @@ public final class Database implements AutoCloseable {
       throw e;
     }
     tableDamage = new TableDamage(this);
-    lineage = Epoch.lineageOf(directory);
   }
 
   /**
@@ -195,7 +194,10 @@ public final class Database implements AutoCloseable {
       throw new StoreException("there is no database in " + options.directory());
     }
     DatabaseFiles.requireWhole(options.directory());
-    return checked(options, layout, null, holdsTables ? db -> db.setMaxOpenFiles(-1) : UNCHANGED);
+    Database database =
+        checked(options, layout, null, holdsTables ? db -> db.setMaxOpenFiles(-1) : UNCHANGED);
+    database.lineage = Epoch.lineageOf(options.directory());
+    return database;
   }
 
   private static Database checked(
