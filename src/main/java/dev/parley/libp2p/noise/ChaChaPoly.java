@@ -54,7 +54,7 @@ final class ChaChaPoly {
     }
   }
 
-  /** Creates the cipher from the JDK, which on Java 17 encrypts 64 KiB in 230 µs. */
+  /** Creates the cipher from the JDK; the portable fallback. */
   static ChaChaPoly ofJava() {
     try {
       String name = "ChaCha20-Poly1305";
