@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { Node, privateNetwork } from './nodes.mjs';
 import { addressOf, browser, closeAll } from './people';
-import { apiOf, codeOf, newcomer } from './private-network';
+import { apiOf, changeKey, codeOf, joinQuietly, newcomer } from './private-network';
 import { until } from './wait.mjs';
 
 after(closeAll);
@@ -76,4 +76,40 @@ test('a node cannot make a member give up her key by calling an invitation her r
   await assert.rejects(cem.joining.join(code, 'Cem', { replaces: old }), { problem: { code: 'link_invalid' } });
 
   assert.equal(addressOf(cem), old);
+});
+
+for (const isMember of [false, true])
+  test(`the removal of a ${isMember ? 'readmitted' : 'former'} member revokes the link that replaces her`, async () => {
+    const dora = await joinQuietly(await ada.links.forNetwork());
+    const [link, ofAnother] = [await admin.replace(dora), await admin.replace(ben)];
+    if (isMember) await admin.add([dora]);
+
+    await admin.remove(dora);
+
+    await assert.rejects(newcomer('Dora', link));
+    const live = (await ada.links.list()).filter(({ state, replaces }) => state === 'live' && replaces);
+    assert.deepEqual(
+      live.map(({ id }) => id),
+      [ofAnother.id],
+    );
+  });
+
+test('a removal revokes the link of an earlier key, although the node does not list that join', async ({ mock }) => {
+  const link = await ada.links.forNetwork({ uses: 500 });
+  const eva = await newcomer('Eva', link);
+  // An admin changes her key without another admin, whose replacement would revoke the link.
+  await admin.setRole(addressOf(eva), 'admin');
+  await until(() => eva.network.value?.role === 'admin', 'the new role');
+  await changeKey(eva, ada);
+  const realFetch = fetch;
+  // A node lists at most 100 joins of a link.
+  mock.method(globalThis, 'fetch', async (...request: Parameters<typeof fetch>) => {
+    const response = await realFetch(...request);
+    if (!response.url.includes('/invitations')) return response;
+    return new Response((await response.text()).replaceAll(/"joined":\[.*?]/g, '"joined":[]'), response);
+  });
+
+  await admin.remove(addressOf(eva));
+
+  await assert.rejects(joinQuietly(link), { code: /invitation_ended|not_invited/ });
 });

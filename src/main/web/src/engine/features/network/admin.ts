@@ -318,7 +318,9 @@ export class AdminActions implements Admin {
     const invitees = await directory.removable(
       verified ? [key, ...nodes].flatMap(one => verified.invitedBy(one)) : listed.map(({ address }) => address),
     );
-    const used = verified?.linksUsedBy(key) ?? [];
+    const ownKeys = [key, ...(verified?.followersOf(key, session.self) ?? [])];
+    const keys = withEarlierKeys(verified, ownKeys);
+    const used = keys.flatMap(one => verified?.linksUsedBy(one) ?? []);
     const isUsed = ({ address, joined }: Invitation): boolean =>
       used.includes(address) || joined.some(one => one === key || verified?.followersOf(one).includes(key));
     const isNode = !members.some(({ address }) => address === key);
@@ -331,8 +333,12 @@ export class AdminActions implements Admin {
       // A multi-use link may have leaked. A node can also read any link that is opened in the web client that it
       // serves.
       links: others.filter(one => one.state === 'live' && !isUsed(one) && (isNode || one.uses !== 1)),
+      replacements: others.filter(({ address, state, replaces }) => {
+        const old = verified?.keyReplacedBy(address) ?? replaces;
+        return state === 'live' && old && ownKeys.includes(old);
+      }),
       nodes,
-      keys: withEarlierKeys(verified, [key, ...(verified?.followersOf(key, session.self) ?? [])]),
+      keys,
     };
   }
 
@@ -399,7 +405,8 @@ export class AdminActions implements Admin {
       await this.requireNotSenior(target);
       const before = await this.findLeftovers(target);
       const links = [...(withUsedLinks || isNode ? before.usedLinks : []), ...(withLinks ? before.links : [])];
-      await this.revokeAll(links, confirmed);
+      // A link that replaces a key serves only the removed person, so there is no option to keep it.
+      await this.revokeAll([...new Set([...links, ...before.replacements])], confirmed);
       // One op that descends from none of the joins invalidates any number of them. A few invitees are removed
       // individually instead, since only that bans them from rejoining.
       const isFlood = withInvitees && before.invitees.length > MAX_UNCONFIRMED_JOINS;
