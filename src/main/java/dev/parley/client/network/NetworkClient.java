@@ -276,11 +276,11 @@ public final class NetworkClient {
   }
 
   /**
-   * Removes a person or a node, who can then return only by {@link #add}. Ends the links that they
-   * created or joined by, except an approval link that they joined by, and those that replace their
-   * key; people invited by those links stay. Removing a node also removes the other nodes that
-   * joined by its link. If the key has been replaced, its successors are removed too. May fail with
-   * {@link ManyJoinsException}.
+   * Removes a person or a node, who can then return only by {@link #add}. Ends the links that
+   * replace their key, and those that they created or joined by, except an approval link that they
+   * joined by; people invited by those links stay. Removing a node also removes the other nodes
+   * that joined by its link. If the key has been replaced, its successors are removed too. May fail
+   * with {@link ManyJoinsException}.
    */
   public Future<Receipt> remove(Address address) {
     return procedures.call(() -> removal(address).withLink());
