@@ -2,6 +2,7 @@ import { computed, effect } from '@preact/signals';
 import { type ComponentChildren, type JSX, render } from 'preact';
 import { useErrorBoundary } from 'preact/hooks';
 import type { Parley } from '../model';
+import { keepChatLink } from '../chat-link';
 import { reportedIn } from '../report-link';
 import { followLink } from './address';
 import { FlagShapes } from './components/flag';
@@ -73,11 +74,12 @@ function App({ parley }: { parley: Parley }): JSX.Element | null {
 }
 
 /**
- * Routes by the URL fragment: the operator's page, a reported message, an invitation, a device code or a share. It
- * only navigates, and changes no data. The engine takes the code of a link for joining.
+ * Routes by the URL fragment: a chat, the operator's page, a reported message, an invitation, a device code or a share.
+ * It only navigates, and changes no data. The engine takes the code of a link for joining.
  */
 function openLink(parley: Parley): void {
   if (!location.hash) return;
+  if (keepChatLink()) return replace({ at: 'list' });
   const by = parley.people.readInvitation(location.hash);
   const purge = reportedIn(location.hash);
   const share = /^#share=([0-9a-f-]{36})$/.exec(location.hash)?.[1];

@@ -7,6 +7,7 @@ import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Ids;
 import dev.parley.protocol.SignedMessage;
+import java.net.URI;
 import java.util.Objects;
 
 /** The recipient of a message: a user, or a group or channel. */
@@ -54,6 +55,17 @@ public sealed interface Recipient {
 
   /** Returns the chat that {@code self} has with the recipient. */
   Hash chat(Address self);
+
+  /**
+   * Returns a link that opens this chat in the web client: the group for its members, or the dialog
+   * with the user. The link admits nobody, and its fragment never reaches a server.
+   *
+   * @param page the URL of the web client, such as {@code https://example.org/chat/} or {@code
+   *     /chat/}
+   */
+  default URI link(URI page) {
+    return page.resolve("#chat=" + this);
+  }
 
   /**
    * Returns the chat of a message from the viewpoint of {@code self}: the group, or the other user.
