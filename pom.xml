@@ -530,7 +530,7 @@
                 <javadoc destdir="${project.build.directory}/apidocs" classpathref="maven.compile.classpath" access="public"
                          windowtitle="Parley ${project.version}" doctitle="The stable API of Parley ${project.version}"
                          encoding="UTF-8" locale="en" useexternalfile="true" failonerror="true">
-                  <fileset dir="${project.build.sourceDirectory}"><containsregexp expression="^(@Stable$|public @interface)"/></fileset>
+                  <fileset dir="${project.build.sourceDirectory}"><containsregexp expression="^(@Stable$|@Preview$|public @interface)"/></fileset>
                   <arg line="-quiet -notimestamp -Xdoclint:all,-missing -Werror"/>
                 </javadoc>
               </target>

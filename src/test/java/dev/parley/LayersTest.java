@@ -91,6 +91,7 @@ class LayersTest {
                   + " libp2p client node.store node.files"
                   + " node.replication.verification node.gossip node.sync"
                   + " node.replication.confirm node.replication.files node.replication.roster"),
+          Map.entry("host", HTTP_ENDPOINTS + " node.http node client"),
           Map.entry("compat.direct", "protocol crypto"),
           Map.entry("compat.demos", "protocol crypto libp2p client node node.bus node.store"),
           Map.entry("rxjava3", "protocol crypto client node node.bus"),

@@ -1,5 +1,6 @@
 package dev.parley;
 
+import dev.parley.base.Preview;
 import dev.parley.base.Stable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -9,12 +10,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds the types and members that are marked as stable. */
+/** Finds the types and members that are marked as stable, or as a preview. */
 public final class StableApi {
 
   private static final Path SOURCES = Path.of("src/main/java");
+
+  private static final Pattern MARK = Pattern.compile("\n@(Stable|Preview)\n");
 
   private StableApi() {}
 
@@ -23,7 +27,7 @@ public final class StableApi {
     List<Class<?>> types = new ArrayList<>();
     try (Stream<Path> files = Files.walk(SOURCES)) {
       for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-        if (Files.readString(file).contains("\n@Stable\n")) {
+        if (MARK.matcher(Files.readString(file)).find()) {
           String name = SOURCES.relativize(file).toString().replaceAll("\\.java$", "");
           types.add(Class.forName(name.replaceAll("[/\\\\]", ".")));
         }
@@ -40,7 +44,11 @@ public final class StableApi {
   public static boolean contains(Class<?> type) {
     Class<?> outer = type.getDeclaringClass();
     return Modifier.isPublic(type.getModifiers())
-        && (outer == null ? type.isAnnotationPresent(Stable.class) : contains(outer));
+        && (outer == null ? isMarked(type) : contains(outer));
+  }
+
+  private static boolean isMarked(Class<?> type) {
+    return type.isAnnotationPresent(Stable.class) || type.isAnnotationPresent(Preview.class);
   }
 
   /** Returns the public members of a stable type, all of which are stable. */

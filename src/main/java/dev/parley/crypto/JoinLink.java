@@ -98,6 +98,10 @@ public final class JoinLink {
     return node;
   }
 
+  byte[] code() {
+    return code;
+  }
+
   public Form form() {
     return Form.values()[code[0] - 1];
   }

@@ -53,6 +53,11 @@ public final class JoinLinks {
     return of(node, form, secret, lead(form, to));
   }
 
+  /** Returns the same link with another node's address. */
+  public static JoinLink at(URI node, JoinLink link) {
+    return new JoinLink(node, link.code());
+  }
+
   private static JoinLink of(URI node, Form form, byte[] secret, byte[] lead) {
     ByteBuffer code = ByteBuffer.allocate(1 + SECRET_BYTES + lead.length);
     return new JoinLink(

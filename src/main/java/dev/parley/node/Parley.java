@@ -84,6 +84,10 @@ public final class Parley {
         : failure;
   }
 
+  NodeParts parts() {
+    return parts;
+  }
+
   /** Returns the version of Parley, such as {@code 1.0.0}. */
   public static String version() {
     return Release.CURRENT.version();

@@ -3,9 +3,12 @@ package dev.parley.client.devices;
 import dev.parley.client.Recipient;
 import dev.parley.client.content.Content;
 import dev.parley.client.conversation.Posted;
+import dev.parley.client.e2ee.ReadMessage;
+import dev.parley.client.e2ee.UserSecret;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.records.Message;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -18,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** An immutable snapshot of the settings that are synced between a user's devices. */
@@ -36,6 +40,29 @@ public final class SharedSettings {
 
   SharedSettings(MapState state) {
     this.state = state;
+  }
+
+  /**
+   * Returns the settings in the verified messages of a user's own dialog, for a reader that is not
+   * one of the user's devices, and so must send nothing.
+   */
+  public static SharedSettings of(Stream<Message> ownDialog, UserSecret secret, long nowMs) {
+    MapState state = new MapState();
+    ownDialog.forEach(message -> {
+      long ts = message.signed().originTs();
+      secret
+          .decryptOwn(message)
+          .filter(draft -> draft.type() == ReadMessage.SHARED_SETTINGS)
+          .stream()
+          .flatMap(draft -> MapEntry.in(draft.text(), draft.control(), ts).stream())
+          .forEach(entry -> state.merge(entry, ts, nowMs));
+    });
+    return new SharedSettings(state);
+  }
+
+  /** Returns the size of the entries in their stored form. */
+  public int sizeInBytes() {
+    return state.encode().length();
   }
 
   /** The blocked users, ordered by address. */

@@ -2,16 +2,19 @@ package dev.parley.client.e2ee;
 
 import dev.parley.base.MalformedException;
 import dev.parley.client.cipher.Hkdf;
+import dev.parley.client.content.Draft;
 import dev.parley.crypto.Mnemonic;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.records.Message;
 import java.security.SecureRandom;
 import java.util.Arrays;
+import java.util.Optional;
 import org.bouncycastle.crypto.AsymmetricCipherKeyPair;
 import org.jspecify.annotations.Nullable;
 
 /** The secret that all devices of a user hold. It decrypts the key grants addressed to the user. */
-final class UserSecret {
+public final class UserSecret {
 
   static final int BYTES = 32;
 
@@ -33,7 +36,7 @@ final class UserSecret {
     this.keyDigest = keyDigest;
   }
 
-  static UserSecret of(byte[] secret) {
+  public static UserSecret of(byte[] secret) {
     return new UserSecret(secret, null);
   }
 
@@ -63,7 +66,7 @@ final class UserSecret {
     return keyPair;
   }
 
-  Bytes publicKey() {
+  public Bytes publicKey() {
     return Box.publicKey(keyPair());
   }
 
@@ -79,6 +82,18 @@ final class UserSecret {
   ChatKey ownChatKey() {
     return ChatKey.of(
         Hash.of(new byte[Hash.LENGTH]), 0, false, Hkdf.derive(null, secret, "self", BYTES));
+  }
+
+  /**
+   * Decrypts a message of the user's own dialog; empty unless it was encrypted with this secret.
+   */
+  public Optional<Draft> decryptOwn(Message message) {
+    try {
+      return SealedControl.of(message)
+          .map(sealed -> sealed.open(ownChatKey(), message.chat(), message.author()));
+    } catch (MalformedException e) {
+      return Optional.empty();
+    }
   }
 
   @Override

@@ -3,11 +3,13 @@ package dev.parley.node.site;
 import static java.util.Objects.requireNonNull;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.web3j.crypto.Hash;
 
 /**
  * The web client: a page and its files, as the build has put them into the jar. A jar that was
@@ -33,6 +35,13 @@ public final class ClientFiles {
           + " img-src 'self' data: blob:; media-src 'self' blob:; manifest-src 'self';"
           + " worker-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
           + " require-trusted-types-for 'script'; trusted-types parley-worker";
+
+  /** An application may show its hosted web client in a frame. */
+  private static final String HOSTED_POLICY =
+      POLICY.replace("frame-ancestors 'none'", "frame-ancestors 'self'");
+
+  /** The tags for link previews, which describe an invite link. */
+  private static final Pattern PREVIEW_TAGS = Pattern.compile("(?m)^ *<meta property=\"og:.*\n");
 
   /** The web client may ask for what voice messages and calls need, but not for the location. */
   static final String PERMISSIONS =
@@ -76,6 +85,32 @@ public final class ClientFiles {
       files.put(WORKER, Page.worker(Resources.bytes(RESOURCES + "worker.js")));
     }
     return files;
+  }
+
+  /**
+   * Returns the files that differ in a hosted web client; empty without the client. The service
+   * worker is changed too, so that it replaces that of a plain web client at the same URL, and
+   * drops the cached page. It then has no valid hash of the page, and so never caches it.
+   */
+  static Map<String, Page> hosted(Map<String, Page> plain) {
+    if (!plain.containsKey("/")) {
+      return Map.of();
+    }
+    String html = Resources.text(RESOURCES + "index.html");
+    String hash =
+        Base64.getEncoder().encodeToString(Hash.sha256(html.getBytes(StandardCharsets.UTF_8)));
+    String marked =
+        PREVIEW_TAGS.matcher(html).replaceAll("").replace("<html ", "<html data-hosted ");
+    return Map.of(
+        "/",
+        Page.html(HOSTED_POLICY, marked),
+        WORKER,
+        requireNonNull(plain.get(WORKER)).replacing(hash, "hosted"));
+  }
+
+  /** Whether a Content Security Policy is that of the web client's page. */
+  static boolean isPolicy(String policy) {
+    return policy.equals(POLICY) || policy.equals(HOSTED_POLICY);
   }
 
   /** The URL paths of the web client's files; empty if the jar has no client. */

@@ -104,7 +104,7 @@ public final class Page {
     }
     // Send the CSP in a 304 too, since browsers update the headers of their cached copy.
     response.putHeader("content-security-policy", policyFor(routing.request().authority()));
-    if (policy.equals(ClientFiles.POLICY)) {
+    if (ClientFiles.isPolicy(policy)) {
       response.putHeader("permissions-policy", ClientFiles.PERMISSIONS);
     }
     if (policy.equals(FILE_POLICY)) {
@@ -133,7 +133,7 @@ public final class Page {
           .get(HttpHeaders.ETAG)
           .equals(routing.request().getHeader(HttpHeaders.IF_NONE_MATCH));
     }
-    return !policy.equals(ClientFiles.POLICY) && routing.isFresh();
+    return !ClientFiles.isPolicy(policy) && routing.isFresh();
   }
 
   private String policyFor(@Nullable HostAndPort authority) {

@@ -33,6 +33,7 @@ public final class Pages {
   private final Map<String, Page> pages;
   private final AtomicReference<Future<Map<String, Page>>> articles = new AtomicReference<>();
   private final AtomicReference<Future<Page>> script = new AtomicReference<>();
+  private final AtomicReference<Future<Map<String, Page>>> hosted = new AtomicReference<>();
 
   private Pages(String pageCode, Map<String, Page> pages) {
     this.pageCode = pageCode;
@@ -87,6 +88,13 @@ public final class Pages {
     return path.equals(SCRIPT_PATH)
         ? once(script, vertx, Pages::readScript)
         : once(articles, vertx, this::renderArticles).map(all -> all.get(articlePath(path)));
+  }
+
+  /** Like {@link #find}, but with a web client that gets its account from the application. */
+  public Future<@Nullable Page> findHosted(String path, Vertx vertx) {
+    return once(hosted, vertx, () -> ClientFiles.hosted(pages))
+        .compose(own ->
+            own.containsKey(path) ? Future.succeededFuture(own.get(path)) : find(path, vertx));
   }
 
   /** Maps a URL path to its article. Without the web client, the home page is the documentation. */

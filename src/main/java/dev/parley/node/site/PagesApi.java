@@ -2,6 +2,7 @@ package dev.parley.node.site;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.parley.node.http.authentication.Guard;
 import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.request.ErrorCode;
 import dev.parley.node.http.request.HttpError;
@@ -66,7 +67,7 @@ public record PagesApi(Vertx vertx, Pages pages, boolean isLocal, @Nullable URI 
     int parameter = template.indexOf('{');
     String path = parameter < 0 ? template : template.substring(0, parameter) + call.parameter();
     call.then(
-        pages.find(path, vertx),
+        Guard.of(call) == Guard.NONE ? pages.find(path, vertx) : pages.findHosted(path, vertx),
         page -> {
           if (page == null) {
             throw HttpError.because(ErrorCode.NOT_FOUND, "there is no such page");

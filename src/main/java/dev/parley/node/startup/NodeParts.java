@@ -14,6 +14,7 @@ import org.slf4j.LoggerFactory;
  * Wires the parts of a node together. A part whose role the process does not have starts nothing.
  */
 public record NodeParts(
+    NodeOptions options,
     KeyPart key,
     MetricsPart metrics,
     StorePart store,
@@ -36,6 +37,7 @@ public record NodeParts(
     ExtensionsPart extensions = new ExtensionsPart(vertx, options, key, meters);
     HttpPart http = new HttpPart(vertx, options, key, store, p2p, extensions, meters);
     return new NodeParts(
+        options,
         key,
         new MetricsPart(meters, options.meterRegistry(), key),
         store,

@@ -9,6 +9,7 @@ import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.WriterClient;
 import dev.parley.node.export.RecordLine;
 import dev.parley.node.http.authentication.AuthenticatedCall;
+import dev.parley.node.http.authentication.Guard;
 import dev.parley.node.http.authentication.Handlers;
 import dev.parley.node.http.authentication.UserRateLimits;
 import dev.parley.node.http.request.Endpoint;
@@ -27,6 +28,7 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +44,14 @@ public final class ReuploadApi {
   private record Entry(Domain domain, Hash id, byte[] json) {}
 
   /** An entry with its verified record, or else with the code of its refusal. */
-  private record Checked(Hash id, @Nullable SignedRecord record, @Nullable String code) {}
+  private record Checked(Hash id, @Nullable SignedRecord record, @Nullable String code) {
+
+    Checked refusedUnless(Predicate<SignedRecord> isAllowed) {
+      return record == null || isAllowed.test(record)
+          ? this
+          : new Checked(id, null, ErrorCode.USER_MISMATCH.toString());
+    }
+  }
 
   private final Context context;
   private final Signatures signatures;
@@ -75,13 +84,22 @@ public final class ReuploadApi {
     // Verify the signatures on a worker, one request at a time per event loop.
     call.then(
         context.executeBlocking(() -> entries.stream().map(one -> check(one, caller)).toList()),
-        checked -> {
-          List<SignedRecord> records =
-              checked.stream().map(Checked::record).filter(Objects::nonNull).toList();
-          call.then(
-              replays.submit(() -> writer.reupload(caller, records)),
-              outcomes -> answer(call, checked, outcomes.iterator()));
-        });
+        checked ->
+            call.then(
+                Guard.of(call).mayReupload(call, recordsOf(checked)),
+                isAllowed ->
+                    submit(
+                        call, checked.stream().map(one -> one.refusedUnless(isAllowed)).toList())));
+  }
+
+  private void submit(AuthenticatedCall call, List<Checked> checked) {
+    call.then(
+        replays.submit(() -> writer.reupload(call.user(), recordsOf(checked))),
+        outcomes -> answer(call, checked, outcomes.iterator()));
+  }
+
+  private static List<SignedRecord> recordsOf(List<Checked> checked) {
+    return checked.stream().map(Checked::record).filter(Objects::nonNull).toList();
   }
 
   /**

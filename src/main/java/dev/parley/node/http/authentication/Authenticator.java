@@ -19,9 +19,10 @@ import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 
 /**
- * The authentication stage. A signed call passes signature verification, {@link AccessControl} and
- * the per-user rate limit, in this order, before its handler runs. Since verification comes first,
- * a forged request gets the same response whichever user it names, which prevents user enumeration.
+ * The authentication stage. A signed call passes signature verification, the application's {@link
+ * Guard}, {@link AccessControl} and the per-user rate limit, in this order, before its handler
+ * runs. Since verification comes first, a forged request gets the same response whichever user it
+ * names, which prevents user enumeration.
  *
  * <p>There are no sessions. A client signs either the request (method, path, query and body hash)
  * or the record that the request creates, which peers can then verify too. Authorization is
@@ -93,15 +94,15 @@ public final class Authenticator implements Dispatcher {
   }
 
   private void admit(AuthenticatedCall call, Consumer<AuthenticatedCall> handler) {
-    accessControl.enter(
-        call,
-        () -> {
-          rateLimits.chargeRequest(call);
-          if (call.endpoint() == Endpoint.EVENTS) {
-            reportClock(call, call.credentials());
-          }
-          handler.accept(call);
-        });
+    Guard.of(call).enter(call, () -> accessControl.enter(call, () -> handle(call, handler)));
+  }
+
+  private void handle(AuthenticatedCall call, Consumer<AuthenticatedCall> handler) {
+    rateLimits.chargeRequest(call);
+    if (call.endpoint() == Endpoint.EVENTS) {
+      reportClock(call, call.credentials());
+    }
+    handler.accept(call);
   }
 
   /** Throws unless the user signed the request. Returns the signed bytes. */

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param link the address of the link's key, which is the author of the ops
  * @param ops in the order of the request
  */
-record JoinBody(Address link, List<MemberOp> ops) {
+public record JoinBody(Address link, List<MemberOp> ops) {
 
   /** The size of a consent with its type and length, which leaves no room for another term. */
   private static final int CONSENT_TERM_BYTES = 3 + Signature.LENGTH;
@@ -36,7 +36,7 @@ record JoinBody(Address link, List<MemberOp> ops) {
    * Reads {@code {invitation, ops: [{chat_id, kind, role?, prev, terms?, ts, sig,
    * sig_version?}…]}}.
    */
-  static JoinBody read(AuthenticatedCall call) {
+  public static JoinBody read(AuthenticatedCall call) {
     Address link = null;
     List<Function<Address, MemberOp>> ops = new ArrayList<>();
     try (JsonReader in = JsonReader.open(call.body())) {

@@ -300,7 +300,7 @@ public final class HttpExchange {
   }
 
   /** Ends without a response: the client has disconnected, or the application has responded. */
-  void abandon() {
+  public void abandon() {
     if (ended) {
       return;
     }

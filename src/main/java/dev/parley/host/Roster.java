@@ -1,0 +1,99 @@
+package dev.parley.host;
+
+import static dev.parley.client.Procedures.await;
+import static dev.parley.client.RefusedException.Reason.NODE_SYNCING;
+
+import dev.parley.client.ParleyClientImpl;
+import dev.parley.client.RefusedException;
+import dev.parley.node.bus.Addresses;
+import dev.parley.node.bus.Query;
+import dev.parley.node.bus.ReaderClient;
+import dev.parley.node.bus.RosterStatus;
+import dev.parley.node.bus.RosterSummary;
+import dev.parley.protocol.Address;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.List;
+
+/**
+ * Reads the roster of the embedded node from its store. Unlike the HTTP API, the store tells a
+ * removed key from an unknown one. Thread-safe.
+ */
+final class Roster {
+
+  private static final long POLL_MS = 100;
+
+  /** How long a change at another instance may take to arrive by gossip. */
+  private static final long GOSSIP_MS = 3_000;
+
+  /** How long to wait for a node that has just started to catch up with its peers. */
+  private static final long CATCH_UP_MS = 60_000;
+
+  private final Vertx vertx;
+  private final Addresses addresses;
+  private final ParleyClientImpl client;
+
+  Roster(Vertx vertx, Addresses addresses, ParleyClientImpl client) {
+    this.vertx = vertx;
+    this.addresses = addresses;
+    this.client = client;
+  }
+
+  /** Returns a new client for one query, since a client is confined to one thread. */
+  private ReaderClient reader() {
+    return new ReaderClient(vertx, addresses, 1);
+  }
+
+  Future<RosterSummary> summary() {
+    return reader().roster();
+  }
+
+  Future<RosterStatus> statusOf(Address key) {
+    return reader().rosterStatuses(List.of(key)).map(List::getFirst);
+  }
+
+  /** Whether a key is that of a link for nodes, even of one that has ended. */
+  Future<Boolean> isLinkForNodes(Address key) {
+    return reader()
+        .ask(new Query.InvitationOf(key, null))
+        .map(offer -> offer.network() != null && offer.network().invitation().forNodes());
+  }
+
+  /**
+   * Returns the status of a key. It is {@link RosterStatus#STRANGER} only once the node has caught
+   * up, since the node may be missing both an add and a removal until then. Blocks.
+   */
+  RosterStatus awaitStatusOf(Address key) {
+    for (long waitedMs = 0; waitedMs < CATCH_UP_MS; waitedMs += POLL_MS) {
+      boolean hasCaughtUp = hasCaughtUp();
+      RosterStatus status = await(statusOf(key));
+      if (hasCaughtUp || status != RosterStatus.STRANGER) {
+        return status;
+      }
+      await(client.requests().pause(POLL_MS));
+    }
+    throw new RefusedException(
+        NODE_SYNCING, "the node is still fetching records from the other instances: try again");
+  }
+
+  private boolean hasCaughtUp() {
+    RosterSummary roster = await(summary());
+    return roster.root() != null && (roster.nodes().size() == 1 || !await(client.isCatchingUp()));
+  }
+
+  /**
+   * Returns the statuses of users who are expected to exist. If some are unknown, it waits for the
+   * adds that another instance may have just made. Blocks.
+   */
+  List<RosterStatus> awaitStatusesOf(List<Address> users) {
+    for (long waitedMs = 0; ; waitedMs += POLL_MS) {
+      List<RosterStatus> statuses = await(reader().rosterStatuses(users));
+      if (!statuses.contains(RosterStatus.STRANGER)
+          || waitedMs >= GOSSIP_MS
+          || await(summary()).nodes().size() == 1) {
+        return statuses;
+      }
+      await(client.requests().pause(POLL_MS));
+    }
+  }
+}
