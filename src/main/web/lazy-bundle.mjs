@@ -16,7 +16,7 @@ const BUNDLES = [
   // The modules that every signed-in user needs at startup.
   [
     'chats',
-    /^ui\/main-layout|^engine\/(user|sync\/e2ee|features\/(actions\/(messages|look-up)|files|keys\/new-account|push\/subscription))/,
+    /^ui\/(main-layout|hosted)|^engine\/(user|sync\/e2ee|features\/(actions\/(messages|look-up)|files|keys\/new-account|push\/subscription))/,
   ],
   ['screens', /^(?!.*(operator|screens\/admin$|\/calls\/))/],
   ['calls', /\/calls\/(?!operator)/],

@@ -14,7 +14,12 @@ async function start(): Promise<void> {
     const preparations = prepareFirstScreen();
     let startEngine!: () => void;
     const firstScreen = new Promise<void>(resolve => (startEngine = resolve));
-    await show(await openParley({ ...pageEnvironment, firstScreen }), root, preparations);
+    const env = { ...pageEnvironment, firstScreen };
+    const parley = document.documentElement.hasAttribute('data-hosted')
+      ? await (await import('./ui/hosted')).startHosted(env, text => showFailure(root, text))
+      : await openParley(env);
+    if (!parley) return;
+    await show(parley, root, preparations);
     await painted();
     startEngine();
   } catch (error) {

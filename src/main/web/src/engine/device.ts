@@ -49,7 +49,7 @@ export class Device {
       return this.user.peek() && (nodes.at('current').peek()?.home ?? node.at('current').peek()?.peer);
     });
     tabs.subscribe(({ ask, key, vault, removed }) => {
-      if (ask && this.key) tabs.broadcast({ key: this.key });
+      if (ask && this.key && !env.hosted) tabs.broadcast({ key: this.key });
       if (key) this.given(key);
       if (vault !== undefined) this.use(vault ?? undefined);
       if (removed) this.gone();
@@ -75,9 +75,10 @@ export class Device {
   private async load(): Promise<void> {
     const lock = await this.db.lock();
     this.locked.value = lock !== undefined;
-    if (lock) {
-      const key = await this.askTabs();
-      if (!key || generationOf(key) !== lock.generation) {
+    const { hosted } = this.env;
+    if (lock ?? hosted) {
+      const key = hosted?.vaultKey ?? (await this.askTabs());
+      if (!key || generationOf(key) !== lock?.generation) {
         this.phase.value = 'locked';
         return;
       }
@@ -95,7 +96,9 @@ export class Device {
       return;
     }
     await this.start();
-    if (!this.store.tables.account.at('me').peek() && this.phase.peek() !== 'removed') this.phase.value = 'welcome';
+    if (this.store.tables.account.at('me').peek() || this.phase.peek() === 'removed') return;
+    if (this.env.hosted) await (await import('./features/keys/new-account')).beginAccount(this, this.env.hosted.keys);
+    else this.phase.value = 'welcome';
   }
 
   async discardUnreadable(): Promise<void> {

@@ -1,7 +1,7 @@
 /** The entry point of the engine: all state and logic of the web client, without the UI. */
 import { computed } from '@preact/signals';
 import { pageBase, scopedName } from '../base-url';
-import type { Arrival, Connection, Parley } from '../model';
+import type { Arrival, Connection, Parley, Problem } from '../model';
 import type { Environment } from './base/environment';
 import { activeUser } from './base/errors';
 import { originOf } from './protocol/urls';
@@ -18,7 +18,7 @@ import { networkParts } from './network-parts';
 import { PendingLink } from './features/network/pending-link';
 import { MAX_FILE_BYTES } from './protocol/files/item';
 import { blockedPeople } from './store/persons';
-import { CONNECTING } from './store/status';
+import { CONNECTING, oneOfEachCode } from './store/status';
 import { unprocessedIn } from './sync/unprocessed';
 
 export { OutdatedClient, OutdatedDatabase } from './base/errors';
@@ -47,19 +47,18 @@ export async function openParley(
   // The group actions are loaded on first use, so that the first screen does not wait for them.
   const groups = async () => new (await import('./features/actions/groups')).GroupActions(user);
   const status = computed(() => user()?.status.value ?? CONNECTING);
-  const problems = computed(() => [
-    // The leader tab reports its own requests in the status.
-    ...(env.isLoginRequired.value && !status.value.problems.some(({ code }) => code === 'login_required')
-      ? [{ code: 'login_required' } as const]
-      : []),
+  const reported = computed((): Problem[] => [
+    ...(env.isLoginRequired.value ? [{ code: 'login_required' } as const] : []),
     ...status.value.problems,
     ...(user()?.room.isFull.value ? [{ code: 'storage_full' } as const] : []),
     ...(user()?.stores.value === false || db.state.value === 'deleted' ? [{ code: 'storage_failed' } as const] : []),
     ...(db.state.value === 'lost' ? [{ code: 'storage_lost' } as const] : []),
     ...(user()?.openChat.view.value?.problems ?? []),
   ]);
+  const problems = computed(() => oneOfEachCode(reported.value));
 
   return {
+    application: env.hosted?.application,
     phase: device.phase,
     me: computed(() => {
       const me = user()?.me.value;

@@ -16,9 +16,18 @@ import type { People, Person } from './people';
 import type { Problem } from './problems';
 import type { Found, SearchFilter } from './search';
 import type { Settings } from './settings';
-import type { ChatId, MessageId } from './values';
+import type { Address, ChatId, MessageId } from './values';
+
+/** An application that hosts the page. It derives its users' keys, so it can read their chats. */
+export interface Application {
+  readonly name: string;
+  /** Its own account, which is the network's only admin, and has created its groups. */
+  readonly address: Address;
+}
 
 export interface Parley {
+  /** Set if an application hosts the page. There is no sign-in then: the application's login yields the account. */
+  readonly application?: Application | undefined;
   /**
    * `welcome`: there is no account yet. `locked`: `account.unlock` needs the passphrase. `unreadable`: the browser
    * cannot read the keys of the stored messages. `removed`: all data was deleted.

@@ -2,7 +2,7 @@
  * The engine's injected dependencies: clocks, timers, randomness and error reporting. Tests give each device its own.
  */
 import type { Signal } from '@preact/signals';
-import type { Time } from '../../model';
+import type { Application, Time } from '../../model';
 import { CorrectedClock } from './corrected-clock';
 
 /** Stops a timer. Does nothing if the timer has ended. */
@@ -18,7 +18,16 @@ export interface BoxToSeal {
   readonly content: Uint8Array;
 }
 
+/** What a hosting application has given to the page for its logged-in user. */
+export interface Hosted {
+  readonly application: Application;
+  readonly keys: { readonly key: Uint8Array; readonly secret: Uint8Array };
+  /** Encrypts the database. It is neither stored nor sent to other tabs. */
+  readonly vaultKey: Uint8Array;
+}
+
 export interface Environment {
+  readonly hosted?: Hosted;
   /** Whether `parley web` serves the web client. If so, the keys are never moved to a client that a node serves. */
   readonly isSelfHosted?: boolean;
   /** Resolves when the page has painted its first screen. The engine neither connects nor starts a job before. */

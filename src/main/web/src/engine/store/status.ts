@@ -15,4 +15,9 @@ export interface Status {
   readonly problems: readonly Problem[];
 }
 
+/** Keeps the last problem of each code. */
+export const oneOfEachCode = (problems: Iterable<Problem>): Problem[] => [
+  ...new Map(Array.from(problems, problem => [problem.code, problem])).values(),
+];
+
 export const CONNECTING: Status = { state: 'connecting', catchingUp: false, equal: [], problems: [] };

@@ -2,7 +2,7 @@ import { computed, signal, type Signal } from '@preact/signals';
 import type { Problem, Time } from '../../model';
 import { clampDays } from '../base/time';
 import type { StorageMonitor } from '../store/storage-monitor';
-import { CONNECTING, type Status } from '../store/status';
+import { CONNECTING, oneOfEachCode, type Status } from '../store/status';
 import type { WriteNotice } from '../store/store';
 import type { Tabs } from '../store/tabs';
 
@@ -44,8 +44,7 @@ export class StatusBoard {
   ) {}
 
   change(status: Partial<Status>): void {
-    const problems = new Map([...this.problems.values()].map(problem => [problem.code, problem]));
-    const next = { ...this.status.peek(), ...status, problems: [...problems.values()] };
+    const next = { ...this.status.peek(), ...status, problems: oneOfEachCode(this.problems.values()) };
     if (JSON.stringify(next) === JSON.stringify(this.status.peek())) return;
     this.status.value = next;
     this.tabs.broadcast({ status: next });

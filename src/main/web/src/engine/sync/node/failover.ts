@@ -189,6 +189,8 @@ export class Failover {
 
   /** Serializes updates of the node list. A failed update is retried after the node's next response. */
   private learn(work: () => Promise<void>): void {
+    // A hosted page needs its session, which reaches no other origin. Its failover is the application's load balancer.
+    if (this.session.env.hosted) return;
     this.session.activity.track(this.learning.run(work)).catch(tolerate(this.session.env));
   }
 

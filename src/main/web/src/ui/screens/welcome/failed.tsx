@@ -13,7 +13,8 @@ function reloadAtList(): void {
   location.reload();
 }
 
-export type FailureText = 'failed.text' | 'failed.outdated' | 'failed.downgraded';
+export type FailureText =
+  'failed.text' | 'failed.outdated' | 'failed.downgraded' | 'failed.insecure' | 'problem.offline';
 
 /** The error screen for a failed startup or render. It works without an engine. */
 export function Failed({ text = 'failed.text' }: { readonly text?: FailureText }): JSX.Element {

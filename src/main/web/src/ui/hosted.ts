@@ -1,0 +1,59 @@
+/** Starts a page that an application hosts, and ends it together with the application's session. */
+import { computed } from '@preact/signals';
+import { pageBase } from '../base-url';
+import { keepChatLink } from '../chat-link';
+import { type Environment, sleep } from '../engine/base/environment';
+import { fetchAccount, type HostedAccount, openHosted } from '../engine/hosted';
+import type { Parley } from '../model';
+import { isLoginRequired, logIn } from './shared/login-strip';
+import type { FailureText } from './screens/welcome/failed';
+
+const RETRY_MS = 5_000;
+
+/** Takes the chats off the screen at once, since the navigation may be slow or fail. */
+function leave(navigate: () => void): void {
+  document.body.replaceChildren();
+  navigate();
+}
+
+const reload = (): void => location.reload();
+
+/** Returns undefined if the page cannot start, or has left for the login. */
+export async function startHosted(
+  env: Environment,
+  showFailure: (text: FailureText) => void,
+): Promise<Parley | undefined> {
+  // Browsers send the Fetch Metadata that `/account` requires only in a secure context.
+  if (!isSecureContext) return void showFailure('failed.insecure');
+  // A page in the back/forward cache may hold the chats of a user who has logged out since.
+  addEventListener('pageshow', ({ persisted }) => persisted && leave(reload));
+  let account = await fetchAccount(env, pageBase());
+  while (account === 'outage') {
+    showFailure('problem.offline');
+    await sleep(env, RETRY_MS);
+    account = await fetchAccount(env, pageBase());
+  }
+  if (account === 'logged_out') {
+    keepChatLink();
+    return void leave(logIn);
+  }
+  const parley = await openHosted(env, pageBase(), account);
+  followSession(env, parley, account);
+  return parley;
+}
+
+/** Asks for the account again whenever the session may have changed. The outbox stays for the same user. */
+function followSession(env: Environment, parley: Parley, { key }: HostedAccount): void {
+  const check = async (): Promise<void> => {
+    const current = await fetchAccount(env, pageBase());
+    if (current === 'logged_out') leave(logIn);
+    else if (current !== 'outage' && current.key !== key) leave(reload);
+  };
+  const isRefused = computed(() => isLoginRequired(parley));
+  isRefused.subscribe(refused => void (refused && check()));
+  addEventListener('focus', () => void check());
+  document.addEventListener('visibilitychange', () => void (document.hidden || check()));
+  env.every(RETRY_MS, () => void ((isRefused.peek() || parley.connection.peek().state !== 'live') && check()));
+  // Another user's tab has deleted the database, or has claimed it first.
+  parley.phase.subscribe(phase => void ((phase === 'removed' || phase === 'locked') && leave(reload)));
+}

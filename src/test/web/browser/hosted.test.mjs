@@ -1,0 +1,216 @@
+// The page with the accounts of an application, whose login and logout are the chat's. Each test continues from the
+// previous one.
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import { after, before, test } from 'node:test';
+import { until } from '../wait.mjs';
+import { launch } from './browser.mjs';
+import { CALL_FLAGS, hangUp, observed, receives } from './calls.mjs';
+import { expect } from './expect.mjs';
+import { logIn, Portal } from './portal.mjs';
+import { pusher } from './pusher.mjs';
+import { photo } from './test-media.mjs';
+import { chatRow, openPage, press, row, sees, write } from './user.mjs';
+
+const portal = await Portal.start('school');
+const addresses = {};
+for (const [id, name] of Object.entries({ anna: 'Anna Smith', ben: 'Ben Jones', cleo: 'Cleo Park' }))
+  addresses[id] = await portal.put(id, name);
+const group = await portal.createGroup('Class 5b', { anna: 'member', ben: 'admin' });
+await portal.post(group, 'Homework is page 12');
+
+let browser, anna, annasPhone, ben, bensPhone;
+before(async () => (browser = await launch({ full: true, flags: CALL_FLAGS })));
+after(() => browser?.close());
+
+const atLogin = page => page.waitForURL(url => url.pathname === '/login');
+
+/** Runs in a page, and returns all that its origin has stored, as text. */
+async function readStorage() {
+  const result = request => new Promise(resolve => (request.onsuccess = () => resolve(request.result)));
+  const asText = (_, value) => (value instanceof Uint8Array ? new TextDecoder().decode(value) : value);
+  const all = [{ ...localStorage }, { ...sessionStorage }];
+  for (const { name } of await indexedDB.databases()) {
+    const db = await result(indexedDB.open(name));
+    for (const store of db.objectStoreNames) all.push(await result(db.transaction(store).objectStore(store).getAll()));
+    db.close();
+  }
+  return JSON.stringify(all, asText);
+}
+
+test('two users with two browsers each read what was posted before their first visit, and talk', async () => {
+  await expect.poll(() => portal.unread('anna')).toBe(1);
+  [anna, annasPhone, ben, bensPhone] = await Promise.all([
+    portal.open(browser, 'anna', { permissions: ['notifications'] }),
+    portal.open(browser, 'anna', { phone: true }),
+    portal.open(browser, 'ben'),
+    portal.open(browser, 'ben', { phone: true }),
+  ]);
+  const all = [anna, annasPhone, ben, bensPhone];
+  for (const page of all) await chatRow(page, 'Homework is page 12').click();
+
+  await write(annasPhone, 'Which exercise?');
+  await write(ben, 'All of them');
+
+  for (const page of all) for (const text of ['Which exercise?', 'All of them']) await sees(page, text);
+  await expect.poll(() => portal.unread('anna')).toBe(0);
+  await Promise.all([annasPhone, bensPhone].map(page => page.context().close()));
+});
+
+test('a link opens the dialog with a user, in which they share a photo and call', async () => {
+  await anna.goto(await portal.link(addresses.ben));
+  await anna.getByRole('heading', { name: 'Ben Jones' }).waitFor();
+  await anna.locator('input[type=file]').setInputFiles(await photo(anna, 400, 300));
+  await write(anna, 'My solution');
+  await chatRow(ben, 'My solution').click();
+  const images = row(ben, /^My solution/).locator('img');
+  await until(() => images.evaluateAll(all => all.some(({ naturalWidth }) => naturalWidth === 400)), 'the photo');
+
+  await Promise.all([anna, ben].map(observed));
+  await press(anna, 'Video call');
+  await press(ben, 'Answer');
+  for (const page of [anna, ben]) await receives(page, { video: 1 });
+  await hangUp(anna, ben);
+});
+
+test('a user who was added and written to reads all of it at her first visit, while nobody is online', async () => {
+  await anna.goto(await portal.link(addresses.cleo));
+  await anna.getByRole('heading', { name: 'Cleo Park' }).waitFor();
+  await write(anna, 'Welcome, Cleo');
+  await expect.poll(() => portal.unread('cleo')).toBe(1);
+  await Promise.all([anna, ben].map(page => page.goto('about:blank')));
+  // Concurrent calls must not show as a change of role.
+  const members = { anna: 'member', ben: 'admin', cleo: 'member' };
+  await Promise.all([portal.setMembers(group, members), portal.setMembers(group, members)]);
+
+  const cleo = await portal.open(browser, 'cleo');
+
+  await chatRow(cleo, 'Welcome, Cleo').waitFor();
+  await chatRow(cleo, 'Class 5b').click();
+  for (const text of ['Homework is page 12', 'Which exercise?', 'All of them']) await sees(cleo, text);
+  await expect(cleo.locator('.log')).not.toContainText('as an admin');
+  await cleo.context().close();
+});
+
+test('a link to a group outlasts the login, and opens in a frame of 320 pixels', async () => {
+  const page = await openPage(browser, await portal.link(group), { phone: true, viewport: { width: 320, height: 600 } });
+  await atLogin(page);
+
+  const frame = await logIn(page, 'ben');
+
+  await sees(frame, 'Homework is page 12');
+  await write(frame, 'From a frame');
+  await expect.poll(() => portal.unread('anna')).toBe(1);
+  const overflow = frame.locator('html').evaluate(html => html.scrollWidth - html.clientWidth);
+  await expect(overflow).resolves.toBe(0);
+  await page.context().close();
+});
+
+test('a link to a group of others says so', async () => {
+  await ben.goto(await portal.link(await portal.createGroup('Staff', { anna: 'member' })));
+
+  await ben.getByText('This link is for a group that you’re not in.').first().waitFor();
+});
+
+test('another origin can neither frame the page nor fetch the keys', async () => {
+  const other = createServer((_, response) =>
+    response.setHeader('content-type', 'text/html').end(`<iframe src="${portal.chat}"></iframe>`),
+  ).unref();
+  await once(other.listen(0, '127.0.0.1'), 'listening');
+  const page = await portal.open(browser, 'ben', { expectedErrors: /^Failed to load|frame-ancestors|CORS policy/ });
+  const refusal = page.waitForEvent('console', message => message.text().includes('frame-ancestors'));
+
+  await page.goto(`http://127.0.0.1:${other.address().port}/`);
+  await refusal;
+
+  const account = `${portal.chat}account`;
+  const response = page.waitForResponse(account);
+  await page.evaluate(url => fetch(url, { credentials: 'include', mode: 'no-cors' }).then(() => undefined), account);
+  expect((await response).status()).toBe(403);
+  expect((await page.goto(account)).status()).toBe(403);
+  await page.context().close();
+});
+
+test('a push names neither the sender nor the text, and the worker does not cache the page', async () => {
+  await anna.goto(portal.chat);
+  await until(() => anna.evaluate(() => Boolean(navigator.serviceWorker.controller)), 'the worker');
+  const cachedPages = anna.evaluate(async () => (await caches.match(location.href, { ignoreSearch: true }))?.url);
+  await expect(cachedPages).resolves.toBeUndefined();
+  await anna.goto(`${portal.origin}/login`);
+  const push = await pusher(anna, portal.chat);
+
+  const shown = await push();
+
+  assert.deepEqual(
+    shown.map(({ title, body }) => title + body),
+    ['New messages'],
+  );
+});
+
+test('an outage of the application is no logout, and the page recovers by itself', async () => {
+  await anna.goto(await portal.link(group));
+  await sees(anna, 'From a frame');
+  await portal.setOutage(true);
+  await write(anna, 'Sent in an outage');
+  const second = await anna.context().newPage();
+  await second.goto(portal.chat);
+  await second.getByText('Can’t reach the server').waitFor();
+
+  await portal.setOutage(false);
+
+  await chatRow(second, 'Sent in an outage').waitFor();
+  await chatRow(ben, 'Sent in an outage').waitFor();
+  await second.close();
+});
+
+test('a session that ends takes the top window to the login, and the outbox waits for the same user', async () => {
+  await anna.goto(portal.origin);
+  const frame = anna.frameLocator('iframe');
+  await chatRow(frame, 'Class 5b').click();
+  await sees(frame, 'Sent in an outage');
+  await ben.goto('about:blank');
+  // The text must be in the outbox before any other request finds that the session has ended.
+  await anna.context().setOffline(true);
+  await portal.endSessions();
+  await write(frame, 'Sent after the session');
+  await sees(frame, 'Sent after the session');
+  await anna.context().setOffline(false);
+  await atLogin(anna);
+
+  await logIn(anna, 'anna');
+
+  await ben.goto(portal.chat);
+  await chatRow(await logIn(ben, 'ben'), 'Sent after the session').waitFor();
+});
+
+test('after a logout the browser shows and stores nothing readable', async () => {
+  await chatRow(anna.frameLocator('iframe'), 'Class 5b').waitFor();
+  const { key, secret } = await anna.evaluate(async () => (await fetch('/chat/account')).json());
+
+  await press(anna, 'Log out');
+  await atLogin(anna);
+
+  const stored = await anna.evaluate(readStorage);
+  assert.ok(stored.length > 10_000, `${stored.length} characters`);
+  for (const text of [key, secret, addresses.ben, 'Homework', 'Class 5b', 'Ben Jones'])
+    assert.ok(!stored.includes(text), text);
+  await anna.goto(portal.chat);
+  await atLogin(anna);
+});
+
+test('the next user of a browser sees only her own chats, also in a tab that was left open', async () => {
+  await chatRow(await logIn(anna, 'anna'), 'Staff').waitFor();
+  const old = await anna.context().newPage();
+  await old.goto(portal.chat);
+  await chatRow(old, 'Staff').waitFor();
+  await anna.context().request.post(`${portal.origin}/login`, { form: { user: 'cleo' }, maxRedirects: 0 });
+
+  await anna.reload();
+
+  for (const page of [anna.frameLocator('iframe'), old]) {
+    await chatRow(page, 'Anna Smith').waitFor();
+    await expect(chatRow(page, /Staff|Ben Jones$/)).toHaveCount(0);
+  }
+  await expect.poll(() => old.evaluate(async () => (await indexedDB.databases()).length)).toBe(1);
+});
