@@ -94,7 +94,10 @@ test('a user who was added and written to reads all of it at her first visit, wh
 });
 
 test('a link to a group outlasts the login, and opens in a frame of 320 pixels', async () => {
-  const page = await openPage(browser, await portal.link(group), { phone: true, viewport: { width: 320, height: 600 } });
+  const page = await openPage(browser, await portal.link(group), {
+    phone: true,
+    viewport: { width: 320, height: 600 },
+  });
   await atLogin(page);
 
   const frame = await logIn(page, 'ben');
@@ -137,6 +140,11 @@ test('a push names neither the sender nor the text, and the worker does not cach
   await until(() => anna.evaluate(() => Boolean(navigator.serviceWorker.controller)), 'the worker');
   const cachedPages = anna.evaluate(async () => (await caches.match(location.href, { ignoreSearch: true }))?.url);
   await expect(cachedPages).resolves.toBeUndefined();
+  // A different script replaces the worker of a plain page, which a browser may have cached at the same URL.
+  const [plain, hosted] = await Promise.all(
+    [`${portal.node.plainUrl}/`, portal.chat].map(async base => (await fetch(`${base}worker.js`)).text()),
+  );
+  assert.notEqual(hosted, plain);
   await anna.goto(`${portal.origin}/login`);
   const push = await pusher(anna, portal.chat);
 
@@ -209,8 +217,8 @@ test('the next user of a browser sees only her own chats, also in a tab that was
   await anna.reload();
 
   for (const page of [anna.frameLocator('iframe'), old]) {
-    await chatRow(page, 'Anna Smith').waitFor();
-    await expect(chatRow(page, /Staff|Ben Jones$/)).toHaveCount(0);
+    await expect(chatRow(page, 'Welcome, Cleo')).toContainText('Anna Smith');
+    await expect(chatRow(page, /Staff|Video call/)).toHaveCount(0);
   }
   await expect.poll(() => old.evaluate(async () => (await indexedDB.databases()).length)).toBe(1);
 });

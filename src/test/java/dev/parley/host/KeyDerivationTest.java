@@ -1,0 +1,35 @@
+package dev.parley.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.parley.base.MalformedException;
+import dev.parley.protocol.Hash;
+import org.junit.jupiter.api.Test;
+
+class KeyDerivationTest {
+
+  private final KeyDerivation keys = new KeyDerivation(Hash.parse("11".repeat(32)), new byte[32]);
+
+  /**
+   * Any change would lock all users of all applications out. The values are from OpenSSL's HKDF.
+   */
+  @Test
+  void the_keys_never_change() {
+    assertThat(keys.user("4711").privateKey().toHex())
+        .isEqualTo("d22cab1b8f65f7b4eb29ce921ebcd6feed7916789471aeab87430e7c82843f1a");
+    assertThat(keys.user("4711").secret().toHex())
+        .isEqualTo("08896d1184370c33e0178eba27f6d4fc5a4ec6ed40ced11d25f388aafd44a2f3");
+    assertThat(keys.application().privateKey().toHex())
+        .isEqualTo("416021b47fab01f454e76ebbb9517630df8f0e5e12c0836537ad90c92c4ab972");
+    assertThat(keys.application().secret().toHex())
+        .isEqualTo("d51055cba1e961bd6ec50b5441cc3715e155353393adaae0b08437df5d5867b9");
+  }
+
+  @Test
+  void an_id_that_could_collide_with_another_is_refused() {
+    assertThatIllegalArgumentException().isThrownBy(() -> keys.user(""));
+    assertThatThrownBy(() -> keys.user("\uD800")).isInstanceOf(MalformedException.class);
+  }
+}

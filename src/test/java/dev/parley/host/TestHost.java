@@ -1,0 +1,134 @@
+package dev.parley.host;
+
+import static dev.parley.Wait.await;
+import static dev.parley.Wait.failure;
+
+import dev.parley.client.ApiException;
+import dev.parley.client.ClientOptions;
+import dev.parley.client.MessageFilter;
+import dev.parley.client.ParleyClientImpl;
+import dev.parley.client.Recipient;
+import dev.parley.client.chat.ChatClientImpl;
+import dev.parley.client.chat.ChatMessage;
+import dev.parley.client.e2ee.OwnKeys;
+import dev.parley.client.store.ChatStorageImpl;
+import dev.parley.crypto.SigningKey;
+import dev.parley.node.Parley;
+import dev.parley.node.ParleyOptions;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Role;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Router;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * An application with a {@link ChatHost}. The Java client has no cookies, so each session is a path
+ * prefix with a router of its own.
+ */
+final class TestHost implements AutoCloseable {
+
+  static final byte[] SECRET = new byte[32];
+
+  final Vertx vertx = Vertx.vertx();
+  final Parley node;
+  final ChatHost host;
+  private final Router router = Router.router(vertx);
+  private final AtomicInteger prefixes = new AtomicInteger();
+  private final int port;
+
+  TestHost(Path data) {
+    node = await(Parley.create(vertx, ParleyOptions.fromJson(settings(data))));
+    host = await(ChatHost.create(vertx, node, SECRET, "Hill School"));
+    port =
+        await(vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1")).actualPort();
+  }
+
+  static JsonObject settings(Path data) {
+    return JsonObject.of(
+        "data",
+        data.toString(),
+        "access",
+        "private",
+        "first_group",
+        "",
+        "http.port",
+        0,
+        "http.instances",
+        1,
+        "p2p.listen",
+        JsonArray.of());
+  }
+
+  URI mount(Router guarded) {
+    String prefix = "/chat" + prefixes.incrementAndGet();
+    router.route(prefix + "/*").subRouter(guarded);
+    return URI.create("http://127.0.0.1:" + port + prefix + "/");
+  }
+
+  /** Returns the URL of the chat in the session of a user, or with null in none. */
+  URI sessionOf(String id) {
+    return mount(host.router(request -> Future.succeededFuture(id), "/login"));
+  }
+
+  HostedAccount account(String id) {
+    return new KeyDerivation(node.networkId(), SECRET).user(id);
+  }
+
+  ParleyClientImpl client(URI url, SigningKey key) {
+    return ParleyClientImpl.create(vertx, ClientOptions.of(url, key));
+  }
+
+  /** Returns a client with a user's key in her own session. */
+  ParleyClientImpl client(String id) {
+    return client(sessionOf(id), account(id).key());
+  }
+
+  /** Returns a new device of a user. */
+  ChatClientImpl device(String id) {
+    ChatStorageImpl storage = ChatStorageImpl.inMemory();
+    OwnKeys.supply(storage.keys(), account(id).secret().toArray());
+    return ChatClientImpl.of(client(id), storage);
+  }
+
+  /** Admits users, each with her id as her name. */
+  void put(String... ids) {
+    List.of(ids).forEach(id -> await(host.put(id, id)));
+  }
+
+  Hash group(Map<String, Role> members) {
+    Hash group = await(host.chat().groups().create(ChatKind.GROUP, "Class 5b")).chat();
+    await(host.setMembers(group, members));
+    return group;
+  }
+
+  /** Whether the node tells a user in her own session that she was removed. */
+  boolean isRemoved(String id) {
+    return failure(client(id).conversations(1, null)) instanceof ApiException refusal
+        && "removed".equals(refusal.problem().getString("reason"));
+  }
+
+  Recipient peer(String id) {
+    return new Recipient.Peer(host.address(id));
+  }
+
+  /** Returns what a new device of a user reads in a chat. */
+  List<String> texts(String id, Recipient chat) {
+    return await(device(id).messages(chat, MessageFilter.latest(200))).page().messages().stream()
+        .map(ChatMessage::text)
+        .toList();
+  }
+
+  @Override
+  public void close() {
+    await(node.close());
+    await(vertx.close());
+  }
+}
