@@ -69,9 +69,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 public class JavaExamplesTest {
 
   private static final Path DOCS = Path.of("src/main/resources/docs");
+  private static final String HOST_PAGE = "build/chat-host.md";
   private static final List<String> STABLE_PAGES =
       List.of(
-          "build/embedding.md", "build/java-client.md", "build/bots.md", "../../../../README.md");
+          "build/embedding.md",
+          HOST_PAGE,
+          "build/java-client.md",
+          "build/bots.md",
+          "../../../../README.md");
   private static final List<String> INTERNAL_PAGES = List.of("build/libp2p.md", "run/demos.md");
   private static final Pattern PRINTS = Pattern.compile("// prints (.*)");
   private static final Pattern KEY_FILE = Pattern.compile("Account.open\\(Path.of\\(\"(.+?)\"");
@@ -188,6 +193,7 @@ public class JavaExamplesTest {
               .replace("URI.create(\"http://127.0.0.1:3000\")", "url")
               .replace("fromJson(settings)", "fromJson(isolated(settings))")
               .replace("listen(8080", "listen(0")
+              .replace("System.getenv(\"CHAT_SECRET\")", "\"5e\".repeat(32)")
               .replace("0.0.0.0/tcp/4001", "127.0.0.1/tcp/0")
               .replace("Multiaddr.parse(\"/ip4/192.0.2.7/tcp/4001/p2p/16Uiu2HAm…\")", "echo")
               .replace("5555", Integer.toString(FreePort.next()));
@@ -232,11 +238,23 @@ public class JavaExamplesTest {
                       + page.replaceAll("\\W+", "_")
                       + "_"
                       + (i + 1),
-                  blocks.get(i)));
+                  withContext(page, blocks.get(i))));
         }
       }
     }
     return snippets;
+  }
+
+  /**
+   * A snippet that uses a {@code ChatHost} continues, or is an excerpt of, the one that creates it.
+   */
+  private static String withContext(String page, String code) throws IOException {
+    String first = blocks(HOST_PAGE, "java").findFirst().orElseThrow();
+    if (code.contains("ChatHost.create(")) {
+      assertThat(first.lines()).containsSubsequence(code.lines().toList());
+      return first;
+    }
+    return page.equals(HOST_PAGE) ? first + code : code;
   }
 
   private static Stream<String> blocks(String page, String language) throws IOException {
