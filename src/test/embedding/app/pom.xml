@@ -4,7 +4,7 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
-  <!-- A web application with a node and the bot inside. It uses the BOM of Vert.x. -->
+  <!-- A school's portal, whose users chat by its own login. It uses the BOM of Vert.x. -->
   <parent><groupId>org.example</groupId><artifactId>embedding</artifactId><version>1.0</version></parent>
   <artifactId>app</artifactId>
 
@@ -16,7 +16,6 @@
 
   <dependencies>
     <dependency><groupId>dev.parley</groupId><artifactId>parley</artifactId><version>1.0.0-rc.4</version></dependency>
-
-    <dependency><groupId>org.example</groupId><artifactId>bot</artifactId><version>1.0</version></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><version>2.0.20</version></dependency>
   </dependencies>
 </project>

@@ -3,8 +3,12 @@ package dev.parley.system;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Wait;
 import dev.parley.client.ClientOptions;
+import dev.parley.client.ClientTestNode;
+import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.MessageFilter;
+import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.chat.ChatMessages;
@@ -12,16 +16,23 @@ import dev.parley.client.e2ee.Protection;
 import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
 import dev.parley.system.fixtures.HostProject;
 import dev.parley.system.fixtures.InteractiveProcess;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -45,26 +56,72 @@ class EmbeddingIT {
     "infinispan", "jgroups", "logback", "picocli", "jline", "scalar", "conscrypt", "epoll"
   };
 
+  private static final String NO_SESSION = "vertx-web.session=none";
+  private static final String NOTICE = "class=maths-5&text=Homework+is+page+12";
+
   @TempDir private static Path directory;
 
   private static HostProject project;
   private static Vertx vertx;
-  private static InteractiveProcess app;
-  private static URI chat;
+  private static Portal portal;
+
+  /** The example portal, in a process of its own. */
+  private record Portal(InteractiveProcess process, URI url) implements AutoCloseable {
+
+    static Portal start(Path data) throws IOException {
+      InteractiveProcess process =
+          project.java("-cp", "app/target/lib/*", "org.example.app.Portal", "0", data.toString());
+      try {
+        return new Portal(process, URI.create(wordAfter("Open ", process)));
+      } catch (RuntimeException | AssertionError e) {
+        process.close();
+        throw e;
+      }
+    }
+
+    HttpResponse<String> get(String path, String cookie) {
+      return send(request(path, cookie).header("Sec-Fetch-Site", "same-origin"));
+    }
+
+    HttpResponse<String> post(String path, String cookie, String form) {
+      return send(form(path, cookie, form));
+    }
+
+    /** Returns the cookie of a new session. */
+    String logIn(String user, String password) {
+      return cookieOf(post("/login", NO_SESSION, "user=" + user + "&password=" + password));
+    }
+
+    HttpRequest.Builder form(String path, String cookie, String form) {
+      return request(path, cookie)
+          .header("Content-Type", "application/x-www-form-urlencoded")
+          .POST(HttpRequest.BodyPublishers.ofString(form));
+    }
+
+    private HttpRequest.Builder request(String path, String cookie) {
+      return HttpRequest.newBuilder(url.resolve(path))
+          .header("Cookie", cookie)
+          .header("Sec-Fetch-Dest", "empty");
+    }
+
+    @Override
+    public void close() {
+      process.close();
+    }
+  }
 
   @BeforeAll
   static void buildAndStart() throws Exception {
     vertx = Vertx.vertx();
     project = new HostProject(Path.of("src/test/embedding"), directory);
     project.maven("package");
-    app = project.java("-cp", "app/target/lib/*", "org.example.app.App", "0");
-    chat = URI.create(wordAfter("Open ", app));
+    portal = Portal.start(directory.resolve("data"));
   }
 
   @AfterAll
   static void stop() {
-    if (app != null) {
-      app.close();
+    if (portal != null) {
+      portal.close();
     }
     await(vertx.close());
   }
@@ -78,17 +135,34 @@ class EmbeddingIT {
     return List.of(directory.resolve(program + "/target/lib").toFile().list());
   }
 
-  private static String page(String path) throws IOException {
-    try (InputStream in = chat.resolve(path).toURL().openStream()) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+  private static HttpResponse<String> send(HttpRequest.Builder request) {
+    try (HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+      return http.sendAsync(request.timeout(Wait.LIMIT).build(), BodyHandlers.ofString()).join();
     }
   }
 
-  private static void assertAnswersEncrypted(InteractiveProcess program) {
+  private static String cookieOf(HttpResponse<String> response) {
+    return response.headers().firstValue("Set-Cookie").orElseThrow().split(";")[0];
+  }
+
+  /** Returns the ids of all groups that the node lists for the user of a session. */
+  private static List<Hash> groupsOf(String cookie, Portal at, Path data) throws IOException {
+    String key = new JsonObject(at.get("/chat/account", cookie).body()).getString("key");
+    // The Java client sends no cookie, so it uses the node's own port.
+    URI node = URI.create(Files.readString(data.resolve("chat/url")).strip());
+    ParleyClient client =
+        ParleyClient.create(
+            vertx, ClientOptions.of(node, SigningKey.of(HexFormat.of().parseHex(key))));
+    return await(client.allConversations(50).collect(Collectors.toList())).stream()
+        .map(Conversation::chat)
+        .toList();
+  }
+
+  private static void assertAnswersEncrypted(InteractiveProcess program, URI node) {
     Recipient bot = new Recipient.Peer(Address.parse(wordAfter("Write to the bot ", program)));
     ChatClientImpl alice =
         ChatClientImpl.create(
-            vertx, ClientOptions.of(chat, SigningKey.random()), ChatStorageImpl.inMemory());
+            vertx, ClientOptions.of(node, SigningKey.random()), ChatStorageImpl.inMemory());
     await(alice.encrypted().keys().publish());
 
     await()
@@ -105,27 +179,93 @@ class EmbeddingIT {
 
   @Test
   @Tag("smoke")
-  void the_bot_in_the_application_answers_through_the_mounted_node() {
-    assertAnswersEncrypted(app);
+  void the_session_of_the_portal_yields_the_account_and_the_unread_count_until_the_logout() {
+    String ben = portal.logIn("ben", "banana");
+    JsonObject account = new JsonObject(portal.get("/chat/account", ben).body());
+    assertThat(account.getString("key")).hasSize(64);
+    assertThat(portal.get("/unread", ben).body()).isEqualTo("0");
+
+    portal.post("/notices", portal.logIn("rivera", "chalk"), NOTICE);
+    await().untilAsserted(() -> assertThat(portal.get("/unread", ben).body()).isEqualTo("1"));
+
+    portal.post("/logout", ben, "");
+    assertThat(portal.get("/chat/account", ben).statusCode()).isEqualTo(401);
+    assertThat(portal.get("/unread", ben).headers().firstValue("Location")).hasValue("/login");
+    assertThat(portal.process().errors()).doesNotContain("Exception", "Error", "ERROR");
   }
 
   @Test
-  void the_application_serves_its_own_page_and_those_of_the_node() throws IOException {
-    assertThat(page("/")).isEqualTo("The chat is at /chat/");
-    assertThat(page("docs/reference/commands")).contains("without the libraries of the command");
-    assertThat(page("api/scalar.js")).isNotEmpty();
+  void a_login_needs_the_password_and_replaces_the_session_id() {
+    String before = cookieOf(portal.get("/", NO_SESSION));
+    assertThat(portal.post("/login", before, "user=anna&password=x").statusCode()).isEqualTo(403);
+    assertThat(portal.get("/chat/account", before).statusCode()).isEqualTo(401);
+
+    String after = cookieOf(portal.post("/login", before, "user=anna&password=apple"));
+
+    assertThat(portal.get("/chat/account", after).statusCode()).isEqualTo(200);
+    assertThat(portal.get("/chat/account", before).statusCode()).isEqualTo(401);
   }
 
   @Test
-  void the_bot_runs_alone_with_the_libraries_of_a_client() throws IOException {
-    try (InteractiveProcess bot =
-        project.java("-cp", "bot/target/lib/*", "org.example.bot.EchoBot", chat.toString())) {
-      assertAnswersEncrypted(bot);
+  void only_its_teacher_posts_to_a_class_and_only_from_the_portal() {
+    for (String cookie : List.of(portal.logIn("anna", "apple"), portal.logIn("okafor", "globe"))) {
+      assertThat(portal.post("/notices", cookie, NOTICE).statusCode()).isEqualTo(403);
+    }
+    HttpRequest.Builder forged =
+        portal
+            .form("/notices", portal.logIn("rivera", "chalk"), NOTICE)
+            .header("Sec-Fetch-Site", "same-site");
+    assertThat(send(forged).statusCode()).isEqualTo(403);
+  }
+
+  @Test
+  void a_restart_keeps_the_messages_and_creates_no_second_group(@TempDir Path data)
+      throws Exception {
+    List<Hash> groups;
+    try (Portal first = Portal.start(data)) {
+      first.post("/notices", first.logIn("rivera", "chalk"), NOTICE);
+      groups = groupsOf(first.logIn("anna", "apple"), first, data);
+      first.process().signal("TERM");
+      first.process().exitCode();
+      assertThat(first.process().errors()).doesNotContain("Exception", "Error", "ERROR");
+    }
+
+    try (Portal second = Portal.start(data)) {
+      String anna = second.logIn("anna", "apple");
+      assertThat(groupsOf(anna, second, data))
+          .hasSize(2)
+          .containsExactlyInAnyOrderElementsOf(groups);
+      assertThat(second.get("/unread", anna).body()).isEqualTo("1");
+    }
+    assertThat(Files.getPosixFilePermissions(data.resolve("secret")))
+        .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+  }
+
+  @Test
+  void the_portal_serves_its_own_pages_and_those_of_the_node() {
+    String anna = portal.logIn("anna", "apple");
+
+    assertThat(portal.get("/", anna).body()).contains("<iframe", "/chat/#chat=");
+    assertThat(portal.get("/static/unread.js", anna).statusCode()).isEqualTo(200);
+    assertThat(portal.get("/chat/docs/reference/commands", anna).body())
+        .contains("without the libraries of the command");
+    assertThat(portal.get("/chat/api/scalar.js", anna))
+        .returns(200, HttpResponse::statusCode)
+        .matches(script -> !script.body().isEmpty());
+  }
+
+  @Test
+  void the_bot_runs_alone_with_the_libraries_of_a_client(@TempDir Path data) throws IOException {
+    try (ClientTestNode node = ClientTestNode.start(data);
+        InteractiveProcess bot =
+            project.java(
+                "-cp", "bot/target/lib/*", "org.example.bot.EchoBot", node.url().toString())) {
+      assertAnswersEncrypted(bot, node.url());
     }
   }
 
   @Test
-  void the_bot_runs_as_a_module() throws IOException {
+  void the_bot_runs_as_a_module(@TempDir Path data) throws IOException {
     Map<Boolean, String> paths =
         jars("bot").stream()
             .collect(
@@ -134,14 +274,15 @@ class EmbeddingIT {
                     Collectors.mapping(
                         jar -> "bot/target/lib/" + jar, Collectors.joining(File.pathSeparator))));
 
-    try (InteractiveProcess bot =
-        project.java(
-            "--class-path=" + paths.get(true),
-            "--module-path=" + paths.get(false),
-            "--add-modules=ALL-MODULE-PATH",
-            "--module=org.example.bot/org.example.bot.EchoBot",
-            chat.toString())) {
-      assertAnswersEncrypted(bot);
+    try (ClientTestNode node = ClientTestNode.start(data);
+        InteractiveProcess bot =
+            project.java(
+                "--class-path=" + paths.get(true),
+                "--module-path=" + paths.get(false),
+                "--add-modules=ALL-MODULE-PATH",
+                "--module=org.example.bot/org.example.bot.EchoBot",
+                node.url().toString())) {
+      assertAnswersEncrypted(bot, node.url());
     }
   }
 

@@ -1,0 +1,57 @@
+package org.example.app;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.security.MessageDigest;
+import java.util.List;
+import java.util.Optional;
+
+/** The application's own tables. A real one has a database, and stores only password hashes. */
+final class School {
+
+  /** The id is permanent and never reused, because the user's chat account derives from it. */
+  record User(String id, String name, String password) {}
+
+  record SchoolClass(String id, String title, User teacher, List<User> pupils) {}
+
+  static final String NAME = "Hill School";
+
+  private static final User RIVERA = new User("rivera", "Ms Rivera", "chalk");
+  private static final User OKAFOR = new User("okafor", "Mr Okafor", "globe");
+  private static final User ANNA = new User("anna", "Anna Smith", "apple");
+  private static final User BEN = new User("ben", "Ben Jones", "banana");
+  private static final User CLEO = new User("cleo", "Cleo Park", "cherry");
+
+  static final List<User> USERS = List.of(RIVERA, OKAFOR, ANNA, BEN, CLEO);
+
+  static final List<SchoolClass> CLASSES =
+      List.of(
+          new SchoolClass("maths-5", "Maths 5", RIVERA, List.of(ANNA, BEN)),
+          new SchoolClass("geography-5", "Geography 5", OKAFOR, List.of(ANNA, CLEO)));
+
+  private School() {}
+
+  static Optional<User> user(String id) {
+    return USERS.stream().filter(user -> user.id().equals(id)).findAny();
+  }
+
+  static Optional<User> authenticate(String id, String password) {
+    byte[] given = password.getBytes(UTF_8);
+    return user(id).filter(user -> MessageDigest.isEqual(given, user.password().getBytes(UTF_8)));
+  }
+
+  static List<User> teachers() {
+    return CLASSES.stream().map(SchoolClass::teacher).distinct().toList();
+  }
+
+  /** Returns the classes that a user teaches or attends. */
+  static List<SchoolClass> classesOf(User user) {
+    return CLASSES.stream()
+        .filter(course -> course.teacher().equals(user) || course.pupils().contains(user))
+        .toList();
+  }
+
+  static List<SchoolClass> taughtBy(User user) {
+    return CLASSES.stream().filter(course -> course.teacher().equals(user)).toList();
+  }
+}
