@@ -52,6 +52,7 @@ const COMMANDS = {
   click: ['ElementClick', 'POST', '/element/ID/click'],
   type: ['ElementSendKeys', 'POST', '/element/ID/value'],
   act: ['PerformActions', 'POST', '/actions'],
+  frame: ['SwitchToFrame', 'POST', '/frame'],
   resize: ['SetWindowRect', 'POST', '/window/rect'],
   screenshot: ['TakeScreenshot', 'GET', '/screenshot'],
 };

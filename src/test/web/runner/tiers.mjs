@@ -44,6 +44,7 @@ const RELEASE = [
   'browser/firefox-115',
   'browser/firefox-calls',
   'browser/firefox-webkit',
+  'browser/firefox-webkit-hosted',
   'browser/large-calls',
   'browser/large-video',
 ];
