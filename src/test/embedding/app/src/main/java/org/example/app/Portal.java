@@ -39,7 +39,6 @@ public final class Portal {
         new JsonObject()
             .put("data", data.resolve("chat").toString())
             .put("access", "private")
-            .put("network_name", School.NAME)
             // No group "General": all groups come from the school's table.
             .put("first_group", "")
             // A single instance needs no port for peers.
@@ -64,7 +63,7 @@ public final class Portal {
 
     System.out.println("Open http://127.0.0.1:" + server.actualPort() + "/");
     for (School.User user : School.USERS) {
-      System.out.printf("  user %-7s password %-8s %s%n", user.id(), user.password(), user.name());
+      System.out.printf("  user %-7s password %-8s %s%n", user.login(), user.password(), user.name());
     }
   }
 }

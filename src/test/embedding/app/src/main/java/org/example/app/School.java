@@ -10,17 +10,17 @@ import java.util.Optional;
 final class School {
 
   /** The id is permanent and never reused, because the user's chat account derives from it. */
-  record User(String id, String name, String password) {}
+  record User(String id, String login, String name, String password) {}
 
   record SchoolClass(String id, String title, User teacher, List<User> pupils) {}
 
   static final String NAME = "Hill School";
 
-  private static final User RIVERA = new User("rivera", "Ms Rivera", "chalk");
-  private static final User OKAFOR = new User("okafor", "Mr Okafor", "globe");
-  private static final User ANNA = new User("anna", "Anna Smith", "apple");
-  private static final User BEN = new User("ben", "Ben Jones", "banana");
-  private static final User CLEO = new User("cleo", "Cleo Park", "cherry");
+  private static final User RIVERA = new User("1", "rivera", "Ms Rivera", "chalk");
+  private static final User OKAFOR = new User("2", "okafor", "Mr Okafor", "globe");
+  private static final User ANNA = new User("3", "anna", "Anna Smith", "apple");
+  private static final User BEN = new User("4", "ben", "Ben Jones", "banana");
+  private static final User CLEO = new User("5", "cleo", "Cleo Park", "cherry");
 
   static final List<User> USERS = List.of(RIVERA, OKAFOR, ANNA, BEN, CLEO);
 
@@ -35,9 +35,12 @@ final class School {
     return USERS.stream().filter(user -> user.id().equals(id)).findAny();
   }
 
-  static Optional<User> authenticate(String id, String password) {
+  static Optional<User> authenticate(String login, String password) {
     byte[] given = password.getBytes(UTF_8);
-    return user(id).filter(user -> MessageDigest.isEqual(given, user.password().getBytes(UTF_8)));
+    return USERS.stream()
+        .filter(user -> user.login().equals(login))
+        .filter(user -> MessageDigest.isEqual(given, user.password().getBytes(UTF_8)))
+        .findAny();
   }
 
   static List<User> teachers() {
