@@ -17,6 +17,9 @@ const REVIEWED = ['en'];
 /** Whether a text belongs to the operator's dashboard. Few people see those, so they are not in the initial bundle. */
 const isForOperator = key => key.startsWith('operator.');
 
+/** Whether a text replaces another on a hosted page, which alone loads those. */
+const isForHosted = key => key.startsWith('hosted.');
+
 const formsOf = text => (typeof text === 'string' ? [text] : Object.values(text));
 /** Lists the placeholders that a caller fills. Every text may use or omit `{club}`. */
 const placeholdersIn = form => form.replaceAll('{club}', '').match(/\{[^{}]*\}?|\}/g) ?? [];
@@ -98,11 +101,12 @@ function languageModules() {
     [
       'english',
       json(
-        select(english.texts, key => !isForOperator(key)),
+        select(english.texts, key => !isForOperator(key) && !isForHosted(key)),
         'json',
       ),
     ],
     ['english-operator', json(select(english.texts, isForOperator), 'json')],
+    ['english-hosted', json(select(english.texts, isForHosted), 'json')],
     ...translations.map(({ tag, texts }) => [tag, json(texts, 'file')]),
   ]);
 }

@@ -104,8 +104,12 @@ test('the sources use every text', () => {
   // A single word may also name an icon or a role, so it counts only inside a call of `t` or as a label.
   const isNamed = (key: string): boolean =>
     key.includes('.') ? literals.has(key) : new RegExp(`\\b(t\\([^)]*|label: )'${key}'`).test(code);
+  // A text of a hosted page is used in place of the one whose key follows the prefix.
+  const isReplacement = (key: string): boolean => key.startsWith('hosted.') && key.slice('hosted.'.length) in TEXTS.en;
   assert.deepEqual(
-    Object.keys(TEXTS.en).filter(key => !isNamed(key) && !fitsTemplate(key) && !EVENTS.test(key)),
+    Object.keys(TEXTS.en).filter(
+      key => !isReplacement(key) && !isNamed(key) && !fitsTemplate(key) && !EVENTS.test(key),
+    ),
     [],
   );
 });

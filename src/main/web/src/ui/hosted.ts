@@ -1,12 +1,14 @@
 /** Starts a page that an application hosts, and ends it together with the application's session. */
 import { computed } from '@preact/signals';
+import hostedTexts from 'texts:english-hosted';
 import { pageBase } from '../base-url';
 import { keepChatLink } from '../chat-link';
 import { type Environment, sleep } from '../engine/base/environment';
 import { fetchAccount, type HostedAccount, openHosted } from '../engine/hosted';
 import type { Parley } from '../model';
-import { isLoginRequired, logIn } from './shared/login-strip';
 import type { FailureText } from './screens/welcome/failed';
+import { isLoginRequired, logIn } from './shared/login-strip';
+import { preferHostedTexts } from './shared/texts';
 
 const RETRY_MS = 5_000;
 
@@ -23,6 +25,7 @@ export async function startHosted(
   env: Environment,
   showFailure: (text: FailureText) => void,
 ): Promise<Parley | undefined> {
+  preferHostedTexts(hostedTexts);
   // Browsers send the Fetch Metadata that `/account` requires only in a secure context.
   if (!isSecureContext) return void showFailure('failed.insecure');
   // A page in the back/forward cache may hold the chats of a user who has logged out since.

@@ -11,7 +11,10 @@ export const invitedTo = signal<string | undefined>(undefined);
 /** The prefix of the tab's title. */
 export const titlePrefix = signal('');
 
-export const appName = ({ networkName }: Parley): string => networkName.value || invitedTo.value || 'Parley';
+const networkNameOf = ({ application, networkName }: Parley): string | undefined =>
+  application?.name || networkName.value || invitedTo.value;
+
+export const appName = (parley: Parley): string => networkNameOf(parley) || 'Parley';
 
 /**
  * Links the web app manifest, and keeps the app's name current. Call it once the URL is the one that an installed app
@@ -25,7 +28,7 @@ export function followAppName(parley: Parley): void {
   const workers: ServiceWorkerContainer | undefined = navigator.serviceWorker;
   const hasWorker = signal(Boolean(workers?.controller));
   workers?.addEventListener('controllerchange', () => (hasWorker.value = true));
-  effect(() => void (clubName.value = parley.networkName.value || invitedTo.value));
+  effect(() => void (clubName.value = networkNameOf(parley)));
   effect(() => {
     title.content = appName(parley);
     document.title = titlePrefix.value + appName(parley);

@@ -17,8 +17,13 @@ declare module 'texts:languages' {
   export default languages;
 }
 
-/** The English texts, without those of the admin's page. */
+/** The English texts, without those of the admin's page and of a hosted page. */
 declare module 'texts:english' {
+  const texts: { readonly [key: string]: string | { readonly other: string } };
+  export default texts;
+}
+
+declare module 'texts:english-hosted' {
   const texts: { readonly [key: string]: string | { readonly other: string } };
   export default texts;
 }

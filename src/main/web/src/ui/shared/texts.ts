@@ -13,7 +13,7 @@ type Plural = { readonly [form in Intl.LDMLPluralRule]?: string } & { readonly o
 type Texts = { readonly [key: string]: string | Plural };
 type Values = Record<string, string | number>;
 
-export type Key = Exclude<keyof typeof en, `operator.${string}`>;
+export type Key = Exclude<keyof typeof en, `${'operator' | 'hosted'}.${string}`>;
 
 export { languages };
 
@@ -99,7 +99,13 @@ export function translate(key: string, values: Values, fallback: Texts): string 
   return fill(text[form] ?? text.other, values);
 }
 
-export const t = (key: Key, values: Values = {}): string => translate(key, values, english);
+let hostedTexts: Texts = {};
+
+/** Makes each text `hosted.KEY` replace the text `KEY`. */
+export const preferHostedTexts = (inEnglish: Texts): void => void (hostedTexts = inEnglish);
+
+export const t = (key: Key, values: Values = {}): string =>
+  `hosted.${key}` in hostedTexts ? translate(`hosted.${key}`, values, hostedTexts) : translate(key, values, english);
 
 /** A text with elements in it: `richText(t('invites', { name: ELEMENT }), <b>Ada</b>)`. */
 export const richText = (text: string, ...elements: ComponentChildren[]): ComponentChildren[] =>

@@ -34,7 +34,7 @@ export function CallScreen({ session, onMinimize }: { session: CallSession; onMi
               <TitleOf chat={chat} />
             </h1>
             <small>
-              <Icon name="lock" inline label={t('encrypted')} /> <CallStatus session={session} />
+              <Icon name="lock" inline label={t('call.encrypted')} /> <CallStatus session={session} />
             </small>
           </div>
           {media.devices.value.length > 0 && (

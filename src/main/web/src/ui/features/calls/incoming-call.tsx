@@ -67,7 +67,7 @@ export function IncomingCall({ call }: { call: Call }): JSX.Element | null {
     <Modal key={openedAt} class="call" label={t('call.isCalling', { name: nameOf(author) })} onClose={silence}>
       <div class="call-incoming centered">
         <small>
-          <Icon name="lock" inline /> {t('encrypted')}
+          <Icon name="lock" inline /> {t('call.encrypted')}
         </small>
         <div class="stack centered">
           <PersonFlag person={author} size={136} />
