@@ -4,6 +4,7 @@ import { hex, utf8 } from '../engine/base/bytes';
 import { hash } from '../engine/protocol/records';
 import type { Parley } from '../model';
 import { isHomeScreenApp } from './shared/install';
+import { offers } from './shared/offers';
 import { codeBeforeAccount, openedLink } from './shared/opened-link';
 import { keepInAddress } from './shared/route';
 
@@ -12,6 +13,7 @@ import { keepInAddress } from './shared/route';
  * installation.
  */
 export function followLink(parley: Parley): void {
+  if (!offers('invitations')) return;
   if (isHomeScreenApp()) ignoreIfUsed(parley);
   effect(() => {
     const hasNoAccount = parley.phase.value === 'welcome';

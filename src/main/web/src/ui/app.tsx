@@ -18,6 +18,7 @@ import { followAppName } from './shared/app-name';
 import { ParleyContext } from './shared/context';
 import { pageEnvironment } from './shared/environment';
 import { lazy } from './shared/lazy';
+import { offersLink } from './shared/offers';
 import { replace, route } from './shared/route';
 import { followTextSize } from './shared/text-size';
 import { preferred, setLanguage } from './shared/texts';
@@ -79,7 +80,7 @@ function App({ parley }: { parley: Parley }): JSX.Element | null {
  */
 function openLink(parley: Parley): void {
   if (!location.hash) return;
-  if (keepChatLink()) return replace({ at: 'list' });
+  if (keepChatLink() || !offersLink(location.hash)) return replace({ at: 'list' });
   const by = parley.people.readInvitation(location.hash);
   const purge = reportedIn(location.hash);
   const share = /^#share=([0-9a-f-]{36})$/.exec(location.hash)?.[1];

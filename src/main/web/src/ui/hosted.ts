@@ -8,6 +8,8 @@ import { fetchAccount, type HostedAccount, openHosted } from '../engine/hosted';
 import type { Parley } from '../model';
 import type { FailureText } from './screens/welcome/failed';
 import { isLoginRequired, logIn } from './shared/login-strip';
+import { offersRoute, restrictOffers } from './shared/offers';
+import { replace, route } from './shared/route';
 import { preferHostedTexts } from './shared/texts';
 
 const RETRY_MS = 5_000;
@@ -40,6 +42,9 @@ export async function startHosted(
     keepChatLink();
     return void leave(logIn);
   }
+  restrictOffers(account.application);
+  // This runs before any render, and so also covers a route that the browser's history restores.
+  route.subscribe(to => void (offersRoute(to) || replace({ at: 'list' })));
   const parley = await openHosted(env, pageBase(), account);
   followSession(env, parley, account);
   return parley;

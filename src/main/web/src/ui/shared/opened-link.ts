@@ -5,6 +5,7 @@ import { signal } from '@preact/signals';
 import { pageBase } from '../../base-url';
 import type { Parley } from '../../model';
 import { parseUrl } from '../../parse-url';
+import { offers } from './offers';
 
 export interface OpenedLink {
   readonly code: string;
@@ -27,6 +28,7 @@ export const codeBeforeAccount = signal<string | undefined>(undefined);
 const linkHere = (code: string): OpenedLink => ({ code, url: new URL(`#join=${code}`, pageBase()) });
 
 export function openedLink({ joining }: Parley): OpenedLink | undefined {
+  if (!offers('invitations')) return undefined;
   const code = joining.pending.value;
   return chosen.value ?? (code === undefined ? undefined : linkHere(code));
 }
@@ -34,7 +36,7 @@ export function openedLink({ joining }: Parley): OpenedLink | undefined {
 /** Shows where the link in `text` leads. Returns false if there is no such link. */
 export function openLinkIn({ joining }: Parley, text: string): boolean {
   const code = joining.readCode(text);
-  if (code === undefined) return false;
+  if (code === undefined || !offers('invitations')) return false;
   const written = /https?:\/\/\S+/i.exec(text)?.[0] ?? '';
   const url = parseUrl(written);
   chosen.value = url ? { code, url } : linkHere(code);

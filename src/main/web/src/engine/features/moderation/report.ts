@@ -52,7 +52,8 @@ export async function report(
   const { name, profileName = name } = people.show(message.author, true);
   const source = [heading(profileName), store.tables.chat.peekRequired(chat).title].filter(Boolean).join(' · ');
   const quote = [...clean(words)].slice(0, QUOTED_CHARS).join('');
-  const link = api.base + reportFragment({ message: message.id, author: message.author });
+  // The link leads to the page of the network's admins, and no user of an application is one.
+  const link = !env.hosted && api.base + reportFragment({ message: message.id, author: message.author });
   const text = [`⚠ ${source}`, quote && `“${quote}”`, link].filter(Boolean).join('\n');
   for (const admin of recipients) {
     const outgoing = newOutgoing(env, await acceptDialog(parts, admin), { type: TEXT, text });

@@ -9,6 +9,7 @@ import { describeProblem } from '../../shared/descriptions';
 import { lazy } from '../../shared/lazy';
 import { isLoginRequired, LoginStrip } from '../../shared/login-strip';
 import { isNodeRemoved, isOutside } from '../../shared/membership';
+import { offersMemberChanges } from '../../shared/offers';
 import { NameWarning, titleOf } from '../../shared/person';
 import { replace, route } from '../../shared/route';
 import { SendingStrip } from '../../shared/sending-strip';
@@ -41,6 +42,7 @@ export function ChatPane({ chat }: { chat: Chat }): JSX.Element {
   const isUnderDetails = route.value.at === 'details' && columns.value < 3;
   const isSearching = searchedChat.value === chat.id && !isUnderDetails;
   const { continuedIn, restart } = chat.conversation.value;
+  const changesMembers = offersMemberChanges(chat);
   const onSend = (): void => void showNewest(chat, scroller.current!);
   useEffect(() => closeSearch, []);
   useEffect(() => closeMember, []);
@@ -55,15 +57,16 @@ export function ChatPane({ chat }: { chat: Chat }): JSX.Element {
         {columns.value === 1 && <OfflineStrip />}
         {chat.conversation.value.peer && <NameWarning person={chat.conversation.value.peer} />}
         <RepairStrips chat={chat} />
-        <HousekeepingStrip chat={chat} />
-        {(restart || chat.withoutAdmin.value) && !isOutside(parley) && !isRequest(parley, chat.id) && (
-          <RestartStrip chat={chat} />
-        )}
+        {changesMembers && <HousekeepingStrip chat={chat} />}
+        {changesMembers &&
+          (restart || chat.withoutAdmin.value) &&
+          !isOutside(parley) &&
+          !isRequest(parley, chat.id) && <RestartStrip chat={chat} />}
         <NotificationOffer chat={chat.conversation.value} />
         <Log chat={chat} scroller={scroller} isCovered={isUnderDetails || isSearching} />
         <div class="chat-foot">
           <RefusedChange chat={chat} />
-          <Prompts chat={chat} />
+          {changesMembers && <Prompts chat={chat} />}
           {UI_FEATURES.map(({ ChatFoot }) => ChatFoot && <ChatFoot chat={chat} onSend={onSend} />)}
           {isRequest(parley, chat.id) ? <RequestBar chat={chat} /> : <Composer chat={chat} onSend={onSend} />}
         </div>

@@ -5,6 +5,7 @@ import { present } from '../../components/modal';
 import { useParley } from '../../shared/context';
 import { lazy } from '../../shared/lazy';
 import { isAloneInClub, isOutside } from '../../shared/membership';
+import { offers } from '../../shared/offers';
 import { t } from '../../shared/texts';
 
 const AddPeople = lazy(async () => (await import('./details/add-people')).AddPeople);
@@ -21,9 +22,11 @@ export function EmptyGroup({ chat }: { chat: Chat }): JSX.Element | null {
     <div class="empty-group stack centered">
       <small>{t('log.alone')}</small>
       <div class="button-pair">
-        <Button look="soft" icon="link" onClick={invite}>
-          {t(conversation.listed ? 'network.invite' : 'link.invite')}
-        </Button>
+        {offers('invitations') && (
+          <Button look="soft" icon="link" onClick={invite}>
+            {t(conversation.listed ? 'network.invite' : 'link.invite')}
+          </Button>
+        )}
         {!isAloneInClub(parley) && (
           <Button look="soft" icon="addPerson" onClick={add}>
             {t('member.add')}

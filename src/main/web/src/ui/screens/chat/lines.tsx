@@ -12,6 +12,7 @@ import { useParley } from '../../shared/context';
 import { event, names, someNames } from '../../shared/descriptions';
 import { pageEnvironment } from '../../shared/environment';
 import { lazy } from '../../shared/lazy';
+import { offers } from '../../shared/offers';
 import { nameOf } from '../../shared/person';
 import { ELEMENT, richText, splitAtValues, t } from '../../shared/texts';
 import { date } from '../../shared/time';
@@ -27,10 +28,13 @@ export function Beginning({ chat }: { chat: Chat }): JSX.Element | null {
   const network = useParley().network.value;
   if (encryption.state === 'unknown') return null;
   const members = listed && network ? t('log.listed') : t('log.onlyMembers');
-  const readers = peer?.isMe ? t('self.hint') : peer ? t('log.onlyYou', { name: nameOf(peer) }) : members;
+  const isSecret = offers('secrecy');
+  // The application is the only admin of its network, and must not be named twice.
+  const pair = peer && (peer.admin && !isSecret ? t('encrypted') : t('log.onlyYou', { name: nameOf(peer) }));
+  const readers = peer?.isMe ? t('self.hint') : (pair ?? members);
   return (
     <p class="log-end">
-      <Icon name="lock" inline /> {readers}
+      <Icon name={isSecret ? 'lock' : 'eye'} inline /> {readers}
     </p>
   );
 }

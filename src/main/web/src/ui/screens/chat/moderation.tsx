@@ -4,6 +4,7 @@ import type { MenuItem } from '../../components/menu';
 import { present } from '../../components/modal';
 import { lazy } from '../../shared/lazy';
 import { t } from '../../shared/texts';
+import { groupAdminsOf, hasRecipient } from '../../widgets/club/report-recipients';
 
 const ReportMessage = lazy(async () => (await import('../../widgets/club/moderation-sheets')).ReportMessage);
 const PurgeChat = lazy(async () => (await import('../../widgets/club/moderation-sheets')).PurgeChat);
@@ -16,7 +17,8 @@ export function moderateMessage(parley: Parley, chat: Chat, message: Message): M
     label: t('report.open'),
     select: () => present(close => <ReportMessage chat={chat} message={message} onClose={close} />),
   };
-  return [...(message.content.type === 'text' ? [report] : []), ...moderatePerson(parley, message.author)];
+  const isReportable = message.content.type === 'text' && hasRecipient(groupAdminsOf(chat, message.author));
+  return [...(isReportable ? [report] : []), ...moderatePerson(parley, message.author)];
 }
 
 function moderatePerson({ network }: Parley, person: Person): MenuItem[] {

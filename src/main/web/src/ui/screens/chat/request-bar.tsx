@@ -4,6 +4,7 @@ import { Button } from '../../components/button';
 import { showToast } from '../../components/toast';
 import { ErrorMessage, useAction } from '../../shared/action';
 import { useParley } from '../../shared/context';
+import { offersBlocking } from '../../shared/offers';
 import { Name, nameOf } from '../../shared/person';
 import { startOver } from '../../shared/route';
 import { ELEMENT, richText, t } from '../../shared/texts';
@@ -40,7 +41,7 @@ export function RequestBar({ chat }: { chat: Chat }): JSX.Element {
       </p>
       <ErrorMessage of={problem} />
       <div class="request-buttons button-pair">
-        {sender && !sender.blocked && (
+        {sender && !sender.blocked && offersBlocking(sender) && (
           <Button look="soft" onClick={() => void run(() => block(sender))}>
             {t('details.block.action')}
           </Button>

@@ -13,6 +13,7 @@ import { copyDiagnostics } from '../../shared/errors';
 import { lazy } from '../../shared/lazy';
 import { LoginStrip } from '../../shared/login-strip';
 import { isOutside } from '../../shared/membership';
+import { offers } from '../../shared/offers';
 import { snoozeReminder } from '../../shared/recovery-words';
 import { go } from '../../shared/route';
 import { SendingStrip } from '../../shared/sending-strip';
@@ -60,9 +61,10 @@ export function Notices(): JSX.Element {
   const parley = useParley();
   const update = !UI_FEATURES.some(one => one.defersUpdate?.(parley)) && parley.update.value;
   const { elsewhere } = parley.connection.value;
-  const newDevice = parley.devices.all.value.find(({ isNew }) => isNew);
+  const newDevice = offers('accountManagement') && parley.devices.all.value.find(({ isNew }) => isNew);
   // After a lock-out, its own strip leads to the new words.
   const isDue =
+    offers('accountManagement') &&
     parley.me.value?.copyDue &&
     !parley.me.value.lockOut &&
     !isOutside(parley) &&
@@ -135,13 +137,13 @@ function remedy(problem: Problem, parley: Parley): JSX.Element | undefined {
         </Button>
       </>
     );
-  if (code === 'not_invited' && !problem.waiting)
+  if (code === 'not_invited' && !problem.waiting && offers('invitations'))
     return (
       <Button look="link" onClick={showPasteSheet}>
         {t('paste')}
       </Button>
     );
-  if (code !== 'keys_replaced' && code !== 'keys_unknown') return undefined;
+  if ((code !== 'keys_replaced' && code !== 'keys_unknown') || !offers('accountManagement')) return undefined;
   return (
     <>
       {code === 'keys_replaced' && (

@@ -7,6 +7,7 @@ import { Card, Row } from '../../components/row';
 import { ErrorMessage } from '../../shared/action';
 import { useParley } from '../../shared/context';
 import { isOutside } from '../../shared/membership';
+import { offers } from '../../shared/offers';
 import { go } from '../../shared/route';
 import { t } from '../../shared/texts';
 import { GroupCard } from '../../widgets/club/group-card';
@@ -18,10 +19,12 @@ import { useMayInvite } from '../../widgets/invitations/use-may-invite';
 import { PasteLink } from '../../widgets/people/start-chat';
 
 /** For a user without chats: the ways to get one. */
-export function FirstChat(): JSX.Element {
+export function FirstChat(): JSX.Element | null {
   const parley = useParley();
   const network = parley.network.value;
-  if (!isOutside(parley)) return network ? <InNetwork network={network} /> : <OwnLink />;
+  if (!isOutside(parley) && network) return <InNetwork network={network} />;
+  if (!offers('invitations')) return null;
+  if (!isOutside(parley)) return <OwnLink />;
   return (
     <Frame title={t('private.title')} text={t('private.text')}>
       <PasteField />

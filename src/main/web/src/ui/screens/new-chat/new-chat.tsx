@@ -9,6 +9,7 @@ import { ErrorMessage } from '../../shared/action';
 import { useParley } from '../../shared/context';
 import { isHomeScreenApp } from '../../shared/install';
 import { findsNotes } from '../../shared/note-to-self';
+import { offers } from '../../shared/offers';
 import { Name } from '../../shared/person';
 import { go } from '../../shared/route';
 import { t } from '../../shared/texts';
@@ -68,9 +69,11 @@ export function NewChat(): JSX.Element {
               <Row icon="link" label={t(network ? 'network.invite' : 'invite')} arrow onClick={showInviteSheet} />
             )}
             {/* On an iPhone, a link never opens the installed app. */}
-            {network && isHomeScreenApp() && <Row icon="copy" label={t('paste')} arrow onClick={showPasteSheet} />}
+            {network && isHomeScreenApp() && offers('invitations') && (
+              <Row icon="copy" label={t('paste')} arrow onClick={showPasteSheet} />
+            )}
           </Card>
-          {!network && <PasteLink address={pasted} onChange={setPasted} />}
+          {!network && offers('invitations') && <PasteLink address={pasted} onChange={setPasted} />}
         </>
       )}
       <ErrorMessage of={problem} />

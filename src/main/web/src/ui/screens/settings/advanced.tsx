@@ -11,7 +11,8 @@ import { copyText } from '../../shared/clipboard';
 import { useParley } from '../../shared/context';
 import { copyDiagnostics } from '../../shared/errors';
 import { isReplaced } from '../../shared/membership';
-import { go } from '../../shared/route';
+import { offers, offersRoute } from '../../shared/offers';
+import { go, type Route } from '../../shared/route';
 import { t } from '../../shared/texts';
 import { LockRows } from './account/lock';
 import { PasskeyRow } from './account/passkey';
@@ -31,9 +32,11 @@ export function Advanced({ me }: { me: Me }): JSX.Element {
       </Card>
       <Server />
       {UI_FEATURES.map(({ SettingsCard }) => SettingsCard && <SettingsCard />)}
-      <Card label={t('devices.this')} hint={t(me.locked ? 'advanced.locked' : 'advanced.unlocked')}>
-        <LockRows locked={me.locked} />
-      </Card>
+      {offers('accountManagement') && (
+        <Card label={t('devices.this')} hint={t(me.locked ? 'advanced.locked' : 'advanced.unlocked')}>
+          <LockRows locked={me.locked} />
+        </Card>
+      )}
       <Card label={t('advanced.developers')}>
         <Row
           label={t('advanced.address')}
@@ -46,18 +49,22 @@ export function Advanced({ me }: { me: Me }): JSX.Element {
           <Icon name="copy" />
         </Row>
       </Card>
-      <Card>
-        <Row
-          icon="leave"
-          label={t('logOut')}
-          danger
-          onClick={() => present(close => <LogOut me={me} onClose={close} />)}
-        />
-        <LeaveClubRow />
-      </Card>
+      {offers('accountManagement') && (
+        <Card>
+          <Row
+            icon="leave"
+            label={t('logOut')}
+            danger
+            onClick={() => present(close => <LogOut me={me} onClose={close} />)}
+          />
+          <LeaveClubRow />
+        </Card>
+      )}
     </Page>
   );
 }
+
+const STATUS: Route = { at: 'operator', page: 'server' };
 
 function Server(): JSX.Element {
   const { state, catchingUp, nodes } = useParley().connection.value;
@@ -75,7 +82,7 @@ function Server(): JSX.Element {
           {nodes}
         </Row>
       )}
-      <Row icon="info" label={t('advanced.status')} arrow onClick={() => go({ at: 'operator', page: 'server' })} />
+      {offersRoute(STATUS) && <Row icon="info" label={t('advanced.status')} arrow onClick={() => go(STATUS)} />}
     </Card>
   );
 }

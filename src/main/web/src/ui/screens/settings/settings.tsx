@@ -8,6 +8,7 @@ import { present } from '../../components/modal';
 import { Page } from '../../components/page';
 import { Card, Row } from '../../components/row';
 import { useParley } from '../../shared/context';
+import { offers, offersSettings } from '../../shared/offers';
 import type { SettingsPage } from '../../shared/route';
 import { t } from '../../shared/texts';
 import { hasMouse } from '../../shared/viewport';
@@ -57,14 +58,18 @@ function Overview({ me }: { me: Me }): JSX.Element {
   return (
     <Page title={t('settings')}>
       <Profile me={me} />
-      <Card>
-        <PageRow page="account" icon="person" label={t('account')} detail={t('account.text')}>
-          {!me.saved && !me.hasAddedPasskey && <Badge>{t('words.notSaved')}</Badge>}
-        </PageRow>
-      </Card>
+      {offersSettings('account') && (
+        <Card>
+          <PageRow page="account" icon="person" label={t('account')} detail={t('account.text')}>
+            {!me.saved && !me.hasAddedPasskey && <Badge>{t('words.notSaved')}</Badge>}
+          </PageRow>
+        </Card>
+      )}
       <Card>
         <NotificationRows />
-        <SettingSwitch icon="checks" setting="tellReads" detail={t('settings.tellReads.typing')} />
+        {offers('disablingReceipts') && (
+          <SettingSwitch icon="checks" setting="tellReads" detail={t('settings.tellReads.typing')} />
+        )}
         <PageRow page="blocked" icon="ban" label={t('blocked')}>
           {blocked > 0 && blocked}
         </PageRow>
@@ -107,14 +112,22 @@ function Profile({ me }: { me: Me }): JSX.Element {
         size={60}
         onChange={picture => parley.account.setPicture(picture)}
       />
-      <button type="button" class="own-profile-rename" onClick={rename}>
-        <span class="own-profile-text stack">
+      {offers('renaming') ? (
+        <button type="button" class="own-profile-main" onClick={rename}>
+          <span class="own-profile-text stack">
+            <span class="own-profile-name">
+              <bdi class="name truncated">{me.name || t('welcome.name')}</bdi>
+              <Icon name="edit" inline label={t('settings.rename')} />
+            </span>
+          </span>
+        </button>
+      ) : (
+        <span class="own-profile-main">
           <span class="own-profile-name">
-            <bdi class="name truncated">{me.name || t('welcome.name')}</bdi>
-            <Icon name="edit" inline label={t('settings.rename')} />
+            <bdi class="name truncated">{me.name}</bdi>
           </span>
         </span>
-      </button>
+      )}
       {mayInvite && (
         <IconButton icon="qr" label={t(parley.network.value ? 'network.invite' : 'invite')} onClick={showInviteSheet} />
       )}

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Address, Chat, Conversation, Message, Person } from '../../../model';
+import type { Address, Chat, Conversation, Message } from '../../../model';
 import type { Purge } from '../../../network';
 import { Confirm } from '../../components/confirm';
 import { PersonFlag } from '../../components/flag';
@@ -10,21 +10,15 @@ import { CheckRow } from '../../components/switch';
 import { showToast } from '../../components/toast';
 import { useParley } from '../../shared/context';
 import { describeFiles } from '../../shared/describe-files';
+import { offersBlocking } from '../../shared/offers';
 import { Name, nameOf, titleOf } from '../../shared/person';
 import { startOver } from '../../shared/route';
 import { splitAtValues, t } from '../../shared/texts';
 import { Preview } from '../messages/quote';
+import { groupAdminsOf, hasRecipient } from './report-recipients';
 
 interface Props {
   onClose: () => void;
-}
-
-/** The group's admins who can get a report. The network's admins get it anyway. */
-function groupAdminsOf(chat: Chat, author: Person): Person[] {
-  return chat.members.value
-    .flatMap(({ person, role }) => (role === 'admin' ? person : []))
-    .filter(one => !one.isMe && !one.admin && !one.bot && !one.outside && !one.replaced && !one.blocked)
-    .filter(one => (one.current ?? one.address) !== (author.current ?? author.address));
 }
 
 export function ReportMessage({ chat, message, onClose }: Props & { chat: Chat; message: Message }): JSX.Element {
@@ -34,6 +28,7 @@ export function ReportMessage({ chat, message, onClose }: Props & { chat: Chat; 
   const [omitted, setOmitted] = useState<readonly Address[]>([]);
   const { author, content } = message;
   const offered = groupAdminsOf(chat, author);
+  const chosen = offered.filter(({ address }) => !omitted.includes(address));
   const attachments = (content.type === 'text' && content.files) || [];
   const files = attachments.length > 0 && describeFiles(attachments);
   const heading = (name: string): string =>
@@ -41,7 +36,7 @@ export function ReportMessage({ chat, message, onClose }: Props & { chat: Chat; 
       .filter(Boolean)
       .join(' · ');
   const report = async (): Promise<void> => {
-    const groupAdmins = offered.map(({ address }) => address).filter(one => !omitted.includes(one));
+    const groupAdmins = chosen.map(({ address }) => address);
     await chat.report(message.id, { heading, includesFiles, groupAdmins });
     if (blocks) {
       await people.block(author.address);
@@ -54,6 +49,7 @@ export function ReportMessage({ chat, message, onClose }: Props & { chat: Chat; 
       title={t('report.title')}
       text={t('report.text')}
       action={t('report.open')}
+      disabled={!hasRecipient(chosen)}
       onConfirm={report}
       onClose={onClose}
     >
@@ -73,12 +69,16 @@ export function ReportMessage({ chat, message, onClose }: Props & { chat: Chat; 
           ))}
         </Card>
       )}
-      <Card>
-        {files && (
-          <CheckRow label={t('report.include', { files })} checked={includesFiles} onChange={setIncludesFiles} />
-        )}
-        <CheckRow label={t('report.block', { name: nameOf(author) })} checked={blocks} onChange={setBlocks} />
-      </Card>
+      {(files || offersBlocking(author)) && (
+        <Card>
+          {files && (
+            <CheckRow label={t('report.include', { files })} checked={includesFiles} onChange={setIncludesFiles} />
+          )}
+          {offersBlocking(author) && (
+            <CheckRow label={t('report.block', { name: nameOf(author) })} checked={blocks} onChange={setBlocks} />
+          )}
+        </Card>
+      )}
     </Confirm>
   );
 }

@@ -9,6 +9,7 @@ import { Card, Row } from '../../components/row';
 import { Sheet } from '../../components/sheet';
 import { ErrorMessage, useAction } from '../../shared/action';
 import { useParley } from '../../shared/context';
+import { offers } from '../../shared/offers';
 import { t } from '../../shared/texts';
 import { useLoad } from '../../shared/use-load';
 import { Admins } from '../people/admins';
@@ -29,6 +30,7 @@ const commandFor = ({ id, listed }: Conversation, url: string): string =>
 /** The row for adding a bot. Shown to admins, and to all members of a listed group in which a bot could post. */
 export function AddBotRow({ conversation }: Props): JSX.Element | null {
   const { kind, listed, role } = conversation;
+  if (!offers('invitations')) return null;
   if (role !== 'admin' && !(role && listed && kind === 'group')) return null;
   const open = (): void => present(close => <AddBotSheet conversation={conversation} onClose={close} />);
   return <Row icon="laptop" label={t('bot.add')} arrow onClick={open} />;

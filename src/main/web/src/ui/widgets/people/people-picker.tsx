@@ -8,6 +8,7 @@ import { Card, Row } from '../../components/row';
 import { CheckRow } from '../../components/switch';
 import { useParley } from '../../shared/context';
 import { reportUnexpected } from '../../shared/errors';
+import { offers } from '../../shared/offers';
 import { Name, nameOf } from '../../shared/person';
 import { t } from '../../shared/texts';
 import { usePaging } from '../../shared/use-paging';
@@ -29,6 +30,7 @@ export function PeoplePicker({ chosen, onChange, without, among }: Props): JSX.E
   const parley = useParley();
   const contacts = among ?? parley.contacts.value;
   const inNetwork = parley.network.value !== undefined;
+  const takesLinks = !inNetwork && offers('invitations');
   const picker = useRef<HTMLDivElement>(null);
   const [text, setText] = useState('');
   const [pasted, setPasted] = useState<readonly Person[]>([]);
@@ -46,8 +48,8 @@ export function PeoplePicker({ chosen, onChange, without, among }: Props): JSX.E
   /** Remembers search results, so that a selected person keeps their name when the query changes. */
   const seen = useRef(new Map<Address, Person>()).current;
   for (const person of colleagues.people) seen.set(person.address, person);
-  const [showsLinkField, setShowsLinkField] = useState(!inNetwork && byAddress.size === 0);
-  const offersLink = !inNetwork && !showsLinkField;
+  const [showsLinkField, setShowsLinkField] = useState(takesLinks && byAddress.size === 0);
+  const offersLink = takesLinks && !showsLinkField;
 
   const choose = (address: Address, isChosen: boolean): void => {
     const others = chosen.filter(other => other !== address);

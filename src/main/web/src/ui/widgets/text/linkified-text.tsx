@@ -2,6 +2,7 @@ import type { ComponentChildren, JSX } from 'preact';
 import { type Reported, reportedIn, reportFragment } from '../../../report-link';
 import { useParley } from '../../shared/context';
 import type { Span } from '../../shared/find-words';
+import { offersLink } from '../../shared/offers';
 import { openLinkIn } from '../../shared/opened-link';
 import { go } from '../../shared/route';
 import { t } from '../../shared/texts';
@@ -55,7 +56,7 @@ export function LinkifiedText({ text, isCut, marked }: Props): JSX.Element {
   for (const { start, end, href, label } of findLinks(text)) {
     if (isCut && end + NEAR_CUT >= text.length) continue;
     const inner = label ?? piece(start, end);
-    const reported = reportedIn(href);
+    const reported = offersLink(href) && reportedIn(href);
     parts.push(
       piece(shown, start),
       reported ? (

@@ -8,6 +8,7 @@ import { present } from '../../../components/modal';
 import { Card, Row } from '../../../components/row';
 import { useParley } from '../../../shared/context';
 import { isAloneInClub } from '../../../shared/membership';
+import { offersMemberChanges } from '../../../shared/offers';
 import { titleOf } from '../../../shared/person';
 import { t } from '../../../shared/texts';
 import { AddBotRow } from '../../../widgets/invitations/add-bot';
@@ -43,7 +44,9 @@ export function Tiles({ chat }: { chat: Chat }): JSX.Element {
     openMenu({ title: titleOf(conversation), anchor, items: moreActions(parley, conversation) });
   return (
     <div class="details-tiles">
-      {role === 'admin' && !isAloneInClub(parley) && <Tile icon="addPerson" label={t('details.add')} onClick={add} />}
+      {role === 'admin' && offersMemberChanges(chat) && !isAloneInClub(parley) && (
+        <Tile icon="addPerson" label={t('details.add')} onClick={add} />
+      )}
       <Tile
         icon={muted ? 'bell' : 'mute'}
         label={t(muted ? 'mute.end' : 'details.mute')}
@@ -59,13 +62,14 @@ export function ActionRows({ chat }: { chat: Chat }): JSX.Element {
   const parley = useParley();
   const { peer, role } = chat.conversation.value;
   const showExport = (): void => present(close => <ExportChat chat={chat.conversation.value} onClose={close} />);
-  const last = peer ? !peer.isMe && blockAction(parley, peer) : role && leaveAction(parley, chat);
+  const changesMembers = offersMemberChanges(chat);
+  const last = peer ? !peer.isMe && blockAction(parley, peer) : role && changesMembers && leaveAction(parley, chat);
   return (
     <>
       <Card label={t('advanced')}>
         <AddBotRow conversation={chat.conversation.value} />
         <Row icon="download" label={t('export')} onClick={showExport} />
-        <RestartRow chat={chat} />
+        {changesMembers && <RestartRow chat={chat} />}
       </Card>
       {last && (
         <Card>

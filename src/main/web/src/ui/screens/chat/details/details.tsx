@@ -6,6 +6,7 @@ import { Rename } from '../../../components/confirm';
 import { present } from '../../../components/modal';
 import { Card } from '../../../components/row';
 import { useParley } from '../../../shared/context';
+import { offers } from '../../../shared/offers';
 import { titleOf } from '../../../shared/person';
 import { back } from '../../../shared/route';
 import { t } from '../../../shared/texts';
@@ -76,7 +77,7 @@ function Overview({ chat, hidden, onGallery }: Props): JSX.Element {
         <Tiles chat={chat} />
         <DescriptionCard chat={chat} />
         <GalleryCard key={chat.id} chat={chat} onOpen={onGallery} />
-        {!peer && (listed ? role : role === 'admin') && (
+        {!peer && offers('invitations') && (listed ? role : role === 'admin') && (
           <Card>
             <GroupLinkRow conversation={conversation} />
           </Card>

@@ -9,6 +9,7 @@ import { Sheet } from '../../../components/sheet';
 import { showToast } from '../../../components/toast';
 import { ErrorMessage, useAction } from '../../../shared/action';
 import { useParley } from '../../../shared/context';
+import { offersBlocking, offersMemberChanges } from '../../../shared/offers';
 import { nameOf } from '../../../shared/person';
 import { go } from '../../../shared/route';
 import { t } from '../../../shared/texts';
@@ -43,6 +44,7 @@ export function MemberSheet({ chat, opened, onClose }: Props): JSX.Element {
   const name = nameOf(person);
   const isAdmin = role === 'admin';
   const isOther = person.address !== me.value?.address;
+  const changesMembers = offersMemberChanges(chat);
   const message = async (): Promise<void> => go({ at: 'chat', chat: await people.dialog(person.address) });
   const toggleAdmin = async (): Promise<void> => {
     await groups.setRole(chat.id, person.address, isAdmin ? 'member' : 'admin');
@@ -60,37 +62,43 @@ export function MemberSheet({ chat, opened, onClose }: Props): JSX.Element {
       {isOther && (
         <Card>
           <Row icon="chat" label={t('member.message')} onClick={() => void run(message)} />
-          {current?.can.changeRole && (
+          {changesMembers && current?.can.changeRole && (
             <Row
               icon="person"
               label={t(isAdmin ? 'member.removeAdmin' : 'member.makeAdmin')}
               onClick={() => void run(toggleAdmin)}
             />
           )}
-          <Row
-            icon="ban"
-            label={t(person.blocked ? 'details.unblock' : 'details.block.action')}
-            danger={!person.blocked}
-            onClick={() => (person.blocked ? void run(() => people.unblock(person.address)) : setNext('block'))}
-          />
-        </Card>
-      )}
-      {isOther && current && conversation.role === 'admin' && (can.remove || !conversation.listed) && (
-        <Card>
-          {can.remove ? (
-            <Row icon="leave" label={t('member.remove')} danger onClick={() => setNext('remove')} />
-          ) : (
+          {offersBlocking(person) && (
             <Row
-              icon="group"
-              label={t('restart')}
-              detail={t('restart.leaveOut', { name })}
-              danger
-              onClick={() => setNext('restart')}
+              icon="ban"
+              label={t(person.blocked ? 'details.unblock' : 'details.block.action')}
+              danger={!person.blocked}
+              onClick={() => (person.blocked ? void run(() => people.unblock(person.address)) : setNext('block'))}
             />
           )}
-          {can.undo && <Row icon="refresh" label={t('revert.open')} danger onClick={() => setNext('revert')} />}
         </Card>
       )}
+      {isOther &&
+        changesMembers &&
+        current &&
+        conversation.role === 'admin' &&
+        (can.remove || !conversation.listed) && (
+          <Card>
+            {can.remove ? (
+              <Row icon="leave" label={t('member.remove')} danger onClick={() => setNext('remove')} />
+            ) : (
+              <Row
+                icon="group"
+                label={t('restart')}
+                detail={t('restart.leaveOut', { name })}
+                danger
+                onClick={() => setNext('restart')}
+              />
+            )}
+            {can.undo && <Row icon="refresh" label={t('revert.open')} danger onClick={() => setNext('revert')} />}
+          </Card>
+        )}
     </Sheet>
   );
 }

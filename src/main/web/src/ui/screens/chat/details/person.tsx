@@ -9,6 +9,7 @@ import { Card, Row } from '../../../components/row';
 import { Sheet } from '../../../components/sheet';
 import { ErrorMessage, useAction } from '../../../shared/action';
 import { useParley } from '../../../shared/context';
+import { offers } from '../../../shared/offers';
 import { ChatFlag, nameOf, TitleOf } from '../../../shared/person';
 import { go } from '../../../shared/route';
 import { t } from '../../../shared/texts';
@@ -34,19 +35,21 @@ export function AboutPerson({ chat, person }: { chat: Chat; person: Person }): J
           arrow
           onClick={() => present(close => <Nickname person={person} onClose={close} />)}
         />
-        <Row
-          icon="shield"
-          label={t('safety.title')}
-          detail={
-            person.verified ? (
-              <span class="calm">{t('safety.verified', { date: date(person.verified) })}</span>
-            ) : (
-              t('safety.unverified')
-            )
-          }
-          arrow
-          onClick={() => present(close => <SafetyNumber chat={chat} onClose={close} />)}
-        />
+        {offers('secrecy') && (
+          <Row
+            icon="shield"
+            label={t('safety.title')}
+            detail={
+              person.verified ? (
+                <span class="calm">{t('safety.verified', { date: date(person.verified) })}</span>
+              ) : (
+                t('safety.unverified')
+              )
+            }
+            arrow
+            onClick={() => present(close => <SafetyNumber chat={chat} onClose={close} />)}
+          />
+        )}
         <TimerRow chat={chat} />
       </Card>
       {groups.length > 0 && (

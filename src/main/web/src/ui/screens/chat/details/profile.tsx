@@ -5,6 +5,7 @@ import { Icon } from '../../../components/icon';
 import { Strip } from '../../../components/strip';
 import { useParley } from '../../../shared/context';
 import { names } from '../../../shared/descriptions';
+import { offers } from '../../../shared/offers';
 import { ChatFlag, nameOf, NameWarning, titleOf } from '../../../shared/person';
 import { t } from '../../../shared/texts';
 import { columns } from '../../../shared/viewport';
@@ -37,7 +38,7 @@ export function Profile({ conversation }: { conversation: Conversation }): JSX.E
         </h1>
         {peer && !peer.isMe && <PersonNotes person={peer} />}
         <p class="quiet">
-          <Icon name="lock" inline /> {t('encrypted')}
+          <Icon name={offers('secrecy') ? 'lock' : 'eye'} inline /> {t('encrypted')}
         </p>
         {listed && network.value && (
           <p class="quiet">
