@@ -130,8 +130,8 @@ test('another origin can neither frame the page nor fetch the keys', async () =>
   const account = `${portal.chat}account`;
   const response = page.waitForResponse(account);
   await page.evaluate(url => fetch(url, { credentials: 'include', mode: 'no-cors' }).then(() => undefined), account);
-  expect((await response).status()).toBe(403);
-  expect((await page.goto(account)).status()).toBe(403);
+  const [fetched, opened] = [await response, await page.goto(account)];
+  assert.deepEqual([fetched.status(), opened.status()], [403, 403]);
   await page.context().close();
 });
 
