@@ -19,7 +19,6 @@ import dev.parley.protocol.Role;
 import dev.parley.protocol.records.Identity;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,7 +60,7 @@ final class Accounts {
       }
       await(LinkClient.of(application).join(firstLink));
     }
-    publish(keys.application(), identity -> identity.asBot().withName(name));
+    publish(keys.application(), IdentityBlob.EMPTY.asBot().withName(name));
     if (!await(roster.summary()).name().equals(name)) {
       await(network.rename(name));
     }
@@ -77,25 +76,34 @@ final class Accounts {
           NOT_ALLOWED,
           "the user " + id + " was removed for good. Give the new user an id that was never used");
     }
-    publish(user, identity -> identity.withName(name));
+    publish(user, IdentityBlob.EMPTY.withName(name));
     return user.address();
   }
 
-  /** Publishes an account's encryption key and a change, and keeps the rest, such as a picture. */
-  private void publish(HostedAccount account, UnaryOperator<IdentityBlob> change) {
+  /**
+   * Publishes an account's identity with its encryption key. Of the old one it keeps only the
+   * picture, so that a modified client can neither pose as a bot nor leave no room for the name.
+   */
+  private void publish(HostedAccount account, IdentityBlob profile) {
     ParleyClientImpl client = application.signedBy(account.key());
     Optional<Identity> old = await(client.identity(account.address()));
     IdentityBlob known =
         old.flatMap(identity -> IdentityBlob.parse(identity.blob())).orElse(IdentityBlob.EMPTY);
     IdentityBlob wanted =
-        change
-            .apply(known.withKey(UserSecret.of(account.secret().toArray()).publicKey()))
+        profile
+            .withPictureOf(known)
+            .withKey(UserSecret.of(account.secret().toArray()).publicKey())
             .withNameDigest();
-    // The web client orders the items in another way.
-    if (!known.items().containsAll(wanted.items()) || !known.name().equals(wanted.name())) {
+    if (!hasSameItems(known, wanted)) {
       long replacedTs = old.map(identity -> identity.signed().originTs()).orElse(0L);
       await(client.putIdentity(wanted.encode(), replacedTs));
     }
+  }
+
+  /** Ignores the order, which differs in the web client. */
+  private static boolean hasSameItems(IdentityBlob known, IdentityBlob wanted) {
+    return known.items().size() == wanted.items().size()
+        && known.items().containsAll(wanted.items());
   }
 
   void remove(String id, boolean erase) {

@@ -188,8 +188,8 @@ public final class ChatHost {
             "network", network.toHex(),
             "application",
                 JsonObject.of("name", name, "address", application.address().toString()));
-    SessionGuard guard =
-        new SessionGuard(sessions, roster, network, application.address(), streamLifetime);
+    RecordPolicy policy = new RecordPolicy(roster, network, application.address());
+    SessionGuard guard = new SessionGuard(sessions, roster, policy, streamLifetime);
     return new HostRouter(sessions, description, requireNonNull(loginUrl, "loginUrl"))
         .around(vertx, node.router(), guard);
   }
@@ -242,8 +242,9 @@ public final class ChatHost {
   }
 
   /**
-   * Counts a user's unread messages, for a badge in the application's navigation. Muted chats and
-   * blocked people do not count. The result is 0 for an unknown or removed user.
+   * Counts the unread messages in a user's 200 most recent chats, for a badge in the application's
+   * navigation. Muted chats and blocked people do not count. The result is 0 for an unknown or
+   * removed user.
    */
   public Future<Integer> unread(String id) {
     return procedures.call(() -> unread.count(keys.user(id)));

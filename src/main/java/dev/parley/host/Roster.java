@@ -8,16 +8,18 @@ import dev.parley.client.RefusedException;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.ReaderClient;
+import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.bus.RosterSummary;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
 
 /**
- * Reads the roster of the embedded node from its store. Unlike the HTTP API, the store tells a
- * removed key from an unknown one. Thread-safe.
+ * Reads the roster of the embedded node, and the creators of groups, from its store. Unlike the
+ * HTTP API, the store tells a removed key from an unknown one. Thread-safe.
  */
 final class Roster {
 
@@ -57,6 +59,17 @@ final class Roster {
     return reader()
         .ask(new Query.InvitationOf(key, null))
         .map(offer -> offer.network() != null && offer.network().invitation().forNodes());
+  }
+
+  /** Whether a member of a group has created it. The list of its ops begins with the create. */
+  Future<Boolean> hasCreated(Address member, Hash group) {
+    return reader()
+        .ask(new Query.GroupOps(member, group, 1, null))
+        .map(page -> page.ops().getFirst().author().equals(member))
+        .recover(failure ->
+            Refusal.of(failure) == Refusal.NOT_MEMBER || Refusal.of(failure) == Refusal.REMOVED
+                ? Future.succeededFuture(false)
+                : Future.failedFuture(failure));
   }
 
   /**

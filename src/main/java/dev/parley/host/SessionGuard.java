@@ -1,8 +1,7 @@
 package dev.parley.host;
 
-import dev.parley.base.async.AsyncLoop;
-import dev.parley.crypto.ListedGroupOps;
-import dev.parley.node.bus.RosterSummary;
+import dev.parley.node.http.api.MessageBody;
+import dev.parley.node.http.api.OpsBody;
 import dev.parley.node.http.authentication.AuthenticatedCall;
 import dev.parley.node.http.authentication.Guard;
 import dev.parley.node.http.request.Endpoint;
@@ -10,16 +9,13 @@ import dev.parley.node.http.request.ErrorCode;
 import dev.parley.node.http.request.HttpError;
 import dev.parley.node.http.roster.JoinBody;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.SignedRecord;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -30,23 +26,16 @@ final class SessionGuard implements Guard {
 
   private final Sessions sessions;
   private final Roster roster;
-  private final Hash network;
-  private final Address application;
+  private final RecordPolicy policy;
   private final Duration streamLifetime;
 
   /**
    * @param streamLifetime how long an event stream can outlive its session
    */
-  SessionGuard(
-      Sessions sessions,
-      Roster roster,
-      Hash network,
-      Address application,
-      Duration streamLifetime) {
+  SessionGuard(Sessions sessions, Roster roster, RecordPolicy policy, Duration streamLifetime) {
     this.sessions = sessions;
     this.roster = roster;
-    this.network = network;
-    this.application = application;
+    this.policy = policy;
     this.streamLifetime = streamLifetime;
   }
 
@@ -89,16 +78,35 @@ final class SessionGuard implements Guard {
   }
 
   private void enterAsUser(AuthenticatedCall call, Runnable handler) {
-    boolean sendsOps = call.endpoint() == Endpoint.OPS || call.endpoint() == Endpoint.LEAVE;
-    if (sendsOps && call.chatParameter().equals(network)) {
-      // A user's leave would be final, and could name another user's stolen key as its successor.
-      throw HttpError.because(
-          ErrorCode.NOT_ADMIN, "only the application changes who is in the network");
-    }
     if (call.endpoint() == Endpoint.EVENTS) {
       limitLifetime(call);
     }
-    handler.run();
+    call.then(
+        isAllowed(call),
+        isAllowed -> {
+          if (!isAllowed) {
+            throw HttpError.because(
+                ErrorCode.NOT_ADMIN,
+                "the application manages its network and the members of its groups, and accepts no renewals of pins");
+          }
+          handler.run();
+        });
+  }
+
+  /** Applies the {@link RecordPolicy} to the endpoints whose new records can break it. */
+  private Future<Boolean> isAllowed(AuthenticatedCall call) {
+    return switch (call.endpoint()) {
+      case OPS -> {
+        List<MemberOp> ops =
+            OpsBody.read(call.body(), call.chatParameter(), call.user(), call.credentials().node())
+                .ops();
+        yield policy.allowed(call.user(), ops).map(test -> ops.stream().allMatch(test));
+      }
+      case LEAVE -> policy.isManaged(call.chatParameter()).map(isManaged -> !isManaged);
+      case SEND_TO_GROUP ->
+          Future.succeededFuture(MessageBody.ofMessage(call.body()).type() != RecordPolicy.RENEWAL);
+      default -> Future.succeededFuture(true);
+    };
   }
 
   /**
@@ -110,52 +118,9 @@ final class SessionGuard implements Guard {
     call.exchange().onClose(() -> vertx.cancelTimer(timer));
   }
 
-  /**
-   * Allows only known signers, instead of refusing users: a node that lags, or was restored, takes
-   * a user's key for that of a stranger.
-   */
   @Override
   public Future<Predicate<SignedRecord>> mayReupload(
       AuthenticatedCall call, List<SignedRecord> records) {
-    List<Address> others =
-        records.stream()
-            .map(SignedRecord::author)
-            .filter(author -> !author.equals(call.user()))
-            .distinct()
-            .toList();
-    return roster
-        .summary()
-        .compose(summary -> withoutSession(others, summary))
-        .map(signers ->
-            record ->
-                signers.contains(record.author())
-                    || isJoinOfListedGroup(record)
-                    || record.author().equals(call.user()) && !isInRoster(record));
-  }
-
-  /** Selects the keys that need no session: those of the application, the root key and nodes. */
-  private Future<Set<Address>> withoutSession(List<Address> keys, RosterSummary summary) {
-    Set<Address> found = new HashSet<>();
-    return AsyncLoop.forEach(
-            keys,
-            key -> {
-              boolean isKnown =
-                  key.equals(application)
-                      || key.equals(summary.root())
-                      || summary.node(key) != null;
-              return (isKnown ? Future.succeededFuture(true) : roster.isLinkForNodes(key))
-                  .map(passes -> passes && found.add(key));
-            })
-        .map(found);
-  }
-
-  /** Whether a node has signed a record with the public key of a listed group's link. */
-  private static boolean isJoinOfListedGroup(SignedRecord record) {
-    return record instanceof MemberOp op
-        && op.author().equals(ListedGroupOps.linkKey(op.chat()).address());
-  }
-
-  private boolean isInRoster(SignedRecord record) {
-    return record instanceof MemberOp op && op.chat().equals(network);
+    return policy.allowed(call.user(), records);
   }
 }

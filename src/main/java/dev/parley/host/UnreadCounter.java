@@ -12,12 +12,12 @@ import dev.parley.client.content.Content;
 import dev.parley.client.devices.SharedSettings;
 import dev.parley.client.e2ee.UserSecret;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.Message;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -29,25 +29,24 @@ final class UnreadCounter {
 
   private static final int PAGE = 200;
 
-  /** Bounds the work for one chat, which its members can fill at will. */
-  private static final int MAX_PAGES = 50;
+  /** Bounds the work for one count, since any user can add another to any number of groups. */
+  private static final int MAX_CHATS = 200;
+
+  private static final int MAX_SETTINGS_PAGES = 50;
 
   private static final int CACHE_BYTES = 4 << 20;
 
   /** The heap that a cached entry needs besides its settings. */
   private static final int ENTRY_BYTES = 256;
 
-  /**
-   * @param lastHlc the HLC timestamp of the newest message in the user's own dialog
-   */
-  private record SettingsVersion(Address user, long lastHlc) {}
-
   private final ParleyClientImpl application;
   private final Roster roster;
-  private final Cache<SettingsVersion, SharedSettings> cache =
+
+  /** The settings by the id of the newest message in their user's own dialog. */
+  private final Cache<Hash, SharedSettings> cache =
       Caffeine.newBuilder()
           .maximumWeight(CACHE_BYTES)
-          .<SettingsVersion, SharedSettings>weigher(
+          .<Hash, SharedSettings>weigher(
               (version, settings) -> ENTRY_BYTES + settings.sizeInBytes())
           .executor(Runnable::run)
           .build();
@@ -62,17 +61,14 @@ final class UnreadCounter {
       return 0;
     }
     ParleyClientImpl client = application.signedBy(user.key());
-    List<Conversation> chats = await(client.allConversations(PAGE).collect(Collectors.toList()));
-    List<Conversation> unread = chats.stream().filter(chat -> chat.unread() > 0).toList();
+    List<Conversation> unread =
+        await(client.conversations(MAX_CHATS, null)).conversations().stream()
+            .filter(chat -> chat.unread() > 0)
+            .toList();
     if (unread.isEmpty()) {
       return 0;
     }
-    SharedSettings settings =
-        chats.stream()
-            .filter(chat -> user.address().equals(chat.peer()))
-            .findAny()
-            .map(ownDialog -> settingsOf(client, user, ownDialog))
-            .orElse(SharedSettings.NONE);
+    SharedSettings settings = settingsOf(client, user);
     Instant now = Instant.ofEpochMilli(client.nowMs());
     return unread.stream()
         .filter(chat -> !settings.isMuted(chat.recipient(), now))
@@ -80,14 +76,19 @@ final class UnreadCounter {
         .sum();
   }
 
-  private SharedSettings settingsOf(
-      ParleyClientImpl client, HostedAccount user, Conversation ownDialog) {
-    SettingsVersion version = new SettingsVersion(user.address(), ownDialog.lastHlc());
+  private SharedSettings settingsOf(ParleyClientImpl client, HostedAccount user) {
+    Recipient ownDialog = new Recipient.Peer(user.address());
+    List<Message> newest = await(client.recordPage(ownDialog, MessageFilter.latest(1))).records();
+    if (newest.isEmpty()) {
+      return SharedSettings.NONE;
+    }
+    Hash version = newest.getFirst().key();
     SharedSettings settings = cache.getIfPresent(version);
     if (settings == null) {
       UserSecret secret = UserSecret.of(user.secret().toArray());
       settings =
-          SharedSettings.of(newestFirst(client, ownDialog.recipient()), secret, client.nowMs());
+          SharedSettings.of(
+              newestFirst(client, ownDialog, MAX_SETTINGS_PAGES), secret, client.nowMs());
       cache.put(version, settings);
     }
     return settings;
@@ -100,11 +101,12 @@ final class UnreadCounter {
       ParleyClientImpl client, Conversation chat, SharedSettings settings) {
     Recipient with = chat.recipient();
     Set<Address> blocked = settings.blocked();
-    if (blocked.isEmpty() && settings.deletedUpTo(with) < 0) {
+    boolean hasBlocked = chat.peer() == null ? !blocked.isEmpty() : blocked.contains(chat.peer());
+    if (!hasBlocked && settings.deletedUpTo(with) < 0) {
       return chat.unread();
     }
     return (int)
-        newestFirst(client, with)
+        newestFirst(client, with, 1)
             .filter(message -> message.type() == Content.Type.TEXT.number())
             .filter(message -> !message.author().equals(client.address()))
             .limit(chat.unread())
@@ -114,7 +116,8 @@ final class UnreadCounter {
   }
 
   /** Streams the messages of a chat, and fetches their pages on demand. */
-  private static Stream<Message> newestFirst(ParleyClientImpl client, Recipient chat) {
+  private static Stream<Message> newestFirst(
+      ParleyClientImpl client, Recipient chat, int maxPages) {
     MessageFilter first = MessageFilter.latest(PAGE);
     return Stream.iterate(
             await(client.recordPage(chat, first)),
@@ -123,7 +126,7 @@ final class UnreadCounter {
                 page.next() == null
                     ? null
                     : await(client.recordPage(chat, first.next(page.next()))))
-        .limit(MAX_PAGES)
+        .limit(maxPages)
         .flatMap(page -> page.records().stream());
   }
 }

@@ -17,6 +17,7 @@ import dev.parley.client.devices.SharedSettings;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Limits;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.records.Identity;
 import io.vertx.core.Context;
@@ -24,6 +25,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -37,6 +39,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
 class ChatHostTest {
+
+  /** A PNG of one pixel. */
+  private static final byte[] PICTURE =
+      Base64.getDecoder()
+          .decode(
+              "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNkYPhfDwAChwGA60e6kgAAAABJRU5ErkJggg==");
 
   private static TestHost test;
   private static ChatHost host;
@@ -112,11 +120,12 @@ class ChatHostTest {
   }
 
   @Test
-  void a_put_corrects_the_name_and_the_key_and_keeps_the_rest() {
+  void a_put_replaces_all_of_a_modified_identity_except_the_picture() {
     Identity before = identityOf(anna);
     IdentityBlob published = IdentityBlob.parse(before.blob()).orElseThrow();
-    Bytes own = Bytes.of(new byte[] {7});
-    IdentityBlob modified = IdentityBlob.EMPTY.withName("Head Teacher").withItem(100, own);
+    IdentityBlob posing = IdentityBlob.EMPTY.withName("Hill School").asBot().withPicture(PICTURE);
+    byte[] padding = new byte[Limits.BLOB_BYTES - posing.encode().length() - 3];
+    IdentityBlob modified = posing.withItem(100, Bytes.of(padding));
     await(test.client(anna).putIdentity(modified.encode(), before.signed().originTs()));
 
     await(host.put(anna, "Anna Smith"));
@@ -124,7 +133,8 @@ class ChatHostTest {
     IdentityBlob after = IdentityBlob.parse(identityOf(anna).blob()).orElseThrow();
     assertThat(after.name()).contains("Anna Smith");
     assertThat(after.key()).isEqualTo(published.key());
-    assertThat(after.item(100)).contains(own);
+    assertThat(after.isBot()).isFalse();
+    assertThat(after.picture()).get().isEqualTo(posing.picture().orElseThrow());
   }
 
   @Test

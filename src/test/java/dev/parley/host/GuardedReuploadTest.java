@@ -7,13 +7,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
+import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.ChatClientImpl;
+import dev.parley.client.content.Draft;
 import dev.parley.client.network.NetworkClient;
+import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -37,6 +41,8 @@ class GuardedReuploadTest {
   private static List<JsonObject> annasGroup;
   private static List<JsonObject> listedGroup;
   private static List<JsonObject> annasDelete;
+  private static List<JsonObject> renewal;
+  private static List<JsonObject> changedByModerator;
 
   @BeforeAll
   static void loseRecords(@TempDir Path directory) throws IOException {
@@ -71,6 +77,16 @@ class GuardedReuploadTest {
       Recipient group = new Recipient.Group(moderated);
       await(anna.delete(group, List.of(await(anna.send(group, "oops")).receipt().key())));
       annasDelete = list(mallory, group.path() + "/messages?limit=1", "messages");
+      // The node's own port has no guard, so it stands in for a modified client that signs offline.
+      ParleyClientImpl unguarded =
+          lost.client(
+              URI.create("http://127.0.0.1:" + lost.node.httpPort()),
+              lost.account("mallory").key());
+      await(unguarded.send(group, Draft.of("{}", 20, Bytes.EMPTY), WriteConcern.COMMITTED));
+      renewal = list(mallory, group.path() + "/messages?limit=1", "messages");
+      Hash managed = lost.group(Map.of("mallory", ADMIN));
+      await(unguarded.groups().add(managed, anna.address(), MEMBER));
+      changedByModerator = ops(mallory, managed);
     }
     test = new TestHost(backup);
   }
@@ -125,9 +141,17 @@ class GuardedReuploadTest {
   }
 
   @Test
-  void the_ops_that_a_node_has_signed_pass() {
-    assertThat(reupload("mallory", "ops", listedGroup))
-        .contains("accepted")
-        .doesNotContain("user_mismatch");
+  void the_ops_of_a_listed_group_pass_except_another_users_join() {
+    List<String> results = reupload("mallory", "ops", listedGroup);
+
+    assertThat(results.subList(0, results.size() - 1)).containsOnly("accepted");
+    assertThat(results.getLast()).isEqualTo("user_mismatch");
+  }
+
+  @Test
+  void a_user_cannot_upload_his_own_renewal_or_change_of_the_applications_members() {
+    assertThat(reupload("mallory", "messages", renewal)).containsExactly("user_mismatch");
+    assertThat(reupload("mallory", "ops", changedByModerator))
+        .endsWith("accepted", "user_mismatch");
   }
 }

@@ -11,14 +11,20 @@ import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.content.Draft;
+import dev.parley.client.groups.GroupClientImpl;
 import dev.parley.client.network.LinkClient;
 import dev.parley.client.network.LinkOptions;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.http.request.Endpoint;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.OpType;
 import dev.parley.protocol.records.SigningString;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -31,6 +37,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -151,6 +158,69 @@ class SessionGuardTest {
 
     assertThat(refusal(annas.deleteAccount()).code()).isEqualTo("not_admin");
     assertThat(await(annas.isPerson(annasKey.address()))).isTrue();
+  }
+
+  @Test
+  void a_moderator_can_rename_the_applications_group_but_not_change_its_members() {
+    Hash group = test.group(Map.of("anna", Role.MEMBER, "mallory", Role.ADMIN));
+    GroupClientImpl groups = test.client("mallory").groups();
+    Address other = SigningKey.random().address();
+
+    await(groups.setTitle(group, "Class 5c"));
+
+    assertThat(
+            List.of(
+                groups.add(group, other, Role.MEMBER),
+                groups.remove(group, annasKey.address()),
+                groups.leave(group),
+                LinkClient.of(test.client("mallory")).forGroup(group, LinkOptions.NODE)))
+        .allSatisfy(call -> assertThat(refusal(call).code()).isEqualTo("not_admin"));
+    List<Hash> heads = await(groups.members(group, 1, null)).heads();
+    Address self = test.host.address("mallory");
+    Future<?> left =
+        test.client("mallory")
+            .requests()
+            .write(
+                "DELETE",
+                "/groups/" + group + "/membership?prev=" + heads.getFirst(),
+                signed ->
+                    MemberOp.of(
+                        group,
+                        self,
+                        OpType.REMOVE,
+                        Role.MEMBER,
+                        ChatKind.GROUP,
+                        Bytes.EMPTY,
+                        "",
+                        heads,
+                        signed),
+                null,
+                (json, op) -> json);
+    assertThat(refusal(left).code()).isEqualTo("not_admin");
+  }
+
+  @Test
+  void a_user_manages_his_own_group_even_if_the_application_is_in_it() {
+    GroupClientImpl groups = test.client("mallory").groups();
+    Hash group =
+        await(groups.create(ChatKind.GROUP, "His", Map.of(test.host.chat().address(), Role.ADMIN)))
+            .chat();
+
+    await(groups.add(group, annasKey.address(), Role.MEMBER));
+    await(test.client("anna").groups().leave(group));
+
+    assertThat(await(groups.members(group, 10, null)).members()).hasSize(2);
+  }
+
+  @Test
+  void no_renewal_can_carry_a_text_that_a_stolen_key_has_signed() {
+    ParleyClientImpl mallory = test.client("mallory");
+    Recipient group =
+        new Recipient.Group(await(mallory.groups().create(ChatKind.GROUP, "His")).chat());
+
+    Future<?> sent = mallory.send(group, Draft.of("{}", 20, Bytes.EMPTY), WriteConcern.COMMITTED);
+
+    assertThat(refusal(sent).code()).isEqualTo("not_admin");
   }
 
   @Test

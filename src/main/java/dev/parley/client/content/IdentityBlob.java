@@ -183,6 +183,11 @@ public record IdentityBlob(List<Item> items) {
     return withItem(PICTURE, ProfilePicture.prepare(file));
   }
 
+  /** Returns a copy with the picture of another identity, if that has a valid one. */
+  public IdentityBlob withPictureOf(IdentityBlob other) {
+    return withItem(PICTURE, other.picture().map(Bytes::of).orElse(Bytes.EMPTY));
+  }
+
   /**
    * The name that the user has chosen; empty if it has control or invisible characters. A name
    * proves nothing: anybody can choose the same one.

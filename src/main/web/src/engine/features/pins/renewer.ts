@@ -118,7 +118,8 @@ export class PinRenewer {
 
   private get mayPost(): boolean {
     const { session, messages } = this.parts;
-    return mayRespond(messages.facts(this.chat.id), session.self, NOW);
+    // A hosting application refuses renewals, since they could carry a text that a stolen key has signed.
+    return !session.env.hosted && mayRespond(messages.facts(this.chat.id), session.self, NOW);
   }
 
   /**
