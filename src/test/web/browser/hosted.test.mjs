@@ -42,7 +42,7 @@ async function readStorage() {
 test('two users with two browsers each read what was posted before their first visit, and talk', async () => {
   await expect.poll(() => portal.unread('anna')).toBe(1);
   [anna, annasPhone, ben, bensPhone] = await Promise.all([
-    portal.open(browser, 'anna', { permissions: ['notifications'] }),
+    portal.open(browser, 'anna', { permissions: ['notifications'], expectedErrors: /^Failed to load|Push API/ }),
     portal.open(browser, 'anna', { phone: true }),
     portal.open(browser, 'ben'),
     portal.open(browser, 'ben', { phone: true }),
@@ -154,6 +154,25 @@ test('a push names neither the sender nor the text, and the worker does not cach
     shown.map(({ title, body }) => title + body),
     ['New messages'],
   );
+});
+
+test('neither does the notification of a tab in the background, which would outlast a logout', async () => {
+  await anna.goto(portal.chat);
+  await press(anna, /^Notifications are off/);
+  await anna.getByText('Notifications are off').waitFor({ state: 'detached' });
+  await anna.evaluate(() => {
+    document.hasFocus = () => false;
+    dispatchEvent(new Event('blur'));
+  });
+
+  await portal.post(group, 'Your grade is an F');
+
+  const shownForGroup = async tag => {
+    const all = await (await navigator.serviceWorker.ready).getNotifications({ tag });
+    return all.map(({ title, body }) => title + body);
+  };
+  await expect.poll(() => anna.evaluate(shownForGroup, group)).toEqual(['New messages']);
+  await anna.goto('about:blank');
 });
 
 test('an outage of the application is no logout, and the page recovers by itself', async () => {

@@ -11,6 +11,8 @@ type Capability =
   | 'accountManagement'
   /** Invite links of every kind, and bots, which join by one. */
   | 'invitations'
+  /** Names and texts in notifications, which would outlast the logout. */
+  | 'notificationDetails'
   /** The application sets the user's name. */
   | 'renaming'
   /** The application's unread count needs read receipts. */

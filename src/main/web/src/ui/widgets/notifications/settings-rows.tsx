@@ -6,6 +6,7 @@ import { useAction } from '../../shared/action';
 import { useParley } from '../../shared/context';
 import { describeProblem } from '../../shared/descriptions';
 import { needsHomeScreen } from '../../shared/install';
+import { offers } from '../../shared/offers';
 import { t } from '../../shared/texts';
 import { HomeScreenSheet } from './home-screen-sheet';
 import { allowNotifications, canNotify, canPush } from './permission';
@@ -50,7 +51,7 @@ function Switches(): JSX.Element {
         onChange={on => void run(on ? turnOn : turnOff)}
       />
 
-      {isOn && (
+      {isOn && offers('notificationDetails') && (
         <SwitchRow
           icon="eye"
           label={t('notifications.previews')}

@@ -3,7 +3,9 @@ import type { JoinNotification, PushNotification } from '../../../engine/views/p
 import type { ChatId, Parley } from '../../../model';
 import { soundOptions } from '../../../workarounds';
 import { pageEnvironment } from '../../shared/environment';
+import { offers } from '../../shared/offers';
 import { go } from '../../shared/route';
+import { t } from '../../shared/texts';
 import { mayRing } from './alert-limit';
 import { notificationText } from './notification-text';
 
@@ -16,11 +18,10 @@ export async function show(
   about: PushNotification | JoinNotification,
   shown: Map<ChatId, Notification>,
 ): Promise<void> {
-  const { title, source, isSilent, ...text } = notificationText(
-    about,
-    parley.settings.peek().notifyWithText,
-    pageEnvironment.now(),
-  );
+  const { title, source, isSilent, ...text } = {
+    ...notificationText(about, parley.settings.peek().notifyWithText, pageEnvironment.now()),
+    ...(!offers('notificationDetails') && { title: t('notifications.pushed'), body: '' }),
+  };
   const base = pageBase();
   const registration = await navigator.serviceWorker?.getRegistration();
   const worker = registration?.scope === base.href ? registration : undefined;
