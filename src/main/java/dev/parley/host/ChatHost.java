@@ -34,6 +34,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -111,13 +112,14 @@ public final class ChatHost {
    *     secret
    */
   public static Future<ChatHost> create(Vertx vertx, Parley node, byte[] secret, String name) {
-    return Future.succeededFuture()
-        .map(begun -> {
+    Callable<ChatHost> construct =
+        () -> {
           requireValid(secret, name);
           requireGuardable(node);
           return new ChatHost(vertx, node, secret, DisplayName.of(name));
-        })
-        .compose(ChatHost::start);
+        };
+    // The constructor writes to the client's storage, which no event loop may do.
+    return vertx.executeBlocking(construct, false).compose(ChatHost::start);
   }
 
   private static void requireValid(byte[] secret, String name) {
@@ -204,7 +206,8 @@ public final class ChatHost {
    *     for an id that was removed, since a new user would inherit the old one's dialogs.
    */
   public Future<Address> put(String id, String name) {
-    return accountChanges.call(() -> accounts.put(id, DisplayName.of(name)));
+    return accountChanges.call(
+        () -> accounts.put(id, DisplayName.of(requireNonNull(name, "name"))));
   }
 
   /**

@@ -1,5 +1,7 @@
 package dev.parley.host;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Utf8;
 import dev.parley.client.cipher.Hkdf;
 import dev.parley.protocol.Bytes;
@@ -26,7 +28,7 @@ final class KeyDerivation {
   }
 
   HostedAccount user(String id) {
-    if (id.isEmpty()) {
+    if (requireNonNull(id, "a user's id").isEmpty()) {
       throw new IllegalArgumentException("a user's id must not be empty");
     }
     return HostedAccount.of(derive("user key", id), derive("user secret", id));

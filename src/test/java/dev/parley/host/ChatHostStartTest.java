@@ -10,6 +10,7 @@ import dev.parley.crypto.SigningKey;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
 import dev.parley.protocol.Hash;
+import io.vertx.core.Deployable;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -39,6 +40,18 @@ class ChatHostStartTest {
 
   private Throwable refusal(Parley node, byte[] secret) {
     return failure(ChatHost.create(vertx, node, secret, "Hill School"));
+  }
+
+  @Test
+  void a_verticle_creates_the_node_and_the_host_on_its_event_loop() {
+    ParleyOptions options = ParleyOptions.fromJson(TestHost.settings(data));
+    Deployable verticle =
+        context ->
+            Parley.create(vertx, options)
+                .compose(node -> ChatHost.create(vertx, node, TestHost.SECRET, "Hill School"))
+                .compose(host -> host.put("anna", "Anna").compose(put -> host.unread("anna")));
+
+    assertThat(await(vertx.deployVerticle(verticle))).isNotEmpty();
   }
 
   @Test
