@@ -39,6 +39,18 @@ test('a link opens a dialog that exists in an open tab, and leaves no trace in t
   await expect(ben).toHaveURL(url);
 });
 
+test('a link opens a group whose chat the member has deleted', async () => {
+  await chatRow(ben, 'Crew').click({ button: 'right' });
+  await ben.getByRole('menuitem', { name: 'Delete chat' }).click();
+  await expect(chatRow(ben, 'Crew')).toHaveCount(0);
+
+  await ben.goto(toGroup);
+
+  await ben.getByRole('heading', { name: 'Crew' }).waitFor();
+  await write(ben, 'Back again');
+  await chatRow(ben, 'Back again').waitFor();
+});
+
 test('a link to a group waits for the passphrase, and opens it only once', async () => {
   await openAdvanced(ben);
   await ben.getByRole('switch', { name: /Lock with a passphrase/ }).click();

@@ -250,6 +250,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       called('markRead', id);
       change(id, { unread: 0, mentioned: false, markedUnread: false });
     },
+    has: id => scenes.has(id),
     markUnread: id => change(id, { markedUnread: true }),
     delete: id => {
       called('delete', id);

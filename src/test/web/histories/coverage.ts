@@ -64,7 +64,7 @@ export const COVERAGE = {
     markSeen: 'read',
   } satisfies Decisions<Chat>,
   chats: {
-    ...all(LOCAL, 'exportPage', 'exportJson'),
+    ...all(LOCAL, 'exportPage', 'exportJson', 'has'),
     ...all(SAME_PATH, 'pin', 'archive', 'follow', 'markUnread'),
     mute: 'mute',
     markRead: INDIRECT,

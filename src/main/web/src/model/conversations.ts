@@ -96,6 +96,8 @@ export interface Chats {
   /** Exports a chat's locally stored texts as HTML, without disappearing messages. */
   exportPage(chat: ChatId, words: ExportWords): Promise<Blob>;
   exportJson(chat: ChatId): Promise<Blob>;
+  /** Whether this device has a chat. A deleted one is in no list, but can still be opened. */
+  has(chat: ChatId): boolean;
   /** Pinning also takes a chat out of the archive. */
   pin(chat: ChatId, pinned: boolean): void;
   /** Archiving also unpins. A new message takes a chat out of the archive, unless it is muted. */

@@ -35,7 +35,8 @@ function openWhenKnown(parley: Parley, target: ChatId | Address): () => void {
   async function handleUnknown(): Promise<void> {
     await parley.idle();
     if (isDone) return;
-    if (!isDialog) showToast(t('link.noChat'));
+    if (!isDialog && parley.chats.has(target)) show(target);
+    else if (!isDialog) showToast(t('link.noChat'));
     // Starting a dialog accepts it, which a stranger's link must not do unasked.
     else if (parley.access.peek() !== 'private') replace({ at: 'invited', by: target });
     else show(await parley.people.dialog(target));

@@ -26,6 +26,10 @@ export class ChatActions implements Model {
     return (await import('../archive/chat-export')).exportJson(activeUser(this.parts()), id);
   }
 
+  has(id: ChatId): boolean {
+    return activeUser(this.parts()).session.store.tables.chat.ids.peek().includes(id);
+  }
+
   pin(id: ChatId, pinned: boolean): void {
     const time = (this.lastPin = Math.max(activeUser(this.parts()).session.env.now(), this.lastPin + 1));
     this.change(id, old =>
