@@ -675,6 +675,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       hasEvents: signal(false),
     },
     operate: async () => node,
+    countPeers: async () => 0,
     node,
     get offer() {
       return offer;

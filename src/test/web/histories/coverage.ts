@@ -40,7 +40,7 @@ const all = <const Name extends string>(reason: Reason, ...names: Name[]) =>
 
 export const COVERAGE = {
   parley: {
-    ...all(LOCAL, 'admin', 'pauseConnection', 'onArrival', 'onOutdated', 'idle', 'diagnostics'),
+    ...all(LOCAL, 'admin', 'pauseConnection', 'onArrival', 'onOutdated', 'idle', 'diagnostics', 'countPeers'),
     ...all(INDIRECT, 'open', 'close'),
     ...all(BROWSER, 'setPush', 'testPush'),
     search: 'search',

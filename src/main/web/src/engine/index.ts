@@ -146,6 +146,7 @@ export async function openParley(
       return activeUser(user()).features;
     },
     operate: async () => (await import('./features/operator')).operatorOf(activeUser(user()).session.api),
+    countPeers: async () => (await activeUser(user()).session.api.node(true)).peers ?? 0,
     open: async id => user()?.openChat.open(id),
     close: () => user()?.openChat.close(),
     search: (text, filter) => search.search(text, filter),

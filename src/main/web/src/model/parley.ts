@@ -88,6 +88,8 @@ export interface Parley {
   admin(): Promise<Admin>;
   /** The node as its operators see it. */
   operate(): Promise<Operator>;
+  /** Asks the node how many peers it is connected to. */
+  countPeers(): Promise<number>;
 
   open(chat: ChatId): Promise<void>;
   close(): void;

@@ -37,6 +37,8 @@ export interface NodeInfo {
   readonly file_days?: number;
   readonly largest_file?: number;
   readonly other_nodes?: readonly { readonly url: string; readonly peer_id: string }[];
+  /** The number of connected peers. */
+  readonly peers?: number;
   readonly limits: { readonly [name: string]: number };
   readonly network: { readonly catching_up: boolean };
 }

@@ -17,6 +17,7 @@ import { copyLink, opensElsewhere, shareLink } from '../../widgets/invitations/s
 import { showInviteSheet } from '../../widgets/invitations/show-sheets';
 import { useMayInvite } from '../../widgets/invitations/use-may-invite';
 import { PasteLink } from '../../widgets/people/start-chat';
+import { SecondNode } from './second-node';
 
 /** For a user without chats: the ways to get one. */
 export function FirstChat(): JSX.Element | null {
@@ -24,7 +25,7 @@ export function FirstChat(): JSX.Element | null {
   const network = parley.network.value;
   if (!isOutside(parley) && network) return <InNetwork network={network} />;
   if (!offers('invitations')) return null;
-  if (!isOutside(parley)) return <OwnLink />;
+  if (!isOutside(parley)) return parley.access.value === 'local' ? <OnLocalNode /> : <OnOpenNode />;
   return (
     <Frame title={t('private.title')} text={t('private.text')}>
       <PasteField />
@@ -74,13 +75,32 @@ function InNetwork({ network }: { network: Network }): JSX.Element {
   );
 }
 
-function OwnLink(): JSX.Element {
-  const parley = useParley();
-  const text = parley.me.value?.invitation ?? '';
-  const [pasted, setPasted] = useState<Address>();
+function OnOpenNode(): JSX.Element {
   return (
     <Frame title={t('invite.title')} text={t('invite.text')}>
-      <Button look={pasted ? 'soft' : 'main'} icon="link" onClick={() => copyLink(text)}>
+      <OwnLink isMain />
+    </Frame>
+  );
+}
+
+function OnLocalNode(): JSX.Element {
+  return (
+    <Frame title={t('local.title')} text={t('local.text')}>
+      <SecondNode />
+      <p class="first-chat-or">{t('invite.title')}</p>
+      <OwnLink />
+      <FoundClub />
+    </Frame>
+  );
+}
+
+/** @param isMain whether sharing the link is the screen's main action */
+function OwnLink({ isMain }: { isMain?: boolean }): JSX.Element {
+  const text = useParley().me.value?.invitation ?? '';
+  const [pasted, setPasted] = useState<Address>();
+  return (
+    <>
+      <Button look={isMain && !pasted ? 'main' : 'soft'} icon="link" onClick={() => copyLink(text)}>
         {t('invite.copy')}
       </Button>
       {opensElsewhere(text) ? (
@@ -99,8 +119,7 @@ function OwnLink(): JSX.Element {
       )}
       <p class="first-chat-or">{t('paste.or')}</p>
       <PasteLink address={pasted} onChange={setPasted} />
-      {parley.access.value === 'local' && <FoundClub />}
-    </Frame>
+    </>
   );
 }
 
