@@ -92,7 +92,7 @@ describe('a private network of two nodes', () => {
 
   before(async () => {
     const founder = await browser(firstNode);
-    await founder.joining.join(codeOf({ url: twoNodesLink }), 'Ada', { networkName: 'Riverside' });
+    await founder.joining.join(codeOf({ url: twoNodesLink }), 'Ada', { founding: { name: 'Riverside' } });
     await until(() => founder.network.value?.role === 'admin', 'that she is an admin');
     await closeTabs(founder);
     let key = '';

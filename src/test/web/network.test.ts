@@ -39,12 +39,13 @@ before(async () => {
   ada = await browser(privateNode);
   const { leadsTo, members } = await ada.joining.look(codeOf({ url: firstLink }));
   assert.deepEqual([leadsTo, members], ['network', 0]);
-  await ada.joining.join(codeOf({ url: firstLink }), 'Ada', { networkName: 'Riverside' });
+  await ada.joining.join(codeOf({ url: firstLink }), 'Ada', { founding: { name: 'Riverside' } });
   // The name survives a reload.
   await closeTabs(ada);
   ada = await browser(privateNode, databaseOf(ada));
   await until(() => ada.network.value?.name === 'Riverside', 'that she has named the network');
   await connected(ada);
+  await until(() => ada.links.poster(), 'the poster');
   admin = await ada.admin();
 });
 after(closeAll);

@@ -12,6 +12,14 @@ export interface NetworkSettings {
   readonly largestFile: number;
 }
 
+export type Retention = Pick<NetworkSettings, 'messageDays' | 'fileDays'>;
+
+/** What a network's first admin has changed. */
+export interface Founding {
+  readonly name?: string | undefined;
+  readonly retention?: Retention | undefined;
+}
+
 /** The private network that the user is in. */
 export interface Network {
   readonly id: ChatId;
@@ -46,6 +54,8 @@ export interface LinkPreview {
   readonly needsApproval?: true;
   /** The link leads on to a listed group, whose title only members can see. */
   readonly continuesToGroup?: true;
+  /** Set for the link of a network's first admin: how long the node says that it keeps records. */
+  readonly retention?: Retention;
   /** Whether the user is already a member, so that joining only opens the chat. */
   readonly joined: boolean;
 }
@@ -57,8 +67,11 @@ export interface JoinRequest {
 }
 
 export interface JoinOptions {
-  /** Given by a network's first admin. It is set as soon as the node has made the user an admin, even after a reload. */
-  readonly networkName?: string | undefined;
+  /**
+   * Given by a network's first admin. It is applied as soon as the node has made the user an admin, even after a
+   * reload. That also creates the poster.
+   */
+  readonly founding?: Founding | undefined;
   /** The address of `LinkPreview.replaces`, which the user must have seen: the new account consents to succeed that one. */
   readonly replaces?: Address | undefined;
 }

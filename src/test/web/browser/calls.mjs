@@ -107,8 +107,8 @@ export async function switchRelay(page) {
 export async function foundClub(browser, firstLink, options) {
   const page = await observed(await openPage(browser, firstLink, options));
   await page.getByLabel('Your name').fill('Ada');
-  await page.getByLabel('Name of your team or club').fill('Riverside');
-  await press(page, 'Create club');
+  await page.getByLabel('Name of your club, family or company').fill('Riverside');
+  await press(page, 'Continue');
   await page.getByRole('button', { name: 'Invite people' }).first().click();
   await press(page, 'Copy link');
   await page.getByText('Link copied').waitFor();

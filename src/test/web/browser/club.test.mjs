@@ -29,8 +29,8 @@ async function createGroup(title, type) {
 test('the first admin lands in General, makes two more groups, and gets the poster’s link', async () => {
   ada = await openPage(browser, atHome(node.firstLink), { permissions: ['notifications'] });
   await ada.getByLabel('Your name').fill('Ada');
-  await ada.getByLabel('Name of your team or club').fill('Riverside Rowing');
-  await press(ada, 'Create club');
+  await ada.getByLabel('Name of your club, family or company').fill('Riverside Rowing');
+  await press(ada, 'Continue');
   await opened(ada, 'General');
   await write(ada, 'Welcome aboard');
   await createGroup('News', /^Announcements/);

@@ -37,8 +37,8 @@ test('an admin sees which node floods the network, removes it and purges, and no
   const heading = name => ada.getByRole('heading', { name });
   const nodes = ada.getByRole('region', { name: 'Servers', exact: true }).locator('.row');
   await ada.getByLabel('Your name').fill('Ada');
-  await ada.getByLabel('Name of your team or club').fill('Riverside');
-  await press(ada, 'Create club');
+  await ada.getByLabel('Name of your club, family or company').fill('Riverside');
+  await press(ada, 'Continue');
 
   // One of the made-up keys writes to her. It is no colleague.
   const [, address] = await until(async () => (await first.manage('members')).match(/(0x\w{40}).*Ada/), 'her name');

@@ -16,8 +16,8 @@ export async function firstAdmin(options) {
   const [node] = await privateNetwork(new Node('first', { PARLEY_FIRST_GROUP: 'General' }));
   const page = await openPage(browser, node.url + /#join=[\w-]+/.exec(node.firstLink)[0], options);
   await page.getByLabel('Your name').fill('Ada');
-  await page.getByLabel('Name of your team or club').fill('Riverside Rowing');
-  await press(page, 'Create club');
+  await page.getByLabel('Name of your club, family or company').fill('Riverside Rowing');
+  await press(page, 'Continue');
   await page.locator('.chat-header').getByRole('heading', { name: 'General' }).waitFor();
   return page;
 }

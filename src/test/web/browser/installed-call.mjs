@@ -37,8 +37,8 @@ async function chooseInNewChat(page, name) {
 async function meet(link) {
   await ada.goto(link);
   await ada.getByLabel('Your name').fill('Ada');
-  await ada.getByLabel('Name of your team or club').fill('Riverside');
-  await press(ada, 'Create club');
+  await ada.getByLabel('Name of your club, family or company').fill('Riverside');
+  await press(ada, 'Continue');
   await chooseInNewChat(ada, 'Invite people');
   await press(ada, 'Copy link');
   await ada.getByText('Link copied').waitFor();

@@ -28,8 +28,8 @@ async function found(link) {
   const protocol = await page.evaluate(() => performance.getEntriesByType('navigation')[0].nextHopProtocol);
   assert.equal(protocol, 'h2');
   await page.getByLabel('Your name').fill('Ada');
-  await page.getByLabel('Name of your team or club').fill('Riverside');
-  await press(page, 'Create club');
+  await page.getByLabel('Name of your club, family or company').fill('Riverside');
+  await press(page, 'Continue');
   await page.locator('.chat-header').getByRole('heading', { name: 'General' }).waitFor();
   await press(page, 'Back');
 

@@ -46,8 +46,8 @@ test('people log in, join by a link, and exchange a text and a photo', async () 
   await ada.goto(node.firstLink);
   await logIn(ada);
   await ada.getByLabel('Your name').fill('Ada');
-  await ada.getByLabel('Name of your team or club').fill('Riverside');
-  await press(ada, 'Create club');
+  await ada.getByLabel('Name of your club, family or company').fill('Riverside');
+  await press(ada, 'Continue');
   await ada.getByRole('button', { name: 'Invite people' }).first().click();
   await press(ada, 'Copy link');
   await ada.getByText('Link copied').waitFor();

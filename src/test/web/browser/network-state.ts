@@ -47,7 +47,13 @@ const CODES: Record<string, LinkPreview | Problem> = {
   listed: { leadsTo: 'network', title: NAME, members: 42, needsApproval: true, continuesToGroup: true, joined: false },
   members: { code: 'link_ended', reason: 'members_only', admin: 'Ada Ferreira' },
   crowded: { code: 'link_ended', reason: 'too_many_waiting' },
-  first: { leadsTo: 'network', title: 'Parley', members: 0, joined: false },
+  first: {
+    leadsTo: 'network',
+    title: 'Parley',
+    members: 0,
+    joined: false,
+    retention: { messageDays: 365, fileDays: 0 },
+  },
   node: { leadsTo: 'node', title: NAME, members: 42, joined: false },
   other: { code: 'link_for_other' },
   expired: { code: 'link_ended', reason: 'expired', ask: ada },
@@ -317,13 +323,13 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
       readCode,
       look,
       isNameTaken: async (_, name) => name === ada.name,
-      join: async (code, name, { networkName } = {}) => {
+      join: async (code, name, { founding } = {}) => {
         const { chat, leadsTo } = await look(code);
         if (code === 'full') throw new Refusal({ code: 'link_ended', reason: 'group_full', ask: ada });
         called('join', code);
         if (name) await begin(name);
         if (code === 'first') roster.enter({ name: 'Parley', people: 1, role: 'admin' });
-        if (networkName) await admin.rename(networkName);
+        if (founding?.name) await admin.rename(founding.name);
         if (code === 'poster') roster.request.value = { network: NAME, state: 'waiting' };
         pending.value = undefined;
         return leadsTo === 'person' ? chatWith(ada) : chat;

@@ -26,8 +26,8 @@ async function copyLink(page) {
 test('the first admin opens the first link, and makes a group and its link', async () => {
   ada = await openPage(browser, firstLink);
   await ada.getByLabel('Your name').fill('Ada');
-  await ada.getByLabel('Name of your team or club').fill('Riverside');
-  await press(ada, 'Create club');
+  await ada.getByLabel('Name of your club, family or company').fill('Riverside');
+  await press(ada, 'Continue');
   await heading(ada, /Welcome to .Riverside/);
 
   await press(ada, 'New chat');

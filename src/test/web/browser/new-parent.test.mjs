@@ -23,8 +23,12 @@ before(async () => {
   browser = await launch({ full: true });
   ada = await open(node.firstLink);
   await ada.getByLabel('Your name').fill('Ada');
-  await ada.getByLabel('Name of your team or club').fill('FC Riverside');
-  await press(ada, 'Create club');
+  await ada.getByLabel('Name of your club, family or company').fill('FC Riverside');
+  await ada.getByText(/Each person can store .?1 GB/).waitFor();
+  await expect(ada.getByLabel('Keep messages for')).toHaveValue('365');
+  await ada.getByLabel('Keep messages for').selectOption({ label: 'Forever' });
+  await ada.getByLabel('Keep files for').selectOption('90');
+  await press(ada, 'Continue');
   await opened(ada, 'General');
   tom = await open(await manage('invite'));
   await tom.getByLabel('Your name').fill('Tom');
@@ -51,6 +55,32 @@ async function copyLink(team, explanation, confirmation) {
   await tom.keyboard.press('Escape');
   return link;
 }
+
+test('founding applies the chosen retention, and creates the poster', async () => {
+  await press(tom, 'New chat');
+  await press(tom, /^Invite people/);
+  await tom.getByText('Anyone with this link can ask to join.').waitFor();
+  await tom.keyboard.press('Escape');
+
+  const { message_days: messageDays, file_days: fileDays } = JSON.parse(await manage('status', '--json')).settings;
+  assert.deepEqual([messageDays, fileDays], [0, 90]);
+});
+
+test('the admin’s invitation opens on a link that admits at once, and she can turn the poster off', async () => {
+  await press(ada, 'New chat');
+  await press(ada, /^Invite people/);
+  await ada.getByText('Anyone with this link can join.').waitFor();
+  const approval = ada.getByRole('switch', { name: /^Approve new members/ });
+  await expect(approval).not.toBeChecked();
+
+  await approval.click();
+  await ada.getByText('Anyone with this link can ask to join.').waitFor();
+  await press(ada, /^Turn off this link/);
+  await press(ada, 'Turn off');
+
+  await ada.getByText('Link turned off').waitFor();
+  await ada.goto(home);
+});
 
 for (const team of Object.keys(TEAMS))
   test(`without a poster, the link to the ${team} names whom to ask, and works once she is in the club`, async () => {

@@ -44,7 +44,7 @@ test('after a lock-out, she returns by the admin’s link, and can delete her ea
   frida = chair.page;
   await frida.goto(atHome(node.firstLink));
   await frida.getByLabel('Your name').fill('Frida Holm');
-  await frida.getByLabel('Name of your team or club').fill('Riverside Rowing');
+  await frida.getByLabel('Name of your club, family or company').fill('Riverside Rowing');
   await press(frida, /^Create/);
   await inGeneral(frida);
   nina = await join('Nina Berg');

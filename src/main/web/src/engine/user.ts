@@ -13,7 +13,7 @@ import { watchDueGroups } from './features/listed/watcher';
 import { watchPurgedDeletes, watchPurges } from './features/moderation/watcher';
 import { watchLostJoins } from './features/network/lost-joins';
 import { watchHousekeeping } from './features/housekeeping/watcher';
-import { watchJoins, watchNetworkName, watchOnboarding, watchQuota } from './features/network/watchers';
+import { watchFounding, watchJoins, watchOnboarding, watchQuota } from './features/network/watchers';
 import { watchPush } from './features/push/watcher';
 import { Successors } from './features/succession/successors';
 import { watchSuccessions } from './features/succession/watcher';
@@ -242,7 +242,7 @@ export class User extends Replica {
       watchDueGroups(this),
       watchHousekeeping(this),
       ...BACKGROUND_JOBS.map(start => start(this, end)),
-      watchNetworkName(this),
+      watchFounding(this),
       watchJoins(this),
       watchOnboarding(this),
       watchQuota(this),

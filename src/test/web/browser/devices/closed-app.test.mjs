@@ -86,8 +86,8 @@ before(async () => {
   );
   ada = await device(a.firstLink, { permissions: ['notifications'] });
   await ada.page.getByLabel('Your name').fill('Ada');
-  await ada.page.getByLabel('Name of your team or club').fill('Riverside');
-  await press(ada.page, 'Create club');
+  await ada.page.getByLabel('Name of your club, family or company').fill('Riverside');
+  await press(ada.page, 'Continue');
   await subscribe(ada, /Turn on/);
   await press(ada.page, 'Invite people');
   await ada.page.getByRole('switch', { name: 'Approve new members' }).click();

@@ -228,8 +228,8 @@ export async function copyOf(original) {
 export async function firstAdmin(node, name, options) {
   const admin = await device(node.firstLink, options);
   await admin.page.getByLabel('Your name').fill(name);
-  await admin.page.getByLabel('Name of your team or club').fill('Riverside');
-  await press(admin.page, 'Create club');
+  await admin.page.getByLabel('Name of your club, family or company').fill('Riverside');
+  await press(admin.page, 'Continue');
   await admin.page.getByRole('heading', { name: /Welcome to .Riverside/ }).waitFor();
   return admin;
 }

@@ -49,8 +49,8 @@ test('the field and the button for joining stay above the keyboard of a small ph
 test('the first admin names the network', () =>
   visit('?welcome#join=first', {}, async page => {
     await page.getByLabel('Your name').fill('Ada');
-    await page.getByLabel('Name of your team or club').fill('Riverside');
-    await press('Create club')(page);
+    await page.getByLabel('Name of your club, family or company').fill('Riverside');
+    await press('Continue')(page);
     await page.waitForFunction(() => window.parley.network.value?.name === 'Riverside');
     await page.evaluate(() => (window.parley.conversations.value = []));
     await press('Invite people')(page);

@@ -11,7 +11,7 @@ import type {
   Time,
   TransferOutcome,
 } from '../../model';
-import type { Network } from '../../network';
+import type { Founding, Network } from '../../network';
 import type { Attempt, Content, MOVED } from '../protocol/content';
 import type { Erased, Posted } from '../protocol/conversation/posted';
 import type { KeyRequest } from '../protocol/e2ee/key-request';
@@ -197,8 +197,8 @@ export interface StoredNetwork {
   readonly access?: Access | undefined;
   /** The node's latest description of the private network. */
   readonly roster?: ListedRoster | undefined;
-  /** The name that the network's first admin has typed, until it is set. */
-  readonly newName?: { readonly network: ChatId; readonly name: string } | undefined;
+  /** What the network's first admin has chosen, until it is applied. */
+  readonly founding?: (Founding & { readonly network: ChatId }) | undefined;
   /** The name of the network that the user has requested to join, until the user is admitted. */
   readonly asked?: string | undefined;
   /** The code of the link to the group that the user joins once admitted. */

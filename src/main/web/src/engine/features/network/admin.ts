@@ -181,9 +181,25 @@ export class AdminActions implements Admin {
     });
   }
 
-  async rename(name: string): Promise<void> {
-    await this.change([this.own('set_title', { title: clean(name) })]);
-    await this.session.store.tables.network.change('current', old => ({ ...old, newName: undefined }));
+  /** Applies the first admin's choices, and creates the poster. Each step is idempotent, so a failed run is repeated. */
+  async completeFounding(): Promise<boolean> {
+    const { network } = this.session.store.tables;
+    const { founding, roster } = network.at('current').peek() ?? {};
+    const { name, retention } = founding ?? {};
+    const { messageDays, fileDays } = roster?.settings ?? {};
+    if (name && clean(name) !== roster?.name) await this.rename(name);
+    if (retention && (retention.messageDays !== messageDays || retention.fileDays !== fileDays)) {
+      await this.configure(retention);
+      // The founder needs no warning about a retention that she has just chosen.
+      await this.parts.network.dismissNotice();
+    }
+    await new LinkActions(this.parts).forPoster();
+    await network.change('current', old => ({ ...old, founding: undefined }));
+    return true;
+  }
+
+  rename(name: string): Promise<void> {
+    return this.change([this.own('set_title', { title: clean(name) })]);
   }
 
   async configure(settings: Partial<NetworkSettings>): Promise<void> {

@@ -1,7 +1,7 @@
 /** Previews an invite link, and joins through it. */
 import type { ReadonlySignal } from '@preact/signals';
 import { type Address, type ChatId, type LinkEnd, type Parley, type Person, Refusal } from '../../../model';
-import type { JoinOptions, LinkPreview } from '../../../network';
+import type { JoinOptions, LinkPreview, Retention } from '../../../network';
 import { hex, unhex } from '../../base/bytes';
 import { activeUser, reportIfUnexpected, required, tolerate } from '../../base/errors';
 import { nameDigest, nameOf } from '../../protocol/identity';
@@ -14,7 +14,7 @@ import { wasOwn } from '../../store/persons';
 import { Groups } from '../../sync/groups';
 import type { NetworkState } from '../../sync/network';
 import { requirePinned } from '../../sync/network';
-import { Api, ApiError, hasCode } from '../../sync/node/api';
+import { Api, ApiError, hasCode, type NodeInfo } from '../../sync/node/api';
 import { isWaiting, problemOf } from '../../sync/node/problems';
 import type { Siblings } from '../../sync/node/siblings';
 import { identityOf, type People } from '../../sync/people';
@@ -40,6 +40,12 @@ const ENDS: readonly LinkEnd[] = [
 
 const hasEnded = (e: unknown): e is ApiError => hasCode(e, 'invitation_ended');
 const isUnknown = (e: unknown): boolean => hasCode(e, 'not_invited');
+
+/** A node reports the effective file retention, in which "the same as for messages" is resolved. */
+const retentionOf = ({ message_days: messageDays = 0, file_days: fileDays = 0 }: NodeInfo): Retention => ({
+  messageDays,
+  fileDays: fileDays === messageDays ? 0 : fileDays,
+});
 
 /**
  * Checks the signed ops before the old key is discarded, since a node could call any member removed or replaced.
@@ -105,6 +111,7 @@ export class Joiner {
         ...(group && { chat: group.chat_id }),
         ...(group && networkName !== undefined && { network: networkName }),
         ...(maker && { inviter: maker }),
+        ...(ofNetwork === 'network' && to.members === 0 && { retention: retentionOf(await api.node(true)) }),
         joined: isBack || (known !== undefined && !to.for_nodes),
         ...(replaces && { replaces: await this.personOf({ address: replaces, ...(identity && { identity }) }) }),
         ...(!isBack && this.isOwnKey(replaces) && { replacesAccount: true }),
@@ -131,7 +138,7 @@ export class Joiner {
   async join(
     code: string,
     name = '',
-    { networkName, replaces }: JoinOptions = {},
+    { founding, replaces }: JoinOptions = {},
     afterApproval?: string,
   ): Promise<ChatId | undefined> {
     const link = JoinLink.parse(code);
@@ -145,9 +152,9 @@ export class Joiner {
         this.requireSuitable(offer.replaces);
         if (offer.replaces !== replaces) throw new Refusal({ code: 'link_invalid' });
         if (offer.network) requirePinned(this.user?.network.roster, offer.network.chat_id);
-        if (networkName && offer.network) {
-          const newName = { network: offer.network.chat_id, name: networkName };
-          await this.tables.network.change('current', old => ({ ...old, newName }));
+        if (founding && offer.network) {
+          const network = offer.network.chat_id;
+          await this.tables.network.change('current', old => ({ ...old, founding: { ...founding, network } }));
         }
         if (afterApproval && offer.network?.approval)
           await this.tables.network.change('current', old => ({ ...old, afterApproval }));
@@ -165,8 +172,8 @@ export class Joiner {
         }));
         await this.tables.joining.change('current', () => undefined);
       } catch (e) {
-        if (networkName && hasEnded(e))
-          await this.tables.network.change('current', old => ({ ...old, newName: undefined }));
+        if (founding && hasEnded(e))
+          await this.tables.network.change('current', old => ({ ...old, founding: undefined }));
         const known = hasEnded(e) && (await this.previewIfJoined(link));
         if (!known) throw await this.refusal(e, link);
         chat = await this.acceptDestination(link, known.chat);

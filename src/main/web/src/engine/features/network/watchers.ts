@@ -9,19 +9,16 @@ interface Parts extends AdminParts {
   readonly status: ReadonlySignal<Status>;
 }
 
-/** Sets the network name that the first admin has entered, once the node has made the user an admin. */
-export function watchNetworkName(parts: Parts): () => void {
+/** Completes the founding of a network, once the node has made the user its first admin. */
+export function watchFounding(parts: Parts): () => void {
   const { session, status } = parts;
-  const { network } = session.store.tables;
-  const due = computed(() => {
-    const { roster, newName } = network.get('current') ?? {};
-    const canRename = status.value.state === 'live' && roster?.role === 'admin';
-    return canRename && newName?.network === roster.id ? newName.name : undefined;
+  const isDue = computed(() => {
+    const { roster, founding } = session.store.tables.network.get('current') ?? {};
+    return status.value.state === 'live' && roster?.role === 'admin' && founding?.network === roster.id;
   });
-  const rename = async (name: string): Promise<void> => new (await import('./admin')).AdminActions(parts).rename(name);
-  return effect(() => {
-    if (due.value) session.background(rename(due.value));
-  });
+  return retryWhileDue(session, isDue, async () =>
+    new (await import('./admin')).AdminActions(parts).completeFounding(),
+  );
 }
 
 /** Resumes the onboarding of the people whom this device has approved. */

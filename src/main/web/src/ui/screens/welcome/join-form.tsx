@@ -7,11 +7,14 @@ import { Form } from '../../components/form';
 import { Strip } from '../../components/strip';
 import { showToast } from '../../components/toast';
 import { useParley } from '../../shared/context';
+import { lazy } from '../../shared/lazy';
 import { closeLink, isCreatingAccount, type OpenedLink } from '../../shared/opened-link';
 import { route, startOver } from '../../shared/route';
 import { t } from '../../shared/texts';
 import { useNewcomer } from './newcomer';
 import { useNameCheck } from './use-name-check';
+
+const FoundingLimits = lazy(async () => (await import('./founding-limits')).FoundingLimits);
 
 export const isForFirstAdmin = ({ leadsTo, members }: LinkPreview): boolean => leadsTo === 'network' && members === 0;
 
@@ -28,6 +31,7 @@ export function JoinForm({ link, preview }: { link: OpenedLink; preview: LinkPre
   const isFirst = isForFirstAdmin(preview);
   const newcomer = useNewcomer(preview.replaces);
   const [networkName, setNetworkName] = useState(preview.title === UNNAMED ? '' : preview.title);
+  const [retention, setRetention] = useState(preview.retention);
   // Ask a former member for their name, which a new device could not download.
   const [needsName] = useState(preview.isReturn && !parley.me.value?.name);
   const [typedName, setTypedName] = useState('');
@@ -40,9 +44,12 @@ export function JoinForm({ link, preview }: { link: OpenedLink; preview: LinkPre
     isCreatingAccount.value = isNewcomer;
     try {
       if (isNewcomer) await newcomer.prepare();
-      const renamed = isFirst && networkName.trim() !== preview.title ? networkName.trim() : undefined;
+      const founding = {
+        name: networkName.trim() === preview.title ? undefined : networkName.trim(),
+        retention: retention === preview.retention ? undefined : retention,
+      };
       const chat = await parley.joining.join(link.code, name || undefined, {
-        networkName: renamed,
+        founding: isFirst ? founding : undefined,
         replaces: preview.replaces?.address,
       });
       closeLink(parley);
@@ -83,6 +90,7 @@ export function JoinForm({ link, preview }: { link: OpenedLink; preview: LinkPre
           onInput={typed => setNetworkName(typed.trimStart())}
         />
       )}
+      {retention && <FoundingLimits retention={retention} onChange={setRetention} />}
       {isFirst && !isNewcomer && parley.conversations.value.length > 0 && <Strip>{t('join.first.restore')}</Strip>}
       {isNewcomer && parley.connection.value.origin === 'exposed' && <Strip>{t('welcome.exposed')}</Strip>}
     </Form>
@@ -94,8 +102,7 @@ const SHORT_TITLE = 24;
 
 function actionOf(preview: LinkPreview): string {
   const { leadsTo, title, joined } = preview;
-  if (isForFirstAdmin(preview)) return t('join.first.go');
-  if (preview.replacesAccount || leadsTo === 'replacement') return t('welcome.continue');
+  if (isForFirstAdmin(preview) || preview.replacesAccount || leadsTo === 'replacement') return t('welcome.continue');
   if (preview.isReturn) return t('join');
   if (leadsTo === 'person') return t('paste.start');
   if (joined) return t(leadsTo === 'network' ? 'welcome.continue' : 'join.open');

@@ -129,6 +129,7 @@ function AdminsLink({ title, group, onClose }: Props & { title: string; group?: 
   const state = useLink<boolean>({
     // A single-use link was made for one particular person or bot.
     includes: link => needsApproval(link) || (link.leadsTo === 'people' && link.uses > 1),
+    opensOn: link => !needsApproval(link),
     initial: false,
     optionOf: needsApproval,
     create: approval => (approval ? links.forPoster() : links.forNetwork({ uses: NETWORK_USES })),

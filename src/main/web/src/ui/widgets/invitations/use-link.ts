@@ -15,6 +15,8 @@ interface LinkSource<Option> {
   readonly chat?: ChatId;
   /** Which of the group's or network's links belong to this kind. */
   readonly includes?: (link: Link) => boolean;
+  /** Which of them may be shown first; by default any. */
+  readonly opensOn?: (link: Link) => boolean;
   readonly initial: Option;
   readonly optionOf: (link: Link) => Option;
   readonly create: (option: Option) => Promise<Link>;
@@ -56,9 +58,10 @@ export function useLink<Option>(source: LinkSource<Option>): SharedLink & { chan
   const load = async (): Promise<void> => {
     const listed = await list();
     setAll(listed);
-    setShownId(listed.find(isShareable)?.id);
+    const first = listed.filter(isShareable).find(source.opensOn ?? (() => true));
+    setShownId(first?.id);
     // Create no link automatically if one exists: the user may only want to revoke another admin's.
-    if (!listed.some(one => isShareable(one) || (one.state === 'live' && source.chat))) await create(source.initial);
+    if (!first && !listed.some(one => one.state === 'live' && source.chat)) await create(source.initial);
   };
   const change = async (wanted: Option): Promise<void> => {
     const replaced = unshared.current?.id === link!.id && link!.used === 0 ? link : undefined;
