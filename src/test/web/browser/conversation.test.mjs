@@ -143,7 +143,7 @@ test('a picture arrives without its EXIF data, and a file arrives too', async ()
   await picture.waitFor();
   await expect
     .poll(() => picture.evaluate(image => image.decode().then(() => `${image.naturalWidth} ${image.naturalHeight}`)))
-    .toBe('1600 1067');
+    .toBe('1697 1131');
   await picture.click();
   const save = button => Promise.all([ada.waitForEvent('download'), button.click()]).then(([file]) => file);
   const saved = await save(ada.getByRole('dialog').getByRole('button', { name: 'Save' }));

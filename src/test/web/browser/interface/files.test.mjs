@@ -35,15 +35,15 @@ test('a chosen photo is scaled down and gets a preview of its colour', () =>
   visit('', {}, async page => {
     await chat('Ada')(page);
     const png = await page.evaluate(() => {
-      const canvas = Object.assign(document.createElement('canvas'), { width: 2000, height: 500 });
-      Object.assign(canvas.getContext('2d'), { fillStyle: '#f00' }).fillRect(0, 0, 2000, 500);
+      const canvas = Object.assign(document.createElement('canvas'), { width: 4032, height: 3024 });
+      Object.assign(canvas.getContext('2d'), { fillStyle: '#f00' }).fillRect(0, 0, 4032, 3024);
       return canvas.toDataURL().split(',')[1];
     });
     await page.locator('input[type=file]').setInputFiles({ ...textFile('red'), buffer: Buffer.from(png, 'base64') });
     await page.locator('#composer').press('Enter');
     await page.locator('.own .album').waitFor();
     const [file] = await page.evaluate(() => window.parley.opened.value.messages.value.at(-1).content.files);
-    assert.deepEqual([file.name, file.width, file.height], ['red.png', 1600, 400]);
+    assert.deepEqual([file.name, file.width, file.height], ['red.png', 1600, 1200]);
     const placeholder = row(page, await receive(page, { ...file, blob: undefined }, LOADING)).locator('.placeholder');
     const [red, green] = await placeholder.evaluate(async ({ style }) => {
       const image = Object.assign(new Image(), { src: style.backgroundImage.slice(5, -2) });

@@ -5,6 +5,8 @@ import { Refusal } from '../../../model';
 /** A thumbnail covers this size, which is that of a bubble on a screen with twice the pixels. */
 const THUMBNAIL_WIDTH = 584;
 const THUMBNAIL_HEIGHT = 390;
+/** The pixel limit for the thumbnail of a very long picture, which would otherwise have too many bytes. */
+const THUMBNAIL_PIXELS = 700_000;
 /** The target size of a thumbnail. The quality is lowered step by step until it fits, or the last step is reached. */
 export const THUMBNAIL_BYTES = 30_000;
 const THUMBNAIL_QUALITIES = [0.75, 0.6, 0.45, 0.3];
@@ -48,7 +50,8 @@ export async function thumbnailOf(
   size: Size,
   largest = Infinity,
 ): Promise<Blob | undefined> {
-  const canvas = scaled(source, size, Math.max(THUMBNAIL_WIDTH / size.width, THUMBNAIL_HEIGHT / size.height));
+  const covering = Math.max(THUMBNAIL_WIDTH / size.width, THUMBNAIL_HEIGHT / size.height);
+  const canvas = scaled(source, size, Math.min(covering, Math.sqrt(THUMBNAIL_PIXELS / (size.width * size.height))));
   let blob!: Blob;
   for (const quality of THUMBNAIL_QUALITIES) {
     blob = await compressed(canvas, quality);
