@@ -24,6 +24,7 @@ import { followTextSize } from './shared/text-size';
 import { preferred, setLanguage } from './shared/texts';
 import { followKeyboard } from './shared/viewport';
 import { followTheme } from './theme';
+import { discardDraftFiles } from './widgets/files/draft-files';
 
 const Arrive = lazy(async () => (await import('./screens/welcome/arrive')).Arrive);
 const Unlock = lazy(async () => (await import('./screens/welcome/unlock')).Unlock);
@@ -131,6 +132,7 @@ export async function show(parley: Parley, root: HTMLElement, preparations?: Pro
     translated = setLanguage(preferred([language, ...navigator.languages]));
   });
   followTextSize();
+  parley.phase.subscribe(phase => void (phase === 'ready' || discardDraftFiles()));
   followTheme(parley);
   followKeyboard();
   followLink(parley);

@@ -11,12 +11,15 @@ import { isLoginRequired, logIn } from './shared/login-strip';
 import { offersRoute, restrictOffers } from './shared/offers';
 import { replace, route } from './shared/route';
 import { preferHostedTexts } from './shared/texts';
+import { discardDraftFiles } from './widgets/files/draft-files';
 
 const RETRY_MS = 5_000;
 
 /** Takes the chats off the screen at once, since the navigation may be slow or fail. */
 function leave(navigate: () => void): void {
   document.body.replaceChildren();
+  // Otherwise the browser would ask whether to leave.
+  discardDraftFiles();
   navigate();
 }
 

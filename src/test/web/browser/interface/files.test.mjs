@@ -4,7 +4,7 @@ import { eventually } from '../../wait.mjs';
 import { expect } from '../expect.mjs';
 import { choose } from '../screens/chat.mjs';
 import { keepFor, LOADING, photos, receive, sendLargeFiles, share, textFile } from '../screens/files.mjs';
-import { chat, details, goTo, inNetwork } from '../screens/steps.mjs';
+import { chat, details, goTo, inNetwork, press, steps } from '../screens/steps.mjs';
 import { calls, loads, visit } from './visit.mjs';
 
 const attached = page => page.getByRole('list', { name: 'Attachments' }).getByRole('listitem');
@@ -495,4 +495,47 @@ test('the attach menu of a phone opens the camera, the photos or any file', () =
       ['image/*,video/*', null],
       ['', null],
     ]);
+  }));
+
+const attach = (page, name) => page.locator('input[type=file]').setInputFiles(textFile(name));
+const asksBeforeClosing = page => page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })));
+
+test('an attachment stays with the draft of its chat, and the list shows that', () =>
+  visit('', {}, async page => {
+    const inList = page.locator('.chat-row', { hasText: 'Ada Ferreira' }).first();
+    await chat('Ada')(page);
+    await attach(page, 'budget.txt');
+    await chat('Rowing club')(page);
+    await expect(attached(page)).toHaveCount(0);
+    await expect(inList).toContainText('Draft:');
+
+    await chat('Ada')(page);
+    await attached(page).filter({ hasText: 'budget.txt' }).waitFor();
+    await page.locator('#composer').press('Enter');
+
+    await expect(page.locator('.own .document-name').last()).toHaveText('budget.txt');
+    await expect(inList).not.toContainText('Draft:');
+  }));
+
+test('the attachments of a draft go when its chat is deleted for good, and at a logout', () =>
+  visit('', {}, async page => {
+    const deleteChat = steps(press('Chat options'), choose('Delete chat'));
+    await page.clock.install();
+    await chat('Ada')(page);
+    await attach(page, 'budget.txt');
+    await steps(deleteChat, press('Undo'), chat('Ada'))(page);
+    await expect(attached(page)).toHaveCount(1);
+    await expect.poll(() => asksBeforeClosing(page)).toBe(true);
+
+    await deleteChat(page);
+    await page.getByRole('button', { name: 'Undo' }).waitFor();
+    await page.mouse.move(0, 0);
+    await page.clock.fastForward(60_000);
+    await expect.poll(() => asksBeforeClosing(page)).toBe(false);
+
+    await chat('Rowing club')(page);
+    await attach(page, 'crew.txt');
+    await expect.poll(() => asksBeforeClosing(page)).toBe(true);
+    await page.evaluate(() => (window.parley.phase.value = 'welcome'));
+    await expect.poll(() => asksBeforeClosing(page)).toBe(false);
   }));

@@ -7,6 +7,7 @@ import { currentTime } from '../../shared/environment';
 import { startOver, route } from '../../shared/route';
 import { t } from '../../shared/texts';
 import { clock, date, isSameDay } from '../../shared/time';
+import { discardDraftFiles, draftFiles, inChat } from '../../widgets/files/draft-files';
 import { closeNotification } from '../../widgets/notifications/notify';
 
 const HOUR = 3_600_000;
@@ -92,10 +93,14 @@ async function deleteChat(parley: Parley, chat: Conversation): Promise<void> {
     if (feature.confirmChatDeletion && !(await feature.confirmChatDeletion(parley, chat))) return;
   leave(chat);
   void closeNotification(chat.id);
+  const attached = inChat(draftFiles.peek(), chat.id);
   const deletion = parley.chats.delete(chat.id);
   showToast(t(chat.role ? 'chat.deletedGroup' : 'chat.deleted'), {
     undo: () => deletion.undo(),
-    commit: () => void deletion.commit(),
+    commit: () => {
+      discardDraftFiles(attached);
+      void deletion.commit();
+    },
   });
 }
 

@@ -11,6 +11,7 @@ import { t } from '../../shared/texts';
 import { Ticks } from '../../shared/ticks';
 import { brief } from '../../shared/time';
 import { Typing } from '../../shared/typing';
+import { draftFiles, inChat } from '../../widgets/files/draft-files';
 import { archiveAction, muteAction } from '../chat/chat-actions';
 
 /** The length to which a preview is truncated. No row can show more, and the rest would slow down layout. */
@@ -27,8 +28,11 @@ interface Props {
 export function ChatRow({ chat, isOpen, isSwiped }: Props): JSX.Element {
   const parley = useParley();
   const me = parley.me.peek()?.address;
+  const attached = inChat(draftFiles.value, chat.id).length;
   const delivery =
-    chat.draft || chat.reaction || chat.last?.content.type === 'deleted' ? undefined : chat.last?.delivery;
+    chat.draft || attached > 0 || chat.reaction || chat.last?.content.type === 'deleted'
+      ? undefined
+      : chat.last?.delivery;
   return (
     <li class="chat-item" data-chat={chat.id} data-sideways={isSwiped || undefined}>
       <button type="button" class="chat-row" aria-current={isOpen || undefined}>
@@ -42,7 +46,7 @@ export function ChatRow({ chat, isOpen, isSwiped }: Props): JSX.Element {
           </span>
         </span>
         <span class="chat-row-preview">
-          {UI_FEATURES.map(one => one.listPreview?.(parley, chat)).find(Boolean) ?? preview(chat, me)}
+          {UI_FEATURES.map(one => one.listPreview?.(parley, chat)).find(Boolean) ?? preview(chat, me, attached)}
           {chat.mentioned && (
             <Badge look="mentioned" label={t('mention.unread')}>
               <Icon name="at" />
@@ -64,7 +68,7 @@ export function ChatRow({ chat, isOpen, isSwiped }: Props): JSX.Element {
 }
 
 /** Renders a chat's last message. Author and text are separate boxes, so that each has its own text direction. */
-function preview(chat: Conversation, me: Address | undefined): JSX.Element {
+function preview(chat: Conversation, me: Address | undefined, attached: number): JSX.Element {
   const { draft, last, kind, peer, typing, newAccount, returning, reaction } = chat;
   if (typing) {
     return (
@@ -73,11 +77,12 @@ function preview(chat: Conversation, me: Address | undefined): JSX.Element {
       </span>
     );
   }
-  if (draft) {
+  if (draft || attached > 0) {
     return (
       <>
         <span class="preview-author alarm">{t('list.draft')}</span>
-        {userText(draft)}
+        {attached > 0 && <Icon name="attach" inline />}
+        {userText(draft || t('files.document', { count: attached }))}
       </>
     );
   }
