@@ -1,5 +1,7 @@
 // Photos and their thumbnails between two people.
 import assert from 'node:assert/strict';
+import { createHash } from 'node:crypto';
+import { readFile } from 'node:fs/promises';
 import { after, before, test } from 'node:test';
 import { Node } from '../nodes.mjs';
 import { launch } from './browser.mjs';
@@ -101,4 +103,22 @@ test('a small photo has no thumbnail', async () => {
   await send('The small pier', 600, 300);
 
   await expect.poll(async () => [await widthOf(tile('The small pier')), asked.length]).toStrictEqual([600, 1]);
+});
+
+test('a photo that is chosen as a file comes with a warning, and has the same hash at both ends', async () => {
+  const hashOf = bytes => createHash('sha256').update(bytes).digest('hex');
+  const original = await photo(ada, 2000, 1500);
+  answerPiece = pass;
+  await press(ada, 'Attach');
+  const choosing = ada.waitForEvent('filechooser');
+  await ada.getByRole('menuitem', { name: 'File' }).click();
+  await (await choosing).setFiles(original);
+  await ada.getByText('Original photos may reveal where').waitFor();
+  await write(ada, 'The original');
+
+  const downloading = ken.waitForEvent('download');
+  await ken.getByRole('button', { name: /^Save.*pier\.jpg/ }).click();
+
+  const received = await readFile(await (await downloading).path());
+  assert.equal(hashOf(received), hashOf(original.buffer));
 });

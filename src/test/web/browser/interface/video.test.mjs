@@ -88,6 +88,18 @@ test('the original is sent on request, during the conversion and after it', () =
     assert.deepEqual([name, size], [video.name, video.buffer.length]);
   }));
 
+test('a video that is chosen as a file is not converted, and comes with the warning', () =>
+  withVideo(async page => {
+    await button(page, 'Attach').click();
+    const choosing = page.waitForEvent('filechooser');
+    await page.getByRole('menuitem', { name: 'File' }).click();
+    await (await choosing).setFiles(video);
+
+    await page.getByText('may reveal where').waitFor();
+    const { name, size } = await send(page);
+    assert.deepEqual([name, size], [video.name, video.buffer.length]);
+  }));
+
 test('a cancel sends nothing and puts the caption back, and the next video is converted', () =>
   withVideo(async (page, choose) => {
     await holdEncoder(page);

@@ -98,7 +98,7 @@ test('a photo that the browser cannot convert comes with a warning about its loc
 
     await page.locator('input[type=file]').setInputFiles({ name: 'home.heic', mimeType: 'image/heic', buffer });
 
-    await page.getByText('The original may reveal where').waitFor();
+    await page.getByText('Original photos may reveal where').waitFor();
   }));
 
 const countWakeLocks = page =>

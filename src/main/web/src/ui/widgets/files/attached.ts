@@ -22,6 +22,8 @@ export class Attached {
   constructor(
     readonly name: string,
     readonly type: string,
+    /** Whether the user has chosen to send the file byte for byte. */
+    private readonly isUnchanged = false,
   ) {}
 
   static of(file: NewFile): Attached {
@@ -41,7 +43,7 @@ export class Attached {
     return !!file && isAnyVideo(file) && this.progress.value === undefined && !this.smaller.value;
   }
 
-  /** Whether a photo would be sent with its camera metadata, because this browser cannot decode it. Reactive. */
+  /** Whether a photo would be sent with its camera metadata: as a file, or because it is undecodable. Reactive. */
   get isOriginalPhoto(): boolean {
     const file = this.file.value;
     return (
@@ -56,12 +58,12 @@ export class Attached {
 
   /** Whether preparing the file may take minutes. */
   get isSlow(): boolean {
-    return this.file.peek() ? this.progress.peek() !== undefined : this.type.startsWith('video/');
+    return this.file.peek() ? this.progress.peek() !== undefined : !this.isUnchanged && this.type.startsWith('video/');
   }
 
   /** Rejects with a `Refusal` if the result has more than `largest` bytes. */
   async prepare(file: NewFile, largest: number): Promise<void> {
-    const isVideo = kindOf(file) === 'video';
+    const isVideo = !this.isUnchanged && kindOf(file) === 'video';
     const video = isVideo ? await import('./media/shrink') : undefined;
     this.file.value = file;
     const { signal } = this.stop;

@@ -25,7 +25,8 @@ interface Files {
   /** The attachments that the user has sent, but that are still being prepared. */
   readonly waiting: readonly Attached[];
   readonly problem: Problem | null;
-  add(chosen: Iterable<File> | null | undefined): void;
+  /** @param isUnchanged whether pictures and videos too are sent byte for byte */
+  add(chosen: Iterable<File> | null | undefined, isUnchanged?: boolean): void;
   remove(one: Attached): void;
   /**
    * Removes and returns as many files as one message can have. They come back to the composer if a video among them is
@@ -77,9 +78,12 @@ export function useFiles(chat: ChatId): Files {
     if (parley.phase.peek() === 'ready' && parley.me.peek()?.address === user)
       draftFiles.value = [...here(files), ...draftFiles.peek()];
   };
-  const attach = (file: File): Attached => {
-    const one = new Attached(file.name, file.type);
-    const read = lastRead.then(async () => (await import('./prepare-file')).prepareFile(file, largest.peek()));
+  const attach = (file: File, isUnchanged: boolean): Attached => {
+    const one = new Attached(file.name, file.type, isUnchanged);
+    const read = lastRead.then(async () => {
+      const { prepareFile, prepareOriginal } = await import('./prepare-file');
+      return isUnchanged ? prepareOriginal(file) : prepareFile(file, largest.peek());
+    });
     lastRead = read.then(
       () => undefined,
       () => undefined,
@@ -92,12 +96,12 @@ export function useFiles(chat: ChatId): Files {
     attached: inChat(draftFiles.value, chat),
     waiting: inChat(waitingFiles.value, chat),
     problem,
-    add: chosen => {
+    add: (chosen, isUnchanged = false) => {
       const incoming = [...(chosen ?? [])];
       if (incoming.length === 0) return;
       const room = Math.max(0, MAX_FILES - inChat(draftFiles.peek(), chat).length);
       setProblem(null);
-      const added = incoming.slice(0, room).map(attach);
+      const added = incoming.slice(0, room).map(file => attach(file, isUnchanged));
       draftFiles.value = [...draftFiles.peek(), ...here(added)];
       if (incoming.length > room)
         void lastRead.then(() => fail(new Refusal({ code: 'too_many_files', limit: MAX_FILES })));

@@ -10,16 +10,19 @@ import { hasMouse } from '../../../shared/viewport';
 
 interface Props {
   disabled: boolean;
-  onFiles: (files: FileList | null) => void;
+  onFiles: (files: FileList | null, isUnchanged: boolean) => void;
   onSend: (draft: Draft) => Promise<void>;
 }
 
 /** The paper clip button, with its menu of attachment types. */
 export function AttachButton({ disabled, onFiles, onSend }: Props): JSX.Element {
   const picker = useRef<HTMLInputElement>(null);
+  const isUnchanged = useRef(false);
   const choose = (accept: string, usesCamera = false): void => {
     const input = picker.current!;
     input.accept = accept;
+    // What is chosen among all kinds of files is sent as a file, even if it is a picture.
+    isUnchanged.current = accept === '';
     if (usesCamera) input.setAttribute('capture', 'environment');
     else input.removeAttribute('capture');
     input.click();
@@ -56,7 +59,7 @@ export function AttachButton({ disabled, onFiles, onSend }: Props): JSX.Element 
         multiple
         hidden
         onChange={({ currentTarget }) => {
-          onFiles(currentTarget.files);
+          onFiles(currentTarget.files, isUnchanged.current);
           currentTarget.value = '';
         }}
       />
