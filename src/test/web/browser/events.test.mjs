@@ -134,7 +134,7 @@ test('a father answers for two siblings, of whom one is ill for a week', async (
   await button(question, 'Yes').click();
   await ken.getByLabel('Name of one child').fill('Leo');
   await ken.getByLabel('Another name').fill('Emma');
-  await confirm(ken, 'Save');
+  await confirm(ken, /^Only .?Leo and Emma/);
   await expect(listed('Coming')).toHaveText(['Emma', 'Leo']);
 
   await press(ada, 'Next date');
@@ -165,7 +165,7 @@ test('a father answers for two siblings, of whom one is ill for a week', async (
   await ada.getByRole('group', { name: 'Match' }).getByText('Coming: 1 · Not coming: 1').waitFor();
   await chatRow(ken, 'Match').click();
   const notices = ken.locator('.message', { hasText: 'Cancelled: Training' });
-  await expect(notices).toHaveText([/All dates until .* \(3\).*Cancelled.*Next: /s]);
+  await expect(notices).toHaveText([/All dates until .* \(3\)\s*Next: /s]);
 
   await ada.locator('.chat-header h1 button').click();
   await ada.locator('.details-pane, dialog[open]').getByRole('button', { name: /Ken/ }).click();

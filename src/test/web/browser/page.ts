@@ -6,7 +6,7 @@ import { go } from 'ui/shared/route';
 import * as nodes from './node-state';
 import * as people from './people';
 import { sample } from './sample';
-import { sampleEvent } from './sample-events';
+import { sampleEvent, sampleNotice } from './sample-events';
 import { samplePoll } from './sample-polls';
 
 /** The interface with sample people. `?welcome` and `?locked` begin before the first screen. */
@@ -16,5 +16,17 @@ const chatNamed = (name: string) =>
   [parley.conversations, parley.archived, parley.requests]
     .flatMap(list => list.value)
     .find(chat => (chat.peer?.name ?? chat.title).includes(name))?.id;
-Object.assign(window, { parley, people, nodes, go, chatNamed, openMenu, showToast, incoming, sampleEvent, samplePoll });
+Object.assign(window, {
+  parley,
+  people,
+  nodes,
+  go,
+  chatNamed,
+  openMenu,
+  showToast,
+  incoming,
+  sampleEvent,
+  sampleNotice,
+  samplePoll,
+});
 void show(parley, document.getElementById('parley')!);

@@ -9,7 +9,9 @@ import {
   editTypeOf,
   encodeChange,
   encodeEdit,
+  encodeLink,
   encodeRsvp,
+  type EventLink,
   eventFormat,
   latestEdits,
   type NewEvent,
@@ -40,6 +42,12 @@ export function sampleEvent(fields: NewEvent): Pick<Message, 'content' | 'respon
   };
 }
 
+export const sampleNotice = (text: string, link: EventLink): Message['content'] => ({
+  type: 'text',
+  text,
+  extensions: encodeLink(link),
+});
+
 const viewsIn = ({ conversation: chat, messages }: Scene): EventView[] =>
   messages.flatMap(({ id, content, responses }) => {
     const event = content.type === 'text' && currentEventOf(content, responses);
@@ -61,7 +69,10 @@ const viewsIn = ({ conversation: chat, messages }: Scene): EventView[] =>
       : [];
   });
 
-export const sampleEvents = (scenes: ReadonlyMap<string, Scene>): Events => ({
+export const sampleEvents = (
+  scenes: ReadonlyMap<string, Scene>,
+  called: (name: string, value: string) => void,
+): Events => ({
   upcoming: async () => signal([...scenes.values()].flatMap(viewsIn)),
   own: async () => signal([...scenes.values()].flatMap(viewsIn)),
   find: async (chat, id) => signal(viewsIn(scenes.get(chat)!).find(view => view.id === id)),
@@ -93,7 +104,7 @@ export const sampleEvents = (scenes: ReadonlyMap<string, Scene>): Events => ({
   copyAll: async () => undefined,
   edit: async () => undefined,
   answer: async () => undefined,
-  setParty: async () => undefined,
+  setParty: async (_, party) => called('setParty', JSON.stringify(party)),
   change: async () => undefined,
   remind: async () => undefined,
   calendarFile: () => new Blob(),

@@ -671,7 +671,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     features: {
       botControls: async () => sampleBotControls(scenes),
       calls: sampleCalls(scenes, called, append),
-      events: async () => sampleEvents(scenes),
+      events: async () => sampleEvents(scenes, called),
       hasEvents: signal(false),
     },
     operate: async () => node,

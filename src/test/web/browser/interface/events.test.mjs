@@ -1,10 +1,10 @@
 import { test } from 'node:test';
 import { expect } from '../expect.mjs';
 import { choose, messageMenu } from '../screens/chat.mjs';
-import { deletingChat, fill, newEvent, repeat, training } from '../screens/events.mjs';
+import { deletingChat, details, fill, newEvent, notice, repeat, training } from '../screens/events.mjs';
 import { keepFor } from '../screens/files.mjs';
 import { press, see, steps } from '../screens/steps.mjs';
-import { visit } from './visit.mjs';
+import { calls, visit } from './visit.mjs';
 
 const eventMenu = steps(training, messageMenu('Bring a towel'));
 
@@ -72,3 +72,40 @@ for (const [userAgent, link] of [
       await expect(card.getByRole('link', { name: 'At the boathouse' })).toHaveAttribute('href', link);
     }));
 }
+
+test('whoever names a guest chooses whether she comes too, and Enter chooses nothing', () =>
+  visit('', {}, async page => {
+    const parties = async () => (await calls(page)).filter(call => call.startsWith('setParty'));
+    const open = press('Who do you answer for?');
+    await steps(details, open, fill('Name of one child', 'Lisa'))(page);
+    await page.keyboard.press('Enter');
+    await press('Me and Lisa')(page);
+    await expect.poll(parties).toStrictEqual(['setParty ["","Lisa"]']);
+
+    await steps(open, fill('Another name', 'Tom'), press(/^Only .?Mia and Tom/))(page);
+
+    await expect.poll(parties).toStrictEqual(['setParty ["","Lisa"]', 'setParty ["Mia","Tom"]']);
+  }));
+
+test('Upcoming plans a new event in a chosen chat', () =>
+  visit('', { phone: true }, async page => {
+    await steps(press('Upcoming'), press('New event'))(page);
+    await page.getByRole('dialog').getByRole('button', { name: 'Rowing club' }).first().click();
+
+    await steps(fill('Title', 'Picnic'), fill('Starts', '2031-04-12T09:30'), press('Send event'))(page);
+
+    await page.locator('.own', { hasText: 'Picnic' }).waitFor();
+    await expect(page.locator('.chat-header')).toContainText('Rowing club');
+    await expect(page.getByRole('dialog')).toHaveCount(0);
+  }));
+
+test('a cancellation adds only the next date to its words, and any other notice says that its date is cancelled', () =>
+  visit('', {}, async page => {
+    const state = page.locator('.message').last().getByRole('group', { name: 'Current state' });
+    await steps(training, notice('❌ Cancelled: Training\nStorm'))(page);
+    await expect(state).toHaveText(/^Next: /);
+
+    await notice('⏰ Are you coming? Training')(page);
+
+    await expect(state).toHaveText(/Training.*Cancelled.*Storm.*Next: /s);
+  }));

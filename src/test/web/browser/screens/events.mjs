@@ -28,7 +28,16 @@ const arriving =
 const club = chat('Rowing club');
 export const training = steps(club, arriving(TRAINING), see('View event'));
 
-const details = steps(training, press('View event'), see('Add to calendar'));
+/** A message that links to the cancelled second date of the training. */
+export const notice = text => page =>
+  page.evaluate(text => {
+    const { parley, people } = window;
+    const { id: chat, messages } = parley.opened.value;
+    const event = messages.value.findLast(({ responses }) => responses?.length).id;
+    parley.arrive(people.ada, chat, window.sampleNotice(text, { chat, event, index: 1 }));
+  }, text);
+
+export const details = steps(training, press('View event'), see('Add to calendar'));
 export const fill = (label, text) => page => page.getByLabel(label).fill(text);
 export const repeat = page => page.getByRole('switch', { name: 'Repeat every week' }).check();
 export const newEvent = steps(club, press('Attach'), choose('Event'), fill('Title', 'Training'));
@@ -69,5 +78,6 @@ export default [
       see('Cancelled'),
     ),
   ],
+  ['chat for a new event', '', steps(press('Upcoming'), press('New event'), see('Rowing club'))],
   ['new event', '', steps(newEvent, fill('Starts', '2031-04-12T09:30'), repeat)],
 ];

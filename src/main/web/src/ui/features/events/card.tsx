@@ -11,7 +11,7 @@ import { currentTime } from '../../shared/environment';
 import { t } from '../../shared/texts';
 import { canReact } from '../../widgets/messages/read-only';
 import type { BodyProps } from '../feature';
-import { weeklyUntil } from './describe';
+import { CANCELLED_MARK, weeklyUntil } from './describe';
 import { showDetails } from './details';
 import { Editors, WhenAndWhere } from './occurrence';
 import { RsvpButtons } from './rsvp';
@@ -74,23 +74,34 @@ function EditorsOf({ chat, event }: { chat: ChatId; event: MessageId }): JSX.Ele
 
 interface LinkProps {
   link: EventLink;
+  /** The words of the notice or reminder. */
+  text: string;
   isTabbable: boolean;
 }
 
 /** The current state of the occurrence that a notice or a reminder is about, whatever its words claim. */
-export function LinkCard({ link: { chat, event, index }, isTabbable }: LinkProps): JSX.Element {
+export function LinkCard({ link: { chat, event, index }, text, isTabbable }: LinkProps): JSX.Element {
   const { events, result: view } = useEvents(all => all.find(chat, event));
   const occurrence = view?.occurrences[index];
   const next = occurrence?.isCancelled && view?.occurrences.slice(index).find(one => isOpen(one, currentTime()));
+  // The words of a cancellation that is still in force need no repetition.
+  const isSaid =
+    occurrence?.isCancelled &&
+    text.startsWith(CANCELLED_MARK) &&
+    [clean(view!.event.title), occurrence.reason ?? ''].every(part => text.includes(part));
   const tabIndex = isTabbable ? 0 : -1;
   return (
     <div class="event-card">
-      {view && occurrence && (
+      {view && occurrence && (!isSaid || next) && (
         <div class="event-answers" role="group" aria-label={t('event.state')}>
-          <small>
-            <Icon name="calendar" inline /> <bdi>{clean(view.event.title)}</bdi>
-          </small>
-          <WhenAndWhere occurrence={occurrence} mapTabIndex={tabIndex} />
+          {!isSaid && (
+            <>
+              <small>
+                <Icon name="calendar" inline /> <bdi>{clean(view.event.title)}</bdi>
+              </small>
+              <WhenAndWhere occurrence={occurrence} mapTabIndex={tabIndex} />
+            </>
+          )}
           {next && <WhenAndWhere occurrence={next} isNext />}
           <RsvpButtons events={events} view={view} occurrence={occurrence} tabIndex={tabIndex} />
         </div>

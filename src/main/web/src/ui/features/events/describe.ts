@@ -54,3 +54,6 @@ export const joinLines = (...lines: (string | false)[]): string =>
     .filter(Boolean)
     .join('\n')
     .replace(/[\u2066-\u2069]/g, '');
+
+/** Begins the notice of a cancellation, in any language. */
+export const CANCELLED_MARK = '❌';

@@ -28,7 +28,7 @@ import { currentTime } from '../../shared/environment';
 import { t } from '../../shared/texts';
 import { date, dateValue } from '../../shared/time';
 import type { FormProps } from '../feature';
-import { describeNew, joinLines, localTime, timeToSend } from './describe';
+import { CANCELLED_MARK, describeNew, joinLines, localTime, timeToSend } from './describe';
 import { inputOf, ScheduleFields, scheduleIn } from './schedule-fields';
 import { useDraft } from './use-draft';
 
@@ -256,7 +256,7 @@ export function CancelForm({ events, view, occurrence, onClose }: ChangeProps): 
   const submit = (): Promise<void> => {
     const [title, reason] = [clean(view.event.title), note.trim()];
     const headline = isCancelled
-      ? `❌ ${t('event.notice.cancelled', { title })}`
+      ? `${CANCELLED_MARK} ${t('event.notice.cancelled', { title })}`
       : `✅ ${t('event.notice.restored', { title })}`;
     const time = timeToSend(view.event, occurrence);
     const notice = joinLines(headline, time, until, andFollowing && t('event.following'), reason);

@@ -33,7 +33,7 @@ export const events: UiFeature = {
     return (
       <>
         {words}
-        <LinkCard link={link!} isTabbable={props.isTabbable} />
+        <LinkCard link={link!} text={content.text} isTabbable={props.isTabbable} />
       </>
     );
   },

@@ -3,13 +3,12 @@ import { useState } from 'preact/hooks';
 import { isInParty, isSameName } from '../../../engine/features/events/answers';
 import { AUTHOR, MAX_LINE_BYTES, MAX_OTHERS, othersIn, type Party } from '../../../engine/features/events/format';
 import { clean } from '../../../engine/protocol/names';
+import { Button } from '../../components/button';
 import { Field } from '../../components/field';
-import { Form } from '../../components/form';
-import { Card } from '../../components/row';
 import { Sheet } from '../../components/sheet';
-import { SwitchRow } from '../../components/switch';
+import { ErrorMessage, useAction } from '../../shared/action';
 import { useParley } from '../../shared/context';
-import { t } from '../../shared/texts';
+import { language, t } from '../../shared/texts';
 import type { ChangeProps } from './forms';
 import { useEvents } from './use-events';
 
@@ -20,29 +19,35 @@ interface Props extends ChangeProps {
   onSaved?: (party: Party) => Promise<void>;
 }
 
-/** Asks whom the user answers for in a chat. */
+const listOf = (names: readonly string[]): string => new Intl.ListFormat(language.value).format(names);
+
+/** Asks whom the user answers for in a chat. It is no `form`, since Enter would choose whether she counts herself. */
 export function PartyForm({ events, view, onSaved, onClose }: Props): JSX.Element {
   const me = useParley().me.value?.address;
   const { result: parties = new Map<never, never>() } = useEvents(all => all.parties(view.chat.id));
   const [typed, setTyped] = useState(othersIn(view.party));
-  const [includesAuthor, setIncludesAuthor] = useState(typed.length > 0 && view.party.includes(AUTHOR));
+  const { busy, problem, run } = useAction();
   const fields = typed.at(-1) === '' || typed.length === MAX_OTHERS ? typed : [...typed, ''];
   const names = typed
     .map(clean)
     .filter((name, index, all) => name && all.findIndex(other => isSameName(name, other)) === index);
-  const party = includesAuthor || names.length === 0 ? [AUTHOR, ...names] : names;
+  const smallest = names.length > 0 ? names : [AUTHOR];
+  const choice = (label: string, party: Party): JSX.Element => {
+    const save = async (): Promise<void> => {
+      await events.setParty(view, party);
+      await onSaved?.(party);
+      onClose();
+    };
+    return (
+      <Button look={names.length > 0 ? 'soft' : 'main'} aria-disabled={busy} onClick={() => void run(save)}>
+        {label}
+      </Button>
+    );
+  };
   const ofOthers = [...parties].flatMap(([author, theirs]) => (author === me ? [] : othersIn(theirs)));
   return (
     <Sheet title={t('event.party')} text={t('event.party.text')} onClose={onClose}>
-      <Form
-        action={t(names.length === 0 ? 'event.party.onlyMe' : 'save')}
-        onSubmit={() =>
-          events
-            .setParty(view, party)
-            .then(() => onSaved?.(party))
-            .then(onClose)
-        }
-      >
+      <div class="stack">
         {fields.map((name, index) => (
           <div key={index} class="stack">
             <Field
@@ -54,15 +59,16 @@ export function PartyForm({ events, view, onSaved, onClose }: Props): JSX.Elemen
             {isInParty(ofOthers, name) && <small role="status">{t('event.party.shared', { name: clean(name) })}</small>}
           </div>
         ))}
-        {names.length > 0 && (
-          <Card>
-            <SwitchRow label={t('event.party.me')} checked={includesAuthor} onChange={setIncludesAuthor} />
-          </Card>
-        )}
-        {view.isPartyChosen && view.party.some(name => !isInParty(party, name)) && (
+        <ErrorMessage of={problem} />
+        {choice(names.length > 0 ? listOf([t('event.party.me'), ...names]) : t('event.party.onlyMe'), [
+          AUTHOR,
+          ...names,
+        ])}
+        {names.length > 0 && choice(t('event.party.only', { names: listOf(names) }), names)}
+        {view.isPartyChosen && view.party.some(name => !isInParty(smallest, name)) && (
           <small class="centered">{t('event.party.withdraws')}</small>
         )}
-      </Form>
+      </div>
     </Sheet>
   );
 }

@@ -1,15 +1,23 @@
 import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
 import type { Events, EventView } from '../../../engine/features/events/api';
 import { isOver, type Occurrence } from '../../../engine/features/events/occurrences';
 import { clean } from '../../../engine/protocol/names';
+import { Button } from '../../components/button';
+import { present } from '../../components/modal';
 import { Card, Row } from '../../components/row';
 import { Sheet } from '../../components/sheet';
-import { ErrorMessage } from '../../shared/action';
+import { ErrorMessage, useAction } from '../../shared/action';
+import { useParley } from '../../shared/context';
 import { currentTime } from '../../shared/environment';
+import { openChat } from '../../shared/open-chat';
 import { titleOf } from '../../shared/person';
+import { startOver } from '../../shared/route';
 import { t } from '../../shared/texts';
 import { usePaging } from '../../shared/use-paging';
+import { chatOf, type Recipient, Recipients, rowOf } from '../../widgets/messages/recipients';
 import { showDetails } from './details';
+import { NewEventForm } from './forms';
 import { UnsentStrip, WhenAndWhere } from './occurrence';
 import { RsvpButtons } from './rsvp';
 import { useEvents } from './use-events';
@@ -17,11 +25,37 @@ import { useEvents } from './use-events';
 /** The coming occurrences of the events in all chats, soonest first. */
 export function Upcoming({ onClose }: { onClose: () => void }): JSX.Element {
   const { events, result: views = [], problem } = useEvents(all => all.upcoming());
+  const [isPlanning, setPlanning] = useState(false);
+  if (isPlanning) return <ChatChoice onClose={onClose} />;
   return (
     <Sheet title={t('event.upcoming')} onClose={onClose}>
       {views.some(({ hasUnsent }) => hasUnsent) && <UnsentStrip />}
+      <Button look="soft" icon="calendar" onClick={() => setPlanning(true)}>
+        {t('event.new')}
+      </Button>
       {events && <Entries events={events} views={views} />}
       <ErrorMessage of={problem} />
+    </Sheet>
+  );
+}
+
+/** Asks for the chat of a new event, and opens the form there. */
+function ChatChoice({ onClose }: { onClose: () => void }): JSX.Element {
+  const parley = useParley();
+  const { problem, run } = useAction();
+  const choose = async (recipient: Recipient): Promise<void> => {
+    const id = await chatOf(parley, recipient);
+    onClose();
+    startOver({ at: 'chat', chat: id });
+    await openChat(parley, id);
+    const chat = parley.opened.peek();
+    if (chat?.id === id)
+      present(close => <NewEventForm onSend={async draft => void (await chat.send(draft))} onClose={close} />);
+  };
+  return (
+    <Sheet title={t('event.new')} onClose={onClose}>
+      <ErrorMessage of={problem} />
+      <Recipients row={one => <Row {...rowOf(one)} onClick={() => void run(() => choose(one))} />} />
     </Sheet>
   );
 }
