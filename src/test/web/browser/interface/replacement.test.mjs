@@ -1,7 +1,7 @@
 import { test } from 'node:test';
 import { expect } from '../expect.mjs';
 import { admin, choose } from '../screens/admin.mjs';
-import { press, see } from '../screens/steps.mjs';
+import { chat, press, see } from '../screens/steps.mjs';
 import { visit } from './visit.mjs';
 
 test('the link for somebody else’s account is refused for good', () =>
@@ -32,4 +32,16 @@ test('an admin who replaces a bot gets the command that starts it', () =>
     await press('Lock out and create link')(page);
 
     await see(/parley bot .* --replace/)(page);
+  }));
+
+test('a new account that somebody has confirmed is not called unverified', () =>
+  visit('', {}, async page => {
+    await chat('Ada')(page);
+
+    await page.evaluate(() => {
+      const { ada, ken } = window.people;
+      window.parley.opened.value.replacements.value = [{ before: ada, now: ada, confirmedBy: ken }];
+    });
+
+    await expect(page.getByText('If in doubt')).toHaveText(/by phone\.$/);
   }));
