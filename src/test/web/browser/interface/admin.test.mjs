@@ -146,3 +146,21 @@ test('the link of a report offers no purge of a message that the admin cannot re
     await expect(page.getByRole('dialog').getByRole('button', { name: 'Delete' })).toHaveCount(0);
   });
 });
+
+test('an open page shows the name of a newcomer once it has arrived', () =>
+  visit('#operator', {}, async page => {
+    await page.clock.install();
+    await admin()(page);
+    await page.evaluate(() => {
+      const { colleagues } = window.parley;
+      const { find } = colleagues;
+      colleagues.find = async query => {
+        const found = await find(query);
+        return { ...found, colleagues: [{ ...found.colleagues[0], person: { ...window.people.ken, name: 'Dad' } }] };
+      };
+    });
+
+    await page.clock.fastForward(10_000);
+
+    await card(page, 'People').getByText('Dad').waitFor();
+  }));

@@ -22,12 +22,12 @@ export async function change(action: Promise<unknown>, done: string): Promise<vo
 export const showError = (error: unknown): void => showToast(describeProblem(problemOf(error)));
 
 /** Loads data after each change, and polls while the tab is visible, since other admins make changes too. */
-export function usePolled<T>(load: () => Promise<T>): Loaded<T> {
+export function usePolled<T>(load: () => Promise<T>, inputs: readonly unknown[] = []): Loaded<T> {
   const running = useRef(0);
   const loaded = useLoad(() => {
     running.current++;
     return load().finally(() => running.current--);
-  }, [changes.value]);
+  }, [changes.value, ...inputs]);
   useEffect(() => {
     // Skip a poll while a request is running, since a new one would discard its response.
     const poll = (): void => void (!document.hidden && running.current === 0 && loaded.reload());

@@ -16,10 +16,9 @@ import { chatText, t } from '../../shared/operator-texts';
 import { Name, nameOf } from '../../shared/person';
 import { go } from '../../shared/route';
 import { brief } from '../../shared/time';
-import { useLoad } from '../../shared/use-load';
 import { InviteSheet } from '../../widgets/invitations/invite-sheets';
 import { Cell } from './cell';
-import { change, changes, markChanged, showError } from './changes';
+import { change, markChanged, showError, usePolled } from './changes';
 import { askToHandOver } from './hand-over';
 import { askToRemovePerson } from './remove';
 import { askToReplace } from './replace-account';
@@ -34,9 +33,9 @@ const ORDERS = ['name', 'joined'] as const;
 export function People({ admin, network }: { admin: Admin; network: Network }): JSX.Element {
   const { colleagues } = useParley();
   const [query, setQuery] = useState<ColleagueQuery & { text: string }>({ text: '', order: 'name', limit: FIRST });
-  const { value, problem } = useLoad(
+  const { value, problem } = usePolled(
     () => colleagues.find({ ...query, text: query.text.trim() }),
-    [query, network.people, changes.value],
+    [query, network.people],
   );
   const shown = value?.colleagues ?? [];
   const total = value?.total ?? 0;
