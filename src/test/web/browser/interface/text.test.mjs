@@ -170,6 +170,29 @@ test('a tap completes a name and leaves the focus in the field; only admins are 
   });
 });
 
+test('a member who types @all, @here or @channel is told that only admins can mention everybody', () =>
+  visit('', PHONE, async page => {
+    const hint = page.getByText('Only admins can mention everybody');
+    const typeAsMember = async text => {
+      await page.locator('#composer').fill(text);
+      // The sample restores the role when it saves a draft.
+      await page.evaluate(() => {
+        const { conversation } = window.parley.opened.value;
+        conversation.value = { ...conversation.value, role: 'member' };
+      });
+    };
+    await chat('Rowing club')(page);
+    await page.locator('#composer').fill('@here hello');
+    await expect(hint).toHaveCount(0);
+
+    for (const text of ['@all hello', 'Hello @here', '@channel, hello']) {
+      await typeAsMember(text);
+      await hint.waitFor();
+      await typeAsMember('me@all.org and @allison');
+      await hint.waitFor({ state: 'detached' });
+    }
+  }));
+
 test('Ctrl+B, I and E wrap the selection, and Enter in an open code block makes a new line', async () => {
   await visit('', {}, async page => {
     await chat('Rowing club')(page);

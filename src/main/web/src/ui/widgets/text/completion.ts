@@ -83,3 +83,12 @@ export function withTypedAll(chat: Chat, written: Written, caret: number): Writt
   if (!isTyped || !isAdmin(chat) || startOfMention(written, end) !== start) return written;
   return { ...written, mentions: [...written.mentions, { start, end }].sort((a, b) => a.start - b.start) };
 }
+
+/** Whether a member of a group addresses everybody, which notifies nobody. */
+export function triesToMentionAll(chat: Chat, { text, mentions }: Written): boolean {
+  const { kind, role } = chat.conversation.value;
+  if (kind === 'dialog' || role === 'admin') return false;
+  return [...text.matchAll(/@(all|here|channel)(?![\p{L}\p{N}])/giu)].some(
+    ({ index }) => startOfMention({ text, mentions }, index + 1) === index,
+  );
+}

@@ -21,6 +21,7 @@ import { currentOf } from '../../../widgets/messages/current';
 import { QuoteOf } from '../../../widgets/messages/quote';
 import { whyReadOnly } from '../../../widgets/messages/read-only';
 import { replyTarget } from '../../../widgets/messages/reply-target';
+import { triesToMentionAll } from '../../../widgets/text/completion';
 import { joined, NOTHING } from '../../../widgets/text/written';
 import { AttachButton } from './attach-button';
 import { CompletionList, MentionMarks } from './completion-list';
@@ -212,8 +213,10 @@ function Form({ chat, onSend }: Props): JSX.Element {
         )}
       </div>
       {recording.failure}
-      <p class="error-message alarm" role="status">
-        {excess > 0 && t('problem.too_long', { count: excess })}
+      <p class={`error-message ${excess > 0 ? 'alarm' : 'quiet'}`} role="status">
+        {excess > 0
+          ? t('problem.too_long', { count: excess })
+          : !writing.completion && triesToMentionAll(chat, written) && t('mention.adminsOnly')}
       </p>
       {failure && <ErrorMessage of={failure} />}
     </form>
