@@ -23,7 +23,7 @@ export function Sheet({ title, hideTitle, picture, text, onClose, children }: Sh
   return (
     <Modal class="sheet-layer" label={title} onClose={onClose}>
       <div class="sheet stack">
-        <div class="sheet-head centered" onPointerDown={event => pull(event, onClose)}>
+        <div class="sheet-head stack centered" onPointerDown={event => pull(event, onClose)}>
           <button type="button" class="sheet-close" aria-label={t('close')} onClick={onClose}>
             <Icon name="close" />
           </button>

@@ -20,7 +20,7 @@ export function Profile({ conversation }: { conversation: Conversation }): JSX.E
   const warning = encryptionWarning(conversation);
   return (
     <>
-      <div class="details-profile centered">
+      <div class="details-profile stack centered">
         {role === 'admin' ? (
           <PhotoButton
             address={id}
