@@ -30,7 +30,8 @@ export const lowerCss = {
       ios_saf: encoded(ios),
     };
     build.onLoad({ filter: /\.css$/ }, async ({ path }) => ({
-      contents: transform({ filename: path, code: await readFile(path), targets }).code,
+      // esbuild would keep the spaces in the values of custom properties.
+      contents: transform({ filename: path, code: await readFile(path), targets, minify: true }).code,
       loader: 'css',
     }));
   },
