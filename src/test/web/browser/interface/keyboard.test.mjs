@@ -49,3 +49,15 @@ test('in the empty composer, the up arrow with Ctrl, Meta or Alt selects no mess
     await composer.waitFor();
   });
 });
+
+const composer = page => page.locator('#composer');
+
+test('a bubble with a code block is as wide as its code needs', async () => {
+  await visit('', { viewport: { width: 1280, height: 800 } }, async page => {
+    await chat('Ada')(page);
+    await composer(page).fill(`\`\`\`\n${'x'.repeat(80)}\n\`\`\``);
+    await composer(page).press('Control+Enter');
+    const code = page.locator('.code-block > code');
+    await expect.poll(() => code.evaluate(one => one.scrollWidth - one.clientWidth)).toBe(0);
+  });
+});
