@@ -7,7 +7,7 @@ import { addressOf, chatRow, confirm, newGroup, openAdvanced, openPage, press, s
 
 const { url } = await new Node('local').start();
 
-let browser, ada, ben, toAda, toGroup;
+let browser, ada, ben, toAda, toGroup, toMessage;
 before(async () => (browser = await launch()));
 after(() => browser?.close());
 
@@ -37,6 +37,63 @@ test('a link opens a dialog that exists in an open tab, and leaves no trace in t
 
   await sees(ben, 'Hello');
   await expect(ben).toHaveURL(url);
+});
+
+const found = page => page.locator('.message[data-marked=found]');
+
+async function copyLink(page, text) {
+  const message = page.locator('.message', { hasText: text });
+  await message.getByRole('img', { name: /^(Sent|Read)/ }).waitFor();
+  await page.evaluate(() => {
+    window.copied = undefined;
+    navigator.clipboard.writeText = async text => void (window.copied = text);
+  });
+  await message.locator('.bubble').click({ button: 'right' });
+  await page.getByRole('menuitem', { name: 'Copy link' }).click();
+  await page.waitForFunction(() => window.copied);
+  return page.evaluate(() => window.copied);
+}
+
+test('the link to a message of a dialog opens it for the other user too', async () => {
+  toMessage = await copyLink(ben, 'Hello');
+  expect(toMessage).toMatch(/\/#chat=[\da-f]{64}&message=[\da-f]{64}$/);
+
+  await ada.goto(toMessage);
+
+  await expect(found(ada)).toContainText('Hello');
+  await expect(ada).toHaveURL(url);
+});
+
+test('a link that is tapped in a message opens in place, and Back returns', async () => {
+  await chatRow(ben, 'Crew').click();
+  await ben.getByRole('heading', { name: 'Crew' }).waitFor();
+  await write(ben, toMessage);
+
+  await ben.locator('.message a').click();
+
+  await expect(found(ben)).toContainText('Hello');
+  expect(ben.context().pages()).toHaveLength(1);
+  await ben.goBack();
+  await ben.getByRole('heading', { name: 'Crew' }).waitFor();
+});
+
+test('a link opens a message that was sent while the page was closed', async () => {
+  await ada.goto('about:blank');
+  await chatRow(ben, 'Hello').click();
+  await sees(ben, 'Hello');
+  await write(ben, 'Hello again');
+
+  await ada.goto(await copyLink(ben, 'Hello again'));
+
+  await expect(found(ada)).toContainText('Hello again');
+});
+
+test('a link says so if its message is gone, or if the user is not in its chat', async () => {
+  await ada.goto(toMessage.replace(/\w+$/, 'ab'.repeat(32)));
+  await ada.getByText('The original message is no longer available.').waitFor();
+
+  await ada.goto(toMessage.replace(/chat=\w+/, `chat=${'ab'.repeat(32)}`));
+  await ada.getByText('This link is for a chat that you’re not in.').waitFor();
 });
 
 test('a link opens a group whose chat the member has deleted', async () => {

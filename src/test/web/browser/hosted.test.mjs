@@ -110,10 +110,23 @@ test('a link to a group outlasts the login, and opens in a frame of 320 pixels',
   await page.context().close();
 });
 
+test('the link to a message opens it for another member', async () => {
+  await anna.goto(await portal.link(group));
+  await anna.evaluate(() => (navigator.clipboard.writeText = async text => void (window.copied = text)));
+  await row(anna, /Homework is page 12/)
+    .locator('.bubble')
+    .click({ button: 'right' });
+  await anna.getByRole('menuitem', { name: 'Copy link' }).click();
+
+  await ben.goto(await (await anna.waitForFunction(() => window.copied)).jsonValue());
+
+  await expect(ben.locator('.message[data-marked=found]')).toContainText('Homework is page 12');
+});
+
 test('a link to a group of others says so', async () => {
   await ben.goto(await portal.link(await portal.createGroup('Staff', { anna: 'member' })));
 
-  await ben.getByText('This link is for a group that you’re not in.').first().waitFor();
+  await ben.getByText('This link is for a chat that you’re not in.').first().waitFor();
 });
 
 test('another origin can neither frame the page nor fetch the keys', async () => {

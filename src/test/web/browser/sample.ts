@@ -323,6 +323,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
         const index = scenes.get(id)!.messages.findIndex(one => one.id === which);
         if (!shown.messages.value.some(one => one.id === which)) await move(index - STEP / 2, index + STEP / 2);
       },
+      recordIdOf: which => which,
       showQuoted: async (which, signal, progress) => {
         if (which === 'far back') {
           progress(Date.now() - 9 * DAY);

@@ -67,6 +67,11 @@ export interface Chat {
    * `signal` is aborted. `progress` is called before each request, with the time that was reached so far.
    */
   showQuoted(message: MessageId, signal: AbortSignal, progress: (reached?: Time) => void): Promise<QuoteOutcome>;
+  /**
+   * The id by which other devices know a message of the window. It differs for one that this device has sent, which
+   * keeps its outbox id here. Undefined if the message is not sent, or belongs to the group that this one continues.
+   */
+  recordIdOf(message: MessageId): MessageId | undefined;
   /** Moves the window to the first unread message that mentions the user, and returns it. */
   showMention(): Promise<MessageId | undefined>;
   /** A file of a message, or its thumbnail. It is the same object each time, and fetches nothing by itself. */

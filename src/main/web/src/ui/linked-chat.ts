@@ -1,44 +1,95 @@
-/** Opens the chat that a link names. */
-import { effect, untracked } from '@preact/signals';
-import { takeChatLink } from '../chat-link';
-import type { Address, ChatId, Parley } from '../model';
+/** Opens the chat that a link names, and jumps to its message. */
+import { effect, signal, untracked } from '@preact/signals';
+import { useEffect } from 'preact/hooks';
+import { type ChatLink, takeChatLink } from '../chat-link';
+import type { ChatId, MessageId, Parley } from '../model';
 import { showToast } from './components/toast';
 import { reportUnexpected } from './shared/errors';
-import { replace, route } from './shared/route';
+import { findLinkedChat, openChat, tappedChatLink } from './shared/open-chat';
+import { go, replace, type Route, route } from './shared/route';
 import { t } from './shared/texts';
+import { jumpToQuoted } from './widgets/messages/quote-jump';
+
+/** The message to jump to when its chat has opened. */
+const linkedMessage = signal<{ readonly chat: ChatId; readonly message: MessageId } | undefined>(undefined);
+
+/** Follows links to chats and messages. Call it after the effect that opens the chat `open`. */
+export function useChatLinks(parley: Parley, open: ChatId | undefined): void {
+  useEffect(() => followChatLinks(parley), []);
+  const linked = linkedMessage.value;
+  useEffect(() => {
+    if (!linked || linked.chat !== open) return undefined;
+    const left = new AbortController();
+    showMessage(parley, linked.chat, linked.message, left.signal).catch(reportUnexpected);
+    return () => {
+      left.abort();
+      if (linkedMessage.peek() === linked) linkedMessage.value = undefined;
+    };
+  }, [open, linked]);
+}
+
+async function showMessage(parley: Parley, id: ChatId, message: MessageId, left: AbortSignal): Promise<void> {
+  await openChat(parley, id);
+  const chat = parley.opened.peek();
+  if (chat?.id !== id) return;
+  // The message may be newer than this device's last sync, and would then be reported as gone.
+  if (!chat.messages.peek().some(one => one.id === message)) await firstSync(parley);
+  if (!left.aborted) await jumpToQuoted(chat, undefined, message);
+}
+
+/** Resolves when the page has caught up with the node, or has failed to connect. */
+async function firstSync(parley: Parley): Promise<void> {
+  let stop = (): void => undefined;
+  await new Promise<void>(resolve => {
+    stop = parley.connection.subscribe(({ state }) => state === 'connecting' || resolve());
+  });
+  stop();
+  await parley.idle();
+}
 
 /** Opens the link that has led to this page, and later ones. Returns a stop function. */
-export function followChatLinks(parley: Parley): () => void {
+function followChatLinks(parley: Parley): () => void {
   let stopWaiting = (): void => undefined;
-  const follow = (): void => {
-    const target = takeChatLink();
-    if (!target) return;
+  const follow = (link: ChatLink | undefined, navigate: (to: Route) => void): void => {
+    if (!link) return;
     stopWaiting();
-    stopWaiting = openWhenKnown(parley, target);
+    stopWaiting = openWhenKnown(parley, link, navigate);
   };
-  follow();
+  const followKept = (): void => follow(takeChatLink(), replace);
+  followKept();
   // The app's own listener is older, and has kept the link by then.
-  addEventListener('hashchange', follow);
+  addEventListener('hashchange', followKept);
+  const stopTaps = tappedChatLink.subscribe(link => {
+    tappedChatLink.value = undefined;
+    follow(link, go);
+  });
   return () => {
-    removeEventListener('hashchange', follow);
+    removeEventListener('hashchange', followKept);
+    stopTaps();
     stopWaiting();
   };
 }
 
 /** Waits for a chat that the device does not have yet, unless the user navigates meanwhile. */
-function openWhenKnown(parley: Parley, target: ChatId | Address): () => void {
+function openWhenKnown(parley: Parley, link: ChatLink, navigate: (to: Route) => void): () => void {
+  const { target, message } = link;
   const from = route.peek();
-  const isDialog = target.startsWith('0x');
   let isDone = false;
-  const show = (chat: ChatId): void => void (isDone || replace({ at: 'chat', chat }));
+  const show = (chat: ChatId): void => {
+    if (isDone) return;
+    isDone = true;
+    navigate({ at: 'chat', chat });
+    linkedMessage.value = message ? { chat, message } : undefined;
+  };
 
   async function handleUnknown(): Promise<void> {
     await parley.idle();
     if (isDone) return;
-    if (!isDialog && parley.chats.has(target)) show(target);
-    else if (!isDialog) showToast(t('link.noChat'));
+    const isAddress = target.startsWith('0x');
+    if (!isAddress && parley.chats.has(target)) show(target);
+    else if (!isAddress) showToast(t('link.noChat'));
     // Starting a dialog accepts it, which a stranger's link must not do unasked.
-    else if (parley.access.peek() !== 'private') replace({ at: 'invited', by: target });
+    else if (parley.access.peek() !== 'private') navigate({ at: 'invited', by: target });
     else show(await parley.people.dialog(target));
   }
 
@@ -46,8 +97,7 @@ function openWhenKnown(parley: Parley, target: ChatId | Address): () => void {
   const stop = effect(() => {
     isDone ||= route.value !== from;
     if (isDone) return;
-    const lists = [parley.conversations, parley.archived, parley.requests, parley.hidden];
-    const chat = lists.flatMap(list => list.value).find(({ id, peer }) => (isDialog ? peer?.address : id) === target);
+    const chat = findLinkedChat(parley, link);
     if (chat) return untracked(() => show(chat.id));
     if (hasAsked || parley.isLoadingChats.value || parley.connection.value.state !== 'live') return;
     hasAsked = true;

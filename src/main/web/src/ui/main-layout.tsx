@@ -5,7 +5,7 @@ import { UI_FEATURES } from '../registry/ui';
 import { Announcer } from './announcer';
 import { Logo } from './components/flag';
 import { present } from './components/modal';
-import { followChatLinks } from './linked-chat';
+import { useChatLinks } from './linked-chat';
 import { ChatPane } from './screens/chat/chat';
 import { incoming } from './screens/chat/composer/shared-content';
 import { List } from './screens/list/list';
@@ -45,7 +45,7 @@ export function MainLayout(): JSX.Element {
     else closeChat(parley);
   }, [open]);
   useEffect(() => () => closeChat(parley), []);
-  useEffect(() => followChatLinks(parley), []);
+  useChatLinks(parley, open);
   useEffect(() => showUnreadCount(parley), []);
   useEffect(() => watchUnsent(parley), []);
   return (

@@ -248,7 +248,13 @@ test('a message request must be accepted before the user can answer, and blockin
     await chat('Ken Ōtа')(page);
     const request = page.getByRole('group', { name: 'Message request' });
     await messageMenu('It’s me')(page);
-    await expect(page.getByRole('menuitem').locator('span')).toHaveText(['Copy text', 'Forward', 'Info', 'Delete…']);
+    await expect(page.getByRole('menuitem').locator('span')).toHaveText([
+      'Copy text',
+      'Copy link',
+      'Forward',
+      'Info',
+      'Delete…',
+    ]);
     await expect(page.getByRole('menuitemcheckbox')).toHaveCount(0);
     await page.keyboard.press('Escape');
     await request.getByRole('button', { name: 'Block' }).click();

@@ -135,6 +135,10 @@ export class ChatView implements Chat {
     return this.window.show(message);
   }
 
+  recordIdOf(id: MessageId): MessageId | undefined {
+    return this.quotes.recordIdOf(id);
+  }
+
   showQuoted(id: MessageId, signal: AbortSignal, progress: (reached?: Time) => void): Promise<QuoteOutcome> {
     return this.quotes.showQuoted(id, signal, progress);
   }

@@ -65,4 +65,8 @@ export class Quotes implements QuoteSource {
     if (!signal.aborted) await this.scope.window.show(found.id);
     return 'shown';
   }
+
+  recordIdOf(id: MessageId): MessageId | undefined {
+    return this.scope.window.messages.peek().find(message => idOf(message) === id)?.id;
+  }
 }

@@ -37,9 +37,11 @@ export async function jumpToQuoted(chat: Chat, reply: MessageId | undefined, quo
       showToast(t(`quote.${outcome}`));
       return false;
     }
+    // A link names a message by its record, and the row of the user's own message may have another id.
+    const own = chat.messages.peek().find(one => one.own && chat.recordIdOf(one.id) === quoted);
     batch(() => {
       if (reply) repliesLeft.value = [...repliesLeft.peek().filter(id => id !== reply), reply];
-      messageToFocus.value = quoted;
+      messageToFocus.value = own?.id ?? quoted;
     });
     return true;
   } catch (error) {

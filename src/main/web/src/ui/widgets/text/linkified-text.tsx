@@ -1,8 +1,13 @@
 import type { ComponentChildren, JSX } from 'preact';
+import { pageBase } from '../../../base-url';
+import { chatLinkIn } from '../../../chat-link';
+import type { Parley } from '../../../model';
+import { parseUrl } from '../../../parse-url';
 import { type Reported, reportedIn, reportFragment } from '../../../report-link';
 import { useParley } from '../../shared/context';
 import type { Span } from '../../shared/find-words';
 import { offersLink } from '../../shared/offers';
+import { findLinkedChat, tappedChatLink } from '../../shared/open-chat';
 import { openLinkIn } from '../../shared/opened-link';
 import { go } from '../../shared/route';
 import { t } from '../../shared/texts';
@@ -14,11 +19,21 @@ const REORDERING = /[\u202a-\u202e\u2066-\u2069]/g;
 /** A link that ends this close to a truncation may be incomplete, as "ada@example.co." is without "uk". */
 const NEAR_CUT = 3;
 
-/** Renders an invite link so that it opens in this client, which has the user's account. */
-function InviteLink({ href, children }: { href: string; children: ComponentChildren }): JSX.Element {
+/** Follows a link to a chat, and returns whether it did. One of another server works here if the user has its chat. */
+function openChatLink(parley: Parley, href: string): boolean {
+  const url = parseUrl(href);
+  const link = url && chatLinkIn(url.hash);
+  if (!link || (new URL('.', url).href !== pageBase().href && !findLinkedChat(parley, link))) return false;
+  tappedChatLink.value = link;
+  return true;
+}
+
+/** Renders an invite link or a link to a chat so that it opens in this client, which has the user's account. */
+function InAppLink({ href, children }: { href: string; children: ComponentChildren }): JSX.Element {
   const parley = useParley();
   const open = (event: MouseEvent): void => {
-    if (!event.ctrlKey && !event.metaKey && openLinkIn(parley, href)) event.preventDefault();
+    if (event.ctrlKey || event.metaKey) return;
+    if (openChatLink(parley, href) || openLinkIn(parley, href)) event.preventDefault();
   };
   return (
     <a href={href} dir="ltr" target="_blank" rel="noopener noreferrer" onClick={open}>
@@ -61,8 +76,8 @@ export function LinkifiedText({ text, isCut, marked }: Props): JSX.Element {
       piece(shown, start),
       reported ? (
         <ReportLink reported={reported} />
-      ) : href.includes('#join=') ? (
-        <InviteLink href={href}>{inner}</InviteLink>
+      ) : /^http.*#(join|chat)=/i.test(href) ? (
+        <InAppLink href={href}>{inner}</InAppLink>
       ) : (
         <a href={href} dir="ltr" target={href.startsWith('http') ? '_blank' : undefined} rel="noopener noreferrer">
           {inner}

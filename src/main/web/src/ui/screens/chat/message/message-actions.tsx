@@ -1,5 +1,6 @@
 /** The menu and actions of a message. */
 import type { Signal } from '@preact/signals';
+import { linkToMessage } from '../../../../chat-link';
 import type { Chat, Message, MessageId, Parley } from '../../../../model';
 import { UI_FEATURES } from '../../../../registry/ui';
 import { type Anchor, type MenuItem, openMenu } from '../../../components/menu';
@@ -49,6 +50,7 @@ export function actionsOf(context: MessageContext, message: Message): MenuItem[]
   const isText = content.type === 'text';
   const can = chat.can(message);
   const hasFailed = delivery?.state === 'failed' && !delivery.change;
+  const recordId = chat.recordIdOf(message.id);
   const shortcut = (key: string) => (parley.settings.value.singleKeys ? key : undefined);
   const items: (MenuItem | false | undefined)[] = [
     isText &&
@@ -71,6 +73,12 @@ export function actionsOf(context: MessageContext, message: Message): MenuItem[]
         label: t('message.copy'),
         key: shortcut('C'),
         select: () => void copyText(textToCopy(content)),
+      },
+    isText &&
+      !!recordId && {
+        icon: 'link',
+        label: t('invite.copyShort'),
+        select: () => void copyText(linkToMessage(chat.id, recordId), t('invite.copied')),
       },
     can.forward && { icon: 'forward', label: t('message.forward'), select: () => forward(chat, message) },
     ...UI_FEATURES.map(feature => feature.messageAction?.(context, message)),
