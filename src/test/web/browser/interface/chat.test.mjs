@@ -41,7 +41,8 @@ test('ticks say how far a message has come, and its info says more', async () =>
     await sent.getByRole('button', { name: 'Try again' }).click();
     await expect.poll(async () => (await calls(page)).at(-1)).toMatch(/^retry /);
 
-    await sent.press('i');
+    await page.locator('#composer').press('Shift+ArrowUp');
+    await page.keyboard.press('i');
     await deliver({ state: 'sent' });
     const info = page.getByRole('dialog', { name: 'Message info' });
     await info.getByText('Sent', { exact: true }).waitFor();

@@ -7,7 +7,7 @@ import { Badge } from '../../components/badge';
 import { IconButton } from '../../components/button';
 import { Icon } from '../../components/icon';
 import { useParley } from '../../shared/context';
-import { chosenHit, focusComposer, messageToFocus } from '../../shared/focus';
+import { chosenHit, focusComposer, markUnselected, messageToFocus } from '../../shared/focus';
 import { t } from '../../shared/texts';
 import { day } from '../../shared/time';
 import { TypingLine } from '../../shared/typing';
@@ -82,6 +82,7 @@ export function Log({ chat, scroller, isCovered }: Props): JSX.Element {
     if (!row) return;
     messageToFocus.value = '';
     (row.querySelector('mark') ?? row).scrollIntoView({ block: 'center' });
+    markUnselected(row.id);
     row.focus({ preventScroll: true });
     row.addEventListener('blur', mark(row, 'found'), { once: true });
     forgetReachedReply(scroller.current!);

@@ -16,7 +16,12 @@ export function GroupHits({ groups }: { groups: readonly ListedGroup[] }): JSX.E
       <ul>
         {groups.map(group => (
           <li key={group.id}>
-            <button type="button" class="chat-row search-hit" onClick={() => void run(() => enterGroup(parley, group))}>
+            <button
+              type="button"
+              class="chat-row search-hit"
+              data-joins
+              onClick={() => void run(() => enterGroup(parley, group))}
+            >
               <FlagOf address={group.id} name={group.title} shape={group.kind} />
               <span class="chat-row-title">
                 <bdi class="name">{group.title}</bdi>

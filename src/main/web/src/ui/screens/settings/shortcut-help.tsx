@@ -3,8 +3,7 @@ import { Sheet } from '../../components/sheet';
 import { type Key, t } from '../../shared/texts';
 
 const KEYS: readonly (readonly [keys: readonly string[], does: Key])[] = [
-  [['/', 'Ctrl K'], 'search'],
-  [['N'], 'newChat'],
+  [['Ctrl K'], 'search'],
   [['Esc'], 'keys.back'],
   [['Alt ↑', 'Alt ↓'], 'keys.next'],
   [['Alt Shift ↑', 'Alt Shift ↓'], 'keys.unread'],
@@ -16,7 +15,7 @@ const KEYS: readonly (readonly [keys: readonly string[], does: Key])[] = [
   [['I'], 'info'],
   [['Shift F10'], 'keys.menu'],
   [['Ctrl Z'], 'keys.undo'],
-  [['?'], 'keys.help'],
+  [['Ctrl /'], 'keys.help'],
 ];
 
 /** The Markdown syntax and the keyboard shortcut of each text format. */

@@ -5,6 +5,7 @@ import { UI_FEATURES } from '../../../../registry/ui';
 import { IconButton } from '../../../components/button';
 import { type MenuItem, openMenu } from '../../../components/menu';
 import { present } from '../../../components/modal';
+import { focusComposer } from '../../../shared/focus';
 import { t } from '../../../shared/texts';
 import { hasMouse } from '../../../shared/viewport';
 
@@ -61,6 +62,7 @@ export function AttachButton({ disabled, onFiles, onSend }: Props): JSX.Element 
         onChange={({ currentTarget }) => {
           onFiles(currentTarget.files, isUnchanged.current);
           currentTarget.value = '';
+          if (hasMouse) focusComposer();
         }}
       />
     </>

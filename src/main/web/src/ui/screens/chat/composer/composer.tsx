@@ -1,11 +1,11 @@
 import type { JSX } from 'preact';
-import { useEffect } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import type { Chat, Draft, Message, Person } from '../../../../model';
 import { Button, IconButton } from '../../../components/button';
 import { Icon } from '../../../components/icon';
 import { ErrorMessage } from '../../../shared/action';
 import { useParley } from '../../../shared/context';
-import { focusComposer, focusLastMessage } from '../../../shared/focus';
+import { focusComposer, isComposerFocused, selectLastMessage } from '../../../shared/focus';
 import { lazy } from '../../../shared/lazy';
 import { isJoinLost, isOutside, isReplaced } from '../../../shared/membership';
 import { nameOf } from '../../../shared/person';
@@ -90,6 +90,7 @@ function Form({ chat, onSend }: Props): JSX.Element {
   const answered =
     !edited && replyTarget.value?.chat === chat.id ? currentOf(chat, replyTarget.value.message) : undefined;
   const addFiles: typeof files.add = chosen => (edited ? undefined : files.add(chosen));
+  usePastedFiles(addFiles);
   useShared(chat.id, shared => {
     editing.changeDraft(draft => joined([draft, { text: shared.text, mentions: [] }]));
     files.add(shared.files);
@@ -141,7 +142,7 @@ function Form({ chat, onSend }: Props): JSX.Element {
     const hasModifier = event.altKey || event.ctrlKey || event.metaKey;
     if (event.key === 'ArrowUp' && !text && !hasModifier && !edited) {
       event.preventDefault();
-      if (event.shiftKey || answered || !editLastMessage(chat)) focusLastMessage();
+      if (event.shiftKey || answered || !editLastMessage(chat)) selectLastMessage();
     } else if (event.key === 'Escape' && edited) {
       event.stopPropagation();
       stopEditing(chat);
@@ -189,13 +190,6 @@ function Form({ chat, onSend }: Props): JSX.Element {
             rows={1}
             {...writing.attributes}
             onKeyDown={press}
-            onPaste={event => {
-              const pasted = event.clipboardData?.files;
-              // If the clipboard also has text, as from a word processor, the file is only a picture of that text.
-              if (!pasted?.length || event.clipboardData?.getData('text')) return;
-              event.preventDefault();
-              addFiles(pasted);
-            }}
           />
           {written.mentions.length > 0 && <MentionMarks written={written} />}
           <EmojiButton />
@@ -221,6 +215,23 @@ function Form({ chat, onSend }: Props): JSX.Element {
       {failure && <ErrorMessage of={failure} />}
     </form>
   );
+}
+
+/** Listens on the window, since a paste that has moved the focus to the composer keeps its original target. */
+function usePastedFiles(onPaste: (files: FileList) => void): void {
+  const latest = useRef(onPaste);
+  latest.current = onPaste;
+  useLayoutEffect(() => {
+    const paste = (event: ClipboardEvent): void => {
+      const pasted = event.clipboardData?.files;
+      // If the clipboard also has text, as from a word processor, the file is only a picture of that text.
+      if (!isComposerFocused() || !pasted?.length || event.clipboardData?.getData('text')) return;
+      event.preventDefault();
+      latest.current(pasted);
+    };
+    addEventListener('paste', paste);
+    return () => removeEventListener('paste', paste);
+  }, []);
 }
 
 function ReplyBar({ message }: { message: Message }): JSX.Element {

@@ -3,7 +3,7 @@ import type { RefObject } from 'preact';
 import { useMemo } from 'preact/hooks';
 import type { Chat, Parley } from '../../../../model';
 import { useGestures } from '../../../components/gestures';
-import { focusComposer } from '../../../shared/focus';
+import { focusComposer, isInSelectedMessage, markUnselected, selectMessage } from '../../../shared/focus';
 import { canReply } from '../../../widgets/messages/read-only';
 import { openPerson } from '../../../widgets/people/open-person';
 import { visibleRows } from '../visible-rows';
@@ -55,13 +55,15 @@ export function useMessageInput(
     } else if (message && event.key === 'F10' && event.shiftKey) {
       openMessageMenu(context, message, row.querySelector('.bubble')!);
     } else {
-      const action = message && actionsOf(context, message).find(({ key }) => key === event.key.toUpperCase());
+      if (!message || !isInSelectedMessage(row)) return;
+      const action = actionsOf(context, message).find(({ key }) => key === event.key.toUpperCase());
       if (!action) return;
       action.select();
     }
     event.preventDefault();
   };
   const onFocusIn = (event: Event): void => void (context.focused.value = rowAt(event)?.id ?? '');
+  const onPointerDown = (event: Event): void => markUnselected(rowAt(event)?.id);
   const onPointerOver = (event: PointerEvent): void => {
     if (event.pointerType === 'mouse') context.hovered.value = rowAt(event)?.id ?? '';
   };
@@ -72,7 +74,7 @@ export function useMessageInput(
       (event.target as Element).closest('.message > .flag, .author > .person-name') && messageOf(rowAt(event)!);
     if (message) void openPerson(parley, message.author);
   };
-  return { context, handlers: { onKeyDown, onFocusIn, onClick, onPointerOver } };
+  return { context, handlers: { onKeyDown, onFocusIn, onClick, onPointerDown, onPointerOver } };
 }
 
 /** Moves a row with the finger, and reveals the arrow behind it. */
@@ -88,7 +90,7 @@ function pull(row: HTMLElement, hint: HTMLElement, distance: number): void {
 function moveFocus(scroller: HTMLElement, from: HTMLElement | null, step: 1 | -1): boolean {
   const all = [...scroller.querySelectorAll<HTMLElement>('.message')];
   const next = from ? all[all.indexOf(from) + step] : visibleRows(scroller).findLast(row => row.matches('.message'));
-  if (next) (next as HTMLElement).focus();
+  if (next) selectMessage(next as HTMLElement);
   else if (step > 0) focusComposer();
   return next !== undefined || step > 0;
 }
