@@ -65,7 +65,7 @@ export function People({ admin, network }: { admin: Admin; network: Network }): 
   const more = isComplete ? t('nodes.fewer') : chatText('member.more');
   return (
     <BoardCard title={chatText('search.people')} action={tools}>
-      <div class="admin-table people-table">
+      <div class="admin-table">
         <div class="table-head" role="group" aria-label={t('people.order')}>
           {ORDERS.map(order => (
             <button
