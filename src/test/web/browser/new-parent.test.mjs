@@ -26,8 +26,11 @@ before(async () => {
   await ada.getByLabel('Name of your club, family or company').fill('FC Riverside');
   await ada.getByText(/Each person can store .?1 GB/).waitFor();
   await expect(ada.getByLabel('Keep messages for')).toHaveValue('365');
+  const shownForFiles = ada.getByLabel('Keep photos and files for').locator('option:checked');
+  await expect(shownForFiles).toHaveText(/365.? days/);
   await ada.getByLabel('Keep messages for').selectOption({ label: 'Forever' });
-  await ada.getByLabel('Keep files for').selectOption('90');
+  await expect(shownForFiles).toHaveText('Forever');
+  await ada.getByLabel('Keep photos and files for').selectOption('90');
   await press(ada, 'Continue');
   await opened(ada, 'General');
   tom = await open(await manage('invite'));

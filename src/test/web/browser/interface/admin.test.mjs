@@ -105,10 +105,10 @@ test('settings apply at once, but a shorter time is confirmed first', () =>
     await expect(days).toHaveValue('365');
     await days.selectOption('30');
     await confirm(page, 'Shorten the time');
-    const fileDays = page.getByLabel('Keep files for', { exact: true });
+    const fileDays = page.getByLabel('Keep photos and files for', { exact: true });
     await fileDays.selectOption('7');
     await confirm(page, 'Shorten the time');
-    await fileDays.selectOption('Same as messages');
+    await fileDays.selectOption('30');
     await page.getByLabel('Largest file').selectOption('No limit');
     await page.getByLabel('Storage per person').selectOption('No limit');
     await expect

@@ -65,7 +65,7 @@ export default [
   ['join with hostile names', '?welcome#join=hostile', see('14 members')],
   ['join a person', '?welcome#join=person', see('Start chat')],
   ['join a network', '?welcome#join=network', see('42 members')],
-  ['first admin', '?welcome#join=first', see('Keep files for')],
+  ['first admin', '?welcome#join=first', see('Keep photos and files for')],
   ['link for a node', '?welcome#join=node', see('Copy command')],
   ['expired link', '?welcome#join=expired', see('has expired')],
   ['wrong link', '?welcome#join=wrong', see('doesn’t work')],

@@ -5,37 +5,37 @@ import { Icon } from '../../components/icon';
 import { Row } from '../../components/row';
 import { chatText, t } from '../../shared/operator-texts';
 
-/** The selectable retention times. 0 means unlimited; for files, the same as for messages. */
-const DAYS = [7, 30, 90, 365, 0];
+const DAYS = [7, 30, 90, 365];
+const FOREVER = 0;
+/** The file retention that follows that of messages. So files stay forever only if messages do. */
+const LIKE_MESSAGES = 0;
 
 export const unlimitedLast = (value: number): number => value || Number.MAX_VALUE;
 
 export const describeDays = (count: number): string =>
   count ? chatText('link.dayCount', { count }) : t('settings.forever');
 
-const describeFileDays = (count: number): string => (count ? describeDays(count) : t('settings.likeMessages'));
-
 interface RetentionProps {
   retention: Retention;
   onChange: (setting: keyof Retention, days: number) => void;
 }
 
-export function RetentionRows({ retention, onChange }: RetentionProps): JSX.Element {
+export function RetentionRows({ retention: { messageDays, fileDays }, onChange }: RetentionProps): JSX.Element {
   return (
     <>
       <LimitRow
         setting="keep"
-        value={retention.messageDays}
-        options={DAYS}
+        value={messageDays}
+        options={[...DAYS, FOREVER]}
         describe={describeDays}
         onChange={days => onChange('messageDays', days)}
       />
       <LimitRow
         setting="keepFiles"
-        value={retention.fileDays}
-        options={DAYS}
-        describe={describeFileDays}
-        onChange={days => onChange('fileDays', days)}
+        value={fileDays === LIKE_MESSAGES ? messageDays : fileDays}
+        options={[...DAYS, messageDays]}
+        describe={describeDays}
+        onChange={days => onChange('fileDays', days === messageDays ? LIKE_MESSAGES : days)}
       />
     </>
   );

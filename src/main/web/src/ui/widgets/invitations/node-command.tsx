@@ -1,4 +1,4 @@
-import type { JSX } from 'preact';
+import { Fragment, type JSX } from 'preact';
 import { Button } from '../../components/button';
 import { copyText } from '../../shared/clipboard';
 import { t } from '../../shared/texts';
@@ -11,7 +11,12 @@ export function Command({ text }: { text: string }): JSX.Element {
   return (
     <>
       <code class="inset" dir="ltr">
-        {text}
+        {text.split(' ').map((word, index) => (
+          <Fragment key={index}>
+            {index > 0 && ' '}
+            <span>{word}</span>
+          </Fragment>
+        ))}
       </code>
       <Button look="main" icon="copy" onClick={() => void copyText(text)}>
         {t('join.server.copy')}
