@@ -45,7 +45,7 @@ test('after a lock-out, she returns by the admin’s link, and can delete her ea
   await frida.goto(atHome(node.firstLink));
   await frida.getByLabel('Your name').fill('Frida Holm');
   await frida.getByLabel('Name of your club, family or company').fill('Riverside Rowing');
-  await press(frida, /^Create/);
+  await press(frida, 'Continue');
   await inGeneral(frida);
   nina = await join('Nina Berg');
   await write(frida, 'Welcome, Nina');
