@@ -31,6 +31,8 @@ class WaitTest {
           // These use Parley as an application does.
           "JavaExamplesTest.java",
           "SkewedClockNode.java",
+          // These run for the web tests, with the fat jar and without the test libraries.
+          "LoginHost.java",
           "SteeredNode.java",
           // These handle a timeout: one adds the output of a process, the other skips the test.
           "JsProcess.java");
