@@ -180,6 +180,8 @@ test('a new version of the page is offered, and loaded when the user agrees', as
   await connected(page);
   await expect(page.getByText('A new version is ready.')).toHaveCount(0);
 
+  // Leaves the first screen, which polls the node.
+  await page.getByRole('button', { name: 'New chat' }).click();
   let requests = 0;
   page.on('request', () => requests++);
   server.upgrade();
