@@ -335,7 +335,11 @@ public final class NetworkClient {
     return procedures.call(() -> removal(address).invitees());
   }
 
-  /** Removes a person, node or link, and the people of {@link #invitedBy}, whom it returns. */
+  /**
+   * Removes a person, node or link, and the people of {@link #invitedBy}, whom it returns. Like
+   * {@link #remove}, it revokes a link that replaces the person's key, so call {@link #replace}
+   * afterwards.
+   */
   public Future<List<Address>> removeInvitees(Address address) {
     return procedures.call(() -> removal(address).removeInvitees());
   }

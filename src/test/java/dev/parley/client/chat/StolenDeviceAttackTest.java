@@ -118,11 +118,13 @@ class StolenDeviceAttackTest {
             .orElseThrow();
     assertThat(claimed).isEqualTo(new NewKey(dora.address(), thief.address(), null));
 
-    JoinLink link = await(ada.network().replace(dora.address())).link();
+    JoinLink revoked = await(ada.network().replace(dora.address())).link();
     assertThat(await(ada.network().invitedBy(dora.address())))
         .containsExactlyInAnyOrder(helper.address(), secondHelper.address());
     await(ada.network().removeInvitees(dora.address()));
-    await(next.joinAsSuccessor(link));
+    assertThatThrownBy(() -> await(next.joinAsSuccessor(revoked)))
+        .hasMessageContaining("turned off");
+    await(next.joinAsSuccessor(await(ada.network().replace(dora.address())).link()));
 
     assertThat(club.people())
         .containsExactlyInAnyOrder(ada.address(), ben.address(), next.address());
