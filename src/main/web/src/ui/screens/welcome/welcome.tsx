@@ -19,10 +19,10 @@ import { t } from '../../shared/texts';
 import { usePerson } from '../../shared/use-person';
 import { PasteButton, PasteField } from '../../widgets/invitations/paste-field';
 import { Encrypted, Step } from './frame';
-import { Join } from './join';
 import { useNewcomer } from './newcomer';
 import { needsOtherBrowser, OtherBrowser } from './other-browser';
 
+const Join = lazy(async () => (await import('./join')).Join);
 const SignIn = lazy(async () => (await import('./sign-in')).SignIn);
 const NewAddress = lazy(async () => (await import('./new-address')).NewAddress);
 const FromDevice = lazy(async () => (await import('./from-device')).FromDevice);
