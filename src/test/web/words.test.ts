@@ -55,12 +55,16 @@ const NODE_OR_NETWORK = {
   ar: /عقد|شبك/,
 };
 
+/** Only whoever has started a local node sees its first screen. */
+const isForEngineers = (key: string): boolean => key.startsWith('local.');
+
 /** Matches a command such as `parley node`, and a setting such as `network.name`. */
 const LITERAL = /\bparley [a-z]+|\b[a-z]\w*(\.[a-z]\w*)+/g;
 
 for (const [language, avoided] of Object.entries(NODE_OR_NETWORK)) {
   test(`${language}.json never says "node" or "network"`, () => {
-    const found = Object.entries(allTextsOf(language)).filter(([, text]) => {
+    const found = Object.entries(allTextsOf(language)).filter(([key, text]) => {
+      if (isForEngineers(key)) return false;
       const words = formsOf(text).join(' ').replace(LITERAL, '').replace(/\p{M}/gu, '').replaceAll(SOFT_HYPHEN, '');
       return avoided.test(words) || NODE_OR_NETWORK.en.test(words);
     });
@@ -71,7 +75,7 @@ for (const [language, avoided] of Object.entries(NODE_OR_NETWORK)) {
 for (const language of ['en', 'de'] as const) {
   test(`${language}.json uses technical words only in the advanced settings`, () => {
     const found = Object.entries(TEXTS[language])
-      .filter(([key]) => !key.startsWith('advanced.'))
+      .filter(([key]) => !key.startsWith('advanced.') && !isForEngineers(key))
       .flatMap(([key, text]) => {
         const all = formsOf(text).join(' ').replace(PLACEHOLDER, '').replaceAll(SOFT_HYPHEN, '');
         const words = WEB_ADDRESS.test(key) ? all.replace(/address|adresse/gi, '') : all;
