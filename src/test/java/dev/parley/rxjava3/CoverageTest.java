@@ -3,6 +3,7 @@ package dev.parley.rxjava3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.StableApi;
+import dev.parley.base.Preview;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.streams.ReadStream;
@@ -23,6 +24,7 @@ class CoverageTest {
   /** The stable types with asynchronous methods. Only Vert.x calls those of a verticle. */
   static Stream<Class<?>> asynchronousTypes() {
     return StableApi.markedTypes().stream()
+        .filter(type -> !type.isAnnotationPresent(Preview.class))
         .filter(type -> !Deployable.class.isAssignableFrom(type))
         .filter(type -> methods(type).anyMatch(CoverageTest::isAsynchronous));
   }
