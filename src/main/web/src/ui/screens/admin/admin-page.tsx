@@ -5,7 +5,7 @@ import type { Operator, Peer } from '../../../operator';
 import { ErrorMessage } from '../../shared/action';
 import { useParley } from '../../shared/context';
 import { useLoad } from '../../shared/use-load';
-import { changes, usePolled } from './changes';
+import { changes, useAdminData } from './changes';
 import { Groups } from './groups';
 import { Invitations } from './invitations';
 import { Namesakes } from './namesakes';
@@ -31,7 +31,7 @@ export function AdminPage(props: Props): JSX.Element {
 }
 
 function Board({ network, controls, isServerPage, admin }: Props & { admin: Admin }): JSX.Element {
-  const { value: overview, problem } = usePolled(() => admin.overview());
+  const { value: overview, problem } = useAdminData(() => admin.overview());
   const view = controls.view.value;
   // The node remembers a lost peer for hours, also if an admin has removed it.
   const isListed = ({ lost, peer_id: id }: Peer) => !lost || overview?.nodes.some(({ peerId }) => peerId === id);

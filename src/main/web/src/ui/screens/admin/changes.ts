@@ -1,9 +1,9 @@
 import { signal } from '@preact/signals';
-import { useEffect, useRef } from 'preact/hooks';
 import { showToast } from '../../components/toast';
 import { describeProblem } from '../../shared/descriptions';
 import { problemOf } from '../../shared/errors';
-import { type Loaded, useLoad } from '../../shared/use-load';
+import type { Loaded } from '../../shared/use-load';
+import { usePolled } from '../../shared/use-polled';
 
 const POLL_MS = 10_000;
 
@@ -21,22 +21,6 @@ export async function change(action: Promise<unknown>, done: string): Promise<vo
 /** Shows an error in a toast, for a change that has no sheet of its own. */
 export const showError = (error: unknown): void => showToast(describeProblem(problemOf(error)));
 
-/** Loads data after each change, and polls while the tab is visible, since other admins make changes too. */
-export function usePolled<T>(load: () => Promise<T>, inputs: readonly unknown[] = []): Loaded<T> {
-  const running = useRef(0);
-  const loaded = useLoad(() => {
-    running.current++;
-    return load().finally(() => running.current--);
-  }, [changes.value, ...inputs]);
-  useEffect(() => {
-    // Skip a poll while a request is running, since a new one would discard its response.
-    const poll = (): void => void (!document.hidden && running.current === 0 && loaded.reload());
-    const timer = setInterval(poll, POLL_MS);
-    document.addEventListener('visibilitychange', poll);
-    return () => {
-      clearInterval(timer);
-      document.removeEventListener('visibilitychange', poll);
-    };
-  }, []);
-  return loaded;
-}
+/** Loads data after each change, and polls, since other admins make changes too. */
+export const useAdminData = <T>(load: () => Promise<T>, inputs: readonly unknown[] = []): Loaded<T> =>
+  usePolled(load, [changes.value, ...inputs], POLL_MS);

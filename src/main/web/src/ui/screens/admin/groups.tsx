@@ -13,7 +13,7 @@ import { go } from '../../shared/route';
 import { t } from '../../shared/texts';
 import { describeGroup, enterGroup } from '../../widgets/club/listed-groups';
 import { ConfirmPurge } from '../../widgets/club/moderation-sheets';
-import { markChanged, usePolled } from './changes';
+import { markChanged, useAdminData } from './changes';
 import { BoardCard } from './server/board';
 
 const FIRST = 10;
@@ -21,7 +21,7 @@ const FIRST = 10;
 /** The admin's card of listed groups. */
 export function Groups(): JSX.Element {
   const { listed } = useParley();
-  const { value, problem } = usePolled(() => listed.list());
+  const { value, problem } = useAdminData(() => listed.list());
   const [showsAll, setShowsAll] = useState(false);
   const [opened, setOpened] = useState<ChatId>();
   const groups = value ?? [];

@@ -11,7 +11,7 @@ import { clubName } from '../../shared/texts';
 import { describeMaker, describeUse, isListed, isShareable } from '../../widgets/invitations/describe';
 import { copyLink } from '../../widgets/invitations/share-link';
 import { TurnOff } from '../../widgets/invitations/turn-off';
-import { markChanged, usePolled } from './changes';
+import { markChanged, useAdminData } from './changes';
 import { BoardCard } from './server/board';
 
 const FIRST = 5;
@@ -20,7 +20,7 @@ const STEP = 100;
 /** Lists the links that bring people into the network, or those that bring nodes. */
 export function Invitations({ forNodes = false }: { forNodes?: boolean }): JSX.Element | null {
   const parley = useParley();
-  const { value, problem } = usePolled(() => parley.links.list());
+  const { value, problem } = useAdminData(() => parley.links.list());
   const [limit, setLimit] = useState(FIRST);
   const links = value?.filter(link => isListed(link) && (link.leadsTo === 'node') === forNodes) ?? [];
   if (links.length === 0 && !problem) return null;

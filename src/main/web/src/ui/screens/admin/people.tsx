@@ -18,7 +18,7 @@ import { go } from '../../shared/route';
 import { brief } from '../../shared/time';
 import { InviteSheet } from '../../widgets/invitations/invite-sheets';
 import { Cell } from './cell';
-import { change, markChanged, showError, usePolled } from './changes';
+import { change, markChanged, showError, useAdminData } from './changes';
 import { askToHandOver } from './hand-over';
 import { askToRemovePerson } from './remove';
 import { askToReplace } from './replace-account';
@@ -33,7 +33,7 @@ const ORDERS = ['name', 'joined'] as const;
 export function People({ admin, network }: { admin: Admin; network: Network }): JSX.Element {
   const { colleagues } = useParley();
   const [query, setQuery] = useState<ColleagueQuery & { text: string }>({ text: '', order: 'name', limit: FIRST });
-  const { value, problem } = usePolled(
+  const { value, problem } = useAdminData(
     () => colleagues.find({ ...query, text: query.text.trim() }),
     [query, network.people],
   );

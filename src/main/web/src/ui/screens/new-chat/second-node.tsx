@@ -1,31 +1,18 @@
 import type { JSX } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
 import { pageBase } from '../../../base-url';
 import { useParley } from '../../shared/context';
-import { reportUnexpected } from '../../shared/errors';
 import { t } from '../../shared/texts';
+import { usePolled } from '../../shared/use-polled';
 import { Command } from '../../widgets/invitations/node-command';
 
 const SECOND_HOST = '127.0.0.1:3001';
 const POLL_MS = 2_000;
 
-/** Polls the node's peer count while the tab is visible. */
-function usePeerCount(): number {
-  const parley = useParley();
-  const [count, setCount] = useState(0);
-  useEffect(() => {
-    const poll = (): void => void (document.hidden || parley.countPeers().then(setCount, reportUnexpected));
-    const timer = setInterval(poll, POLL_MS);
-    poll();
-    return () => clearInterval(timer);
-  }, []);
-  return count;
-}
-
 /** For a local node: offers the command for a second node, and then a way to be a second person there. */
 export function SecondNode(): JSX.Element {
-  const me = useParley().me.value;
-  const count = usePeerCount();
+  const parley = useParley();
+  const me = parley.me.value;
+  const count = usePolled(() => parley.countPeers(), [], POLL_MS).value ?? 0;
   const isSecond = location.host === SECOND_HOST;
   const listen = `--http ${SECOND_HOST} --p2p /ip4/127.0.0.1/tcp/0`;
   const command = `target/parley node --data second ${listen} --bootstrap ${pageBase().href}`;
