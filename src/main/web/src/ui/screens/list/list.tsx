@@ -15,13 +15,13 @@ import { awaitsChats } from '../../shared/opened-link';
 import { go, route } from '../../shared/route';
 import { t } from '../../shared/texts';
 import { columns } from '../../shared/viewport';
+import { FirstChat } from '../new-chat/lazy-first-chat';
 import { ChatList } from './chat-list';
 import { NetworkRows } from './club-rows';
 import { useFocusReturn } from './focus';
 import { Notices } from './notices';
 import { closeView, endSearch, followRoute, openView, view } from './view';
 
-export const FirstChat = lazy(async () => (await import('../new-chat/first-chat')).FirstChat);
 const Results = lazy(async () => (await import('./results')).Results);
 // The filters are bundled with the results, which avoids a layout shift when they appear.
 const Filters = lazy(async () => (await import('./results')).Filters);

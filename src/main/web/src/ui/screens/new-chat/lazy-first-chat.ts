@@ -1,0 +1,4 @@
+import { lazy } from '../../shared/lazy';
+
+/** Most users have chats, and never load this screen. */
+export const FirstChat = lazy(async () => (await import('./first-chat')).FirstChat);
