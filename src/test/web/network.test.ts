@@ -37,7 +37,7 @@ let admin: Admin;
 
 before(async () => {
   ada = await browser(privateNode);
-  const { leadsTo, members } = await ada.joining.look(codeOf({ url: firstLink }));
+  const { leadsTo, members, founding } = await ada.joining.look(codeOf({ url: firstLink }));
   assert.deepEqual([leadsTo, members], ['network', 0]);
   await ada.joining.join(codeOf({ url: firstLink }), 'Ada', { founding: { name: 'Riverside' } });
   // The name survives a reload.
@@ -47,6 +47,7 @@ before(async () => {
   await connected(ada);
   await until(() => ada.links.poster(), 'the poster');
   admin = await ada.admin();
+  assert.equal(founding?.quota, ada.network.value?.settings.quota);
 });
 after(closeAll);
 

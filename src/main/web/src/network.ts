@@ -33,6 +33,12 @@ export interface Network {
   readonly shortened?: { readonly from: number; readonly to: number };
 }
 
+export interface FoundingLimits {
+  readonly retention: Retention;
+  /** In bytes, for each member. */
+  readonly quota: number;
+}
+
 /** Where a link leads. The engine has checked it against the link. */
 export interface LinkPreview {
   readonly leadsTo: 'person' | 'group' | 'channel' | 'network' | 'node' | 'replacement';
@@ -54,8 +60,8 @@ export interface LinkPreview {
   readonly needsApproval?: true;
   /** The link leads on to a listed group, whose title only members can see. */
   readonly continuesToGroup?: true;
-  /** Set for the link of a network's first admin: how long the node says that it keeps records. */
-  readonly retention?: Retention;
+  /** Set for the link of a network's first admin, with the limits that apply unless she chooses others. */
+  readonly founding?: FoundingLimits;
   /** Whether the user is already a member, so that joining only opens the chat. */
   readonly joined: boolean;
 }

@@ -1,7 +1,7 @@
 /** Previews an invite link, and joins through it. */
 import type { ReadonlySignal } from '@preact/signals';
 import { type Address, type ChatId, type LinkEnd, type Parley, type Person, Refusal } from '../../../model';
-import type { JoinOptions, LinkPreview, Retention } from '../../../network';
+import type { JoinOptions, LinkPreview, FoundingLimits } from '../../../network';
 import { hex, unhex } from '../../base/bytes';
 import { activeUser, reportIfUnexpected, required, tolerate } from '../../base/errors';
 import { nameDigest, nameOf } from '../../protocol/identity';
@@ -41,10 +41,13 @@ const ENDS: readonly LinkEnd[] = [
 const hasEnded = (e: unknown): e is ApiError => hasCode(e, 'invitation_ended');
 const isUnknown = (e: unknown): boolean => hasCode(e, 'not_invited');
 
+/** The protocol's default. A node tells the actual quota only to members. */
+const DEFAULT_QUOTA = 1e9;
+
 /** A node reports the effective file retention, in which "the same as for messages" is resolved. */
-const retentionOf = ({ message_days: messageDays = 0, file_days: fileDays = 0 }: NodeInfo): Retention => ({
-  messageDays,
-  fileDays: fileDays === messageDays ? 0 : fileDays,
+const foundingOf = ({ message_days: messageDays = 0, file_days: fileDays = 0 }: NodeInfo): FoundingLimits => ({
+  retention: { messageDays, fileDays: fileDays === messageDays ? 0 : fileDays },
+  quota: DEFAULT_QUOTA,
 });
 
 /**
@@ -111,7 +114,7 @@ export class Joiner {
         ...(group && { chat: group.chat_id }),
         ...(group && networkName !== undefined && { network: networkName }),
         ...(maker && { inviter: maker }),
-        ...(ofNetwork === 'network' && to.members === 0 && { retention: retentionOf(await api.node(true)) }),
+        ...(ofNetwork === 'network' && to.members === 0 && { founding: foundingOf(await api.node(true)) }),
         joined: isBack || (known !== undefined && !to.for_nodes),
         ...(replaces && { replaces: await this.personOf({ address: replaces, ...(identity && { identity }) }) }),
         ...(!isBack && this.isOwnKey(replaces) && { replacesAccount: true }),

@@ -5,18 +5,16 @@ import { t } from '../../shared/texts';
 import { bytes } from '../../shared/units';
 import { RetentionRows } from '../../widgets/club/limit-rows';
 
-/** The protocol's default. A node tells the actual quota only to members. */
-const DEFAULT_QUOTA = 1e9;
-
 interface Props {
   retention: Retention;
+  quota: number;
   onChange: (retention: Retention) => void;
 }
 
 /** Lets a network's first admin choose the retention, before anything can expire. */
-export function FoundingLimits({ retention, onChange }: Props): JSX.Element {
+export function FoundingLimits({ retention, quota, onChange }: Props): JSX.Element {
   return (
-    <Card hint={t('join.first.quota', { size: bytes(DEFAULT_QUOTA) })}>
+    <Card hint={t('join.first.quota', { size: bytes(quota) })}>
       <RetentionRows retention={retention} onChange={(setting, days) => onChange({ ...retention, [setting]: days })} />
     </Card>
   );

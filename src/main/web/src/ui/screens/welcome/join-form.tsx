@@ -16,8 +16,6 @@ import { useNameCheck } from './use-name-check';
 
 const FoundingLimits = lazy(async () => (await import('./founding-limits')).FoundingLimits);
 
-export const isForFirstAdmin = ({ leadsTo, members }: LinkPreview): boolean => leadsTo === 'network' && members === 0;
-
 /** The name of a network whose operator has not chosen one. */
 const UNNAMED = 'Parley';
 
@@ -28,10 +26,10 @@ export const SignInAction = createContext<(() => void) | undefined>(undefined);
 export function JoinForm({ link, preview }: { link: OpenedLink; preview: LinkPreview }): JSX.Element {
   const parley = useParley();
   const isNewcomer = parley.phase.value === 'welcome';
-  const isFirst = isForFirstAdmin(preview);
+  const isFirst = preview.founding !== undefined;
   const newcomer = useNewcomer(preview.replaces);
   const [networkName, setNetworkName] = useState(preview.title === UNNAMED ? '' : preview.title);
-  const [retention, setRetention] = useState(preview.retention);
+  const [retention, setRetention] = useState(preview.founding?.retention);
   // Ask a former member for their name, which a new device could not download.
   const [needsName] = useState(preview.isReturn && !parley.me.value?.name);
   const [typedName, setTypedName] = useState('');
@@ -46,7 +44,7 @@ export function JoinForm({ link, preview }: { link: OpenedLink; preview: LinkPre
       if (isNewcomer) await newcomer.prepare();
       const founding = {
         name: networkName.trim() === preview.title ? undefined : networkName.trim(),
-        retention: retention === preview.retention ? undefined : retention,
+        retention: retention === preview.founding?.retention ? undefined : retention,
       };
       const chat = await parley.joining.join(link.code, name || undefined, {
         founding: isFirst ? founding : undefined,
@@ -90,7 +88,9 @@ export function JoinForm({ link, preview }: { link: OpenedLink; preview: LinkPre
           onInput={typed => setNetworkName(typed.trimStart())}
         />
       )}
-      {retention && <FoundingLimits retention={retention} onChange={setRetention} />}
+      {preview.founding && retention && (
+        <FoundingLimits retention={retention} quota={preview.founding.quota} onChange={setRetention} />
+      )}
       {isFirst && !isNewcomer && parley.conversations.value.length > 0 && <Strip>{t('join.first.restore')}</Strip>}
       {isNewcomer && parley.connection.value.origin === 'exposed' && <Strip>{t('welcome.exposed')}</Strip>}
     </Form>
@@ -102,7 +102,7 @@ const SHORT_TITLE = 24;
 
 function actionOf(preview: LinkPreview): string {
   const { leadsTo, title, joined } = preview;
-  if (isForFirstAdmin(preview) || preview.replacesAccount || leadsTo === 'replacement') return t('welcome.continue');
+  if (preview.founding || preview.replacesAccount || leadsTo === 'replacement') return t('welcome.continue');
   if (preview.isReturn) return t('join');
   if (leadsTo === 'person') return t('paste.start');
   if (joined) return t(leadsTo === 'network' ? 'welcome.continue' : 'join.open');

@@ -6,7 +6,7 @@ import { useParley } from '../../shared/context';
 import { closeLink, type OpenedLink } from '../../shared/opened-link';
 import { t } from '../../shared/texts';
 import { Encrypted, Step } from './frame';
-import { isForFirstAdmin, SignInAction } from './join-form';
+import { SignInAction } from './join-form';
 import { needsOtherBrowser, OtherBrowser } from './other-browser';
 import { useLinkView } from './preview';
 
@@ -31,7 +31,7 @@ export function Join({ link, onSignIn }: { link: OpenedLink; onSignIn: () => voi
   return (
     <Step key={kind} {...heading} footer={footer}>
       <SignInAction.Provider value={onSignIn}>{body}</SignInAction.Provider>
-      {canJoin && !isForFirstAdmin(preview) && <p class="welcome-note quiet centered">{t('welcome.text')}</p>}
+      {canJoin && !preview.founding && <p class="welcome-note quiet centered">{t('welcome.text')}</p>}
     </Step>
   );
 }

@@ -12,7 +12,7 @@ import { Name, nameOf } from '../../shared/person';
 import { ELEMENT, richText, t } from '../../shared/texts';
 import { useLoad } from '../../shared/use-load';
 import { NodeCommand } from '../../widgets/invitations/node-command';
-import { JoinForm, isForFirstAdmin } from './join-form';
+import { JoinForm } from './join-form';
 
 const RETRY_MS = 5_000;
 
@@ -87,7 +87,7 @@ function describeLink(
     return { picture: icon('disk'), title: t('join.server', { title }), text: t('join.server.text'), body };
   }
   const body = <JoinForm link={link} preview={preview} />;
-  if (isForFirstAdmin(preview)) return { picture: logo, title: t('join.first'), text: t('join.first.text'), body };
+  if (preview.founding) return { picture: logo, title: t('join.first'), text: t('join.first.text'), body };
   if (preview.isReturn) return { picture: logo, title: t('join.return', { title }), text: t('join.return.text'), body };
   if (preview.replacesAccount)
     return { picture: logo, title: t('join.return', { title }), text: t('join.replace.text'), body };
