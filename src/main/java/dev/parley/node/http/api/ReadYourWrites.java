@@ -5,9 +5,8 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.parley.base.Backoff;
+import dev.parley.base.DigestCache;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.network.NetworkState;
@@ -20,11 +19,13 @@ import dev.parley.node.http.request.HttpError;
 import dev.parley.node.http.request.Siblings;
 import dev.parley.node.http.server.ClientIp;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.SignedRecord;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -62,19 +63,26 @@ public final class ReadYourWrites implements AccessControl {
    * timed out. Thread-safe.
    */
   public static final class Settled {
-    private static final int MAX_REMEMBERED = 20_000;
+    private static final int MAX_REMEMBERED = 32_768;
+    private static final int KEY_BYTES = Address.LENGTH + 1 + Hash.LENGTH + Long.BYTES;
 
-    private record Key(Address user, Query.Write write) {}
-
-    private final Cache<Key, Boolean> keys =
-        Caffeine.newBuilder().maximumSize(MAX_REMEMBERED).executor(Runnable::run).build();
+    private final DigestCache writes = new DigestCache(MAX_REMEMBERED);
 
     void add(Address user, Query.Write write) {
-      keys.put(new Key(user, write), true);
+      writes.add(digestOf(user, write));
     }
 
     boolean contains(Address user, Query.Write write) {
-      return keys.getIfPresent(new Key(user, write)) != null;
+      return writes.contains(digestOf(user, write));
+    }
+
+    private static byte[] digestOf(Address user, Query.Write write) {
+      return DigestCache.digest(
+          ByteBuffer.allocate(KEY_BYTES)
+              .put(user.view())
+              .put((byte) write.domain().ordinal())
+              .put(write.key().view())
+              .putLong(write.version()));
     }
   }
 

@@ -1,27 +1,24 @@
 package dev.parley.node.replication.verification;
 
+import dev.parley.base.DigestCache;
 import dev.parley.crypto.Signatures;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.records.Domain;
+import dev.parley.protocol.NodeId;
+import dev.parley.protocol.Signature;
 import dev.parley.protocol.records.Signed;
 import dev.parley.protocol.records.SignedRecord;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
 
-/** Cache of valid signatures in two generations, of which the older one is dropped. Thread-safe. */
+/** A cache of recent valid signatures. Thread-safe. */
 final class SignatureCache {
 
-  /** The number of entries per cache generation, at a few hundred bytes each. */
-  private static final int GENERATION = 16_384;
+  private static final int CAPACITY = 65_536;
 
-  /** The signature and all that it covers; the HLC timestamp is not covered. */
-  private record Entry(Domain domain, Hash digest, Signed signed) {
-
-    static Entry of(SignedRecord record) {
-      return new Entry(record.domain(), record.digest(), record.signed().withHlc(0));
-    }
-  }
+  private static final int KEY_BYTES =
+      2 + Hash.LENGTH + Address.LENGTH + Long.BYTES + NodeId.LENGTH + Signature.LENGTH;
 
   /** The result of a signature check. */
   enum Result {
@@ -35,11 +32,11 @@ final class SignatureCache {
 
   private final Signatures signatures;
   private final LongAdder checks = new LongAdder();
+  private final DigestCache valid = new DigestCache(CAPACITY);
+  private final DigestCache seen = new DigestCache(CAPACITY);
 
-  /** The current cache generation. Each value says whether the record is marked as seen. */
-  private volatile ConcurrentHashMap<Entry, AtomicBoolean> young = new ConcurrentHashMap<>();
-
-  private volatile ConcurrentHashMap<Entry, AtomicBoolean> old = new ConcurrentHashMap<>();
+  /** Striped by the first byte of a digest. */
+  private final Object[] locks = Stream.generate(Object::new).limit(1 << Byte.SIZE).toArray();
 
   SignatureCache(Signatures signatures) {
     this.signatures = signatures;
@@ -51,32 +48,35 @@ final class SignatureCache {
    * @param marksSeen false to cache the result but still report the record as new at the next check
    */
   Result check(SignedRecord record, boolean marksSeen) {
-    Entry entry = Entry.of(record);
-    AtomicBoolean seen = old.get(entry);
-    if (seen == null) {
-      // A second thread with the same record waits for the first. Invalid ones are not cached.
-      seen = young.computeIfAbsent(entry, unknown -> verify(record) ? new AtomicBoolean() : null);
+    byte[] digest = digestOf(record);
+    // A second thread with the same record waits for the first. Invalid ones are not cached.
+    synchronized (locks[Byte.toUnsignedInt(digest[0])]) {
+      if (!valid.contains(digest) && !verify(record)) {
+        return Result.INVALID;
+      }
+      valid.add(digest);
     }
-    if (young.size() > GENERATION) {
-      age();
-    }
-    if (seen == null) {
-      return Result.INVALID;
-    }
-    boolean wasSeen = marksSeen ? seen.getAndSet(true) : seen.get();
+    boolean wasSeen = marksSeen ? !seen.add(digest) : seen.contains(digest);
     return wasSeen ? Result.CACHED : Result.VALID;
+  }
+
+  /** Hashes the signature and all that it covers, which the HLC timestamp is not part of. */
+  private static byte[] digestOf(SignedRecord record) {
+    Signed signed = record.signed();
+    return DigestCache.digest(
+        ByteBuffer.allocate(KEY_BYTES)
+            .put((byte) record.domain().ordinal())
+            .put(record.digest().view())
+            .put(signed.author().view())
+            .putLong(signed.originTs())
+            .put(signed.origin().view())
+            .put((byte) signed.version())
+            .put(signed.requireSignature().view()));
   }
 
   private boolean verify(SignedRecord record) {
     checks.increment();
     return signatures.verify(record);
-  }
-
-  private synchronized void age() {
-    if (young.size() > GENERATION) {
-      old = young;
-      young = new ConcurrentHashMap<>();
-    }
   }
 
   /** How many signatures were verified. */
