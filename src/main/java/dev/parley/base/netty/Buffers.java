@@ -1,6 +1,7 @@
 package dev.parley.base.netty;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.impl.buffer.VertxByteBufAllocator;
 import io.vertx.core.internal.buffer.BufferInternal;
@@ -15,6 +16,11 @@ public final class Buffers {
 
   public static Buffer wrap(ByteBuf bytes) {
     return BufferInternal.buffer(bytes);
+  }
+
+  /** Wraps an array without copying: the caller no longer changes it. */
+  public static Buffer wrap(byte[] bytes) {
+    return wrap(Unpooled.wrappedBuffer(bytes));
   }
 
   /** Returns a Netty view of a buffer, with an independent reader index. */

@@ -146,7 +146,7 @@ public final class FramedStream {
 
   /** Wraps an array for sending, without copying. It must not change afterwards. */
   public static Buffer wrap(byte[] message) {
-    return Buffers.wrap(Unpooled.wrappedBuffer(message));
+    return Buffers.wrap(message);
   }
 
   public Stream stream() {

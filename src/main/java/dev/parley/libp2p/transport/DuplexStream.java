@@ -6,7 +6,6 @@ import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Stream;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
@@ -189,7 +188,7 @@ public final class DuplexStream implements Stream {
       if (demand != Long.MAX_VALUE && --demand == 0) {
         duplex.pause();
       }
-      callHandler(handler, Buffers.wrap(Unpooled.wrappedBuffer(copy)));
+      callHandler(handler, Buffers.wrap(copy));
     }
   }
 

@@ -26,6 +26,7 @@ public final class JsonWriter {
           .disable(StreamWriteFeature.AUTO_CLOSE_CONTENT)
           .build();
 
+  private static final HexFormat HEX = HexFormat.of();
   private static final Pattern UNPAIRED_SURROGATE = Pattern.compile("\\p{Cs}");
 
   private interface Write {
@@ -35,6 +36,9 @@ public final class JsonWriter {
   private final ByteArrayOutputStream out;
   private final JsonGenerator generator;
   private boolean keepsUnpairedSurrogates;
+
+  /** The buffer for hex digits, reused for all values. */
+  private byte[] digits = {};
 
   public JsonWriter(int expectedSize) {
     out = new ByteArrayOutputStream(expectedSize);
@@ -112,7 +116,7 @@ public final class JsonWriter {
     }
     return UNPAIRED_SURROGATE
         .matcher(quoted.toString())
-        .replaceAll(found -> "\\\\u" + HexFormat.of().toHexDigits(found.group().charAt(0)));
+        .replaceAll(found -> "\\\\u" + HEX.toHexDigits(found.group().charAt(0)));
   }
 
   /** Writes a string from UTF-8 bytes. */
@@ -121,11 +125,28 @@ public final class JsonWriter {
   }
 
   public JsonWriter hex(Bytes value) {
-    return write(() -> generator.writeString(value.toHex()));
+    return hex("", value);
   }
 
   public JsonWriter address(Address value) {
-    return write(() -> generator.writeString(value.toString()));
+    return hex("0x", value);
+  }
+
+  /** Writes hex digits without creating a string, since they are half of a page of messages. */
+  private JsonWriter hex(String prefix, Bytes value) {
+    int length = prefix.length() + 2 * value.length();
+    if (digits.length < length) {
+      digits = new byte[length];
+    }
+    int at = 0;
+    for (; at < prefix.length(); at++) {
+      digits[at] = (byte) prefix.charAt(at);
+    }
+    for (byte one : value.view()) {
+      digits[at++] = (byte) HEX.toHighHexDigit(one);
+      digits[at++] = (byte) HEX.toLowHexDigit(one);
+    }
+    return write(() -> generator.writeRawUTF8String(digits, 0, length));
   }
 
   public JsonWriter base64(Bytes value) {

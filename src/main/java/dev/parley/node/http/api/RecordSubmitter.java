@@ -115,10 +115,11 @@ public final class RecordSubmitter {
   void answer(
       AuthenticatedCall call, SignedRecord record, Outcome outcome, Consumer<JsonWriter> fields) {
     Wait wait = call.query().waitUntil();
-    JsonWriter json = new JsonWriter(320).object();
-    fields.accept(json);
     Consumer<Set<Hash>> send =
         confirmed -> {
+          // An open writer holds the thread's recycled buffers, so none must span the wait.
+          JsonWriter json = new JsonWriter(320).object();
+          fields.accept(json);
           WriteStatus status = WriteStatus.of(outcome, wait, !confirmed.isEmpty());
           call.answer(status.code(), json.field("status", status.word()).end());
         };

@@ -12,7 +12,6 @@ import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.codec.JsonWriter;
-import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
@@ -137,7 +136,7 @@ public class HttpCall {
       response().putHeader(HttpHeaders.CONTENT_ENCODING, "gzip");
       end(status, Gzip.compressQuickly(content));
     } else {
-      end(status, Buffer.buffer(content));
+      end(status, Buffers.wrap(content));
     }
   }
 
@@ -145,7 +144,7 @@ public class HttpCall {
   public void answer(Bytes content) {
     response().putHeader(HttpHeaders.CONTENT_TYPE, BINARY);
     response().putHeader(HttpHeaders.CACHE_CONTROL, HttpExchange.NO_STORE);
-    end(200, Buffers.wrap(Unpooled.wrappedBuffer(content.view())));
+    end(200, Buffers.wrap(content.view()));
   }
 
   /** Responds with 204. */
