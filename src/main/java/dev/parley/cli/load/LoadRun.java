@@ -82,6 +82,8 @@ public final class LoadRun {
     try (RequestSupply supply = supply(Long.MAX_VALUE, this::request)) {
       long maxBytes = Runtime.getRuntime().maxMemory() / 4;
       supply.signAhead(rate == 0 ? expectedRate : rate, leadInSeconds + seconds, maxBytes);
+      // Otherwise this process would pause to promote those requests, which would count as latency.
+      System.gc();
       return run(supply, rate, leadInSeconds, seconds);
     }
   }

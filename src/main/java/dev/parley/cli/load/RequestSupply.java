@@ -67,8 +67,15 @@ final class RequestSupply implements AutoCloseable {
     List<Request> sample = signAll(Math.min(wanted, SAMPLE_SIZE), began, rate);
     long sampleBytes = sample.stream().mapToLong(request -> request.bytes().length).sum();
     long count = Math.min(wanted, maxBytes / Math.max(1, sampleBytes / sample.size()));
+    long sampled = clock.millis();
+    long start = sampled + (sampled - began) * count / sample.size();
+    List<Request> requests = signAll(count, start, rate);
     long now = clock.millis();
-    ready.addAll(signAll(count, now + (now - began) * count / sample.size(), rate));
+    if (Math.abs(now - start) > MAX_DRIFT_MS / 2) {
+      // The sample was misleading. Signing during the run instead would count as latency.
+      requests = signAll(count, now + (now - sampled), rate);
+    }
+    ready.addAll(requests);
     claimed.set(count);
   }
 

@@ -52,6 +52,27 @@ class RequestSupplyTest {
   }
 
   @Test
+  void a_slow_sample_does_not_date_the_requests_of_a_long_run_in_the_future() {
+    RequestSupply.Signer slowAtFirst =
+        (index, timestamp) -> {
+          if (signatures.incrementAndGet() == 1) {
+            seconds.set(10);
+          }
+          return new byte[1];
+        };
+    try (RequestSupply supply =
+        new RequestSupply(
+            Long.MAX_VALUE, slowAtFirst, () -> Instant.ofEpochSecond(seconds.get()))) {
+      supply.signAhead(1_000, 20, Long.MAX_VALUE);
+      signatures.set(1);
+
+      supply.next();
+
+      assertThat(signatures).hasValue(1);
+    }
+  }
+
+  @Test
   void a_request_that_is_taken_far_too_early_is_signed_again() {
     try (RequestSupply supply = supply(Long.MAX_VALUE)) {
       supply.signAhead(1, 100, Long.MAX_VALUE);
