@@ -28,7 +28,13 @@ import java.util.stream.Stream;
 final class DurableRateBenchmark {
 
   private static final List<Integer> RATES = List.of(250, 500, 1_000, 1_500, 2_000, 2_500, 3_000);
-  private static final int WARM_UP_SECONDS = Benchmarks.SECONDS * 5 / 2;
+  private static final int WARM_UP_SECONDS = Benchmarks.SECONDS * 3 / 2;
+
+  /** A moderate rate leaves CPU time to the JIT compilers. */
+  private static final int WARM_UP_RATE = 1_000;
+
+  /** Three minutes by default, so that a pause that comes once a minute is always measured. */
+  private static final int MEASURED_SECONDS = Benchmarks.SECONDS * 3;
 
   /** The status of a send that the second node has confirmed. */
   private static final int REPLICATED = 201;
@@ -50,8 +56,7 @@ final class DurableRateBenchmark {
       network.startAll();
       network.awaitPeers();
       LoadRun sends = Benchmarks.sends(WriteConcern.REPLICATED, network.node(0));
-      // A moderate rate leaves CPU time to the JIT compilers.
-      sends.warmUp(rates.get(rates.size() / 2) / 2, WARM_UP_SECONDS);
+      sends.warmUp(WARM_UP_RATE, WARM_UP_SECONDS);
       System.out.println(JsonObject.of("runs", measure(sends, rates)).encode());
     } finally {
       await(vertx.close());
@@ -64,9 +69,10 @@ final class DurableRateBenchmark {
     PrintWriter table = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
     JsonArray runs = new JsonArray();
     for (int rate : rates) {
-      LoadReport report = sends.measure(rate, Benchmarks.SECONDS / 2);
+      LoadReport report = sends.measure(rate, MEASURED_SECONDS);
       table.printf(Locale.ROOT, "%5d/s %s %s ", rate, report.statuses(), report.failures());
       report.latency().print(table);
+      report.printUsage(table, "send");
       if (report.failed() || !report.statuses().keySet().equals(Set.of(REPLICATED))) {
         break;
       }

@@ -18,6 +18,7 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
 import dev.parley.system.fixtures.Benchmarks;
 import dev.parley.system.fixtures.EventListeners;
+import dev.parley.system.fixtures.GcLog;
 import dev.parley.system.fixtures.Jar;
 import dev.parley.system.fixtures.JarNetwork;
 import dev.parley.system.fixtures.JarNode;
@@ -30,6 +31,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -77,9 +79,14 @@ public final class EventsBenchmark {
    */
   public void streams(int count) throws Exception {
     TemporaryCertificate certificate = TemporaryCertificate.create(directory);
+    GcLog gc = new GcLog(directory.resolve("gc.log"));
     ProcessBuilder launcher =
         Jar.launcher(
-            "-XX:MaxRAM=2g", directory, certificate.nodeSettings(), "node", "--http=127.0.0.1:0");
+            "-XX:MaxRAM=2g " + gc.option(),
+            directory,
+            certificate.nodeSettings(),
+            "node",
+            "--http=127.0.0.1:0");
     try (JarNode node = new JarNode(launcher);
         TlsListeners listeners = new TlsListeners(vertx, node, certificate, count)) {
       ProcessResources before = ProcessResources.of(node);
@@ -93,6 +100,15 @@ public final class EventsBenchmark {
           count - open,
           delivered,
           listeners.failures());
+      List<GcLog.Pause> pauses =
+          gc.pauses().stream().sorted(Comparator.comparingDouble(GcLog.Pause::ms)).toList();
+      System.out.printf(
+          Locale.ROOT,
+          "GC pauses=%d median=%.1f ms longest=%.1f ms: %s%n",
+          pauses.size(),
+          pauses.get(pauses.size() / 2).ms(),
+          pauses.getLast().ms(),
+          pauses.getLast().description());
       ProcessResources after = ProcessResources.of(node);
       System.out.printf(
           Locale.ROOT,
