@@ -24,9 +24,6 @@ final class Startup implements IExecutionStrategy {
   /** The commands of {@code chat} that verify many signatures. */
   private static final Set<String> VERIFYING = Set.of("read", "events");
 
-  /** The commands that run for months. */
-  private static final Set<String> SERVERS = Set.of("bot", "node");
-
   private static final String VERTX_LOGGER = "vertx.logger-delegate-factory-class-name";
 
   @Override
@@ -56,9 +53,6 @@ final class Startup implements IExecutionStrategy {
       loadSignatures(isChat && !VERIFYING.contains(command.subcommand().commandSpec().name()));
     }
 
-    if (SERVERS.contains(name)) {
-      FullGcTrigger.start();
-    }
     if (isChat || name.equals("key")) {
       System.setProperty(VERTX_LOGGER, "io.vertx.core.logging.JULLogDelegateFactory");
       WarningsOnly.install();

@@ -69,12 +69,12 @@ class EnduranceIT {
 
   private static final double ROCKS_MIB = 96 * 1.1;
 
-  /** Without the second option a collection leaves gaps, which count as arrays of ints. */
+  /** Without the second option a collection leaves gaps, which count as live objects. */
   private static final String JAVA_OPTIONS =
       Jar.SMALL_MACHINE
-          + " -XX:MarkSweepAlwaysCompactCount=1"
-          // The heap grows to its maximum at the first full collection, and is resident at once. So
-          // all later growth is native.
+          + " -XX:MarkSweepDeadRatio=0"
+          // The heap grows to its maximum at the first marking, and is resident at once. So all
+          // later growth is native.
           + " -XX:MinHeapFreeRatio=99 -XX:MaxHeapFreeRatio=100 -XX:+AlwaysPreTouch";
 
   private record Row(

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The shell script in front of the jar. */
 @Tag("slow")
@@ -168,7 +169,7 @@ class LauncherIT {
             "club");
     try (JarNode node =
         new JarNode(Jar.process(directory, environment).command(launcher.toString(), "node"))) {
-      assertThat(node.log()).containsPattern("heap=15\\dMiB").doesNotContain("too small");
+      assertThat(node.log()).contains("heap=160MiB").doesNotContain("too small");
     }
   }
 
@@ -176,8 +177,9 @@ class LauncherIT {
   @CsvSource({
     "JAVA_OPTS, -Xmx96m -XX:ActiveProcessorCount=16, 96",
     "JAVA_OPTS, -XX:MaxRAM=1g -Xms512m, 512",
-    "JAVA_TOOL_OPTIONS, -Xmx300m -XX:+UseG1GC, 300",
-    "JAVA_TOOL_OPTIONS, -XX:MaxRAM=1g, 416"
+    "JAVA_TOOL_OPTIONS, -Xmx300m -XX:+UseSerialGC, 300",
+    "JAVA_TOOL_OPTIONS, -XX:MaxRAM=1g, 416",
+    "JAVA_OPTS, -XX:MaxRAM=64g, 4096"
   })
   void the_memory_options_of_the_user_win(String variable, String options, long heapMib)
       throws Exception {
@@ -187,6 +189,15 @@ class LauncherIT {
     assertThat(run(environment, "node", "--unknown"))
         .startsWith("2 ")
         .contains("-XX:MaxHeapSize=" + (heapMib << 20));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"node", "bot"})
+  void a_server_uses_g1_even_on_the_smallest_machine(String command) throws Exception {
+    String options = "-XX:MaxRAM=512m -XX:ActiveProcessorCount=1 -XX:+PrintCommandLineFlags";
+    Map<String, String> environment = Map.of("JAVA_OPTS", options, "XDG_CACHE_HOME", "/dev/null");
+
+    assertThat(run(environment, command, "--unknown")).startsWith("2 ").contains("-XX:+UseG1GC");
   }
 
   @Test

@@ -9,6 +9,7 @@ import dev.parley.cli.load.ProcessUsage;
 import dev.parley.client.WriteConcern;
 import dev.parley.system.fixtures.Benchmarks;
 import dev.parley.system.fixtures.EventListeners;
+import dev.parley.system.fixtures.GcLog;
 import dev.parley.system.fixtures.Jar;
 import dev.parley.system.fixtures.JarNode;
 import java.nio.file.Path;
@@ -18,7 +19,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node's heap follows its live data, although the launcher allows it gigabytes. */
+/**
+ * A node's heap follows its live data without full collections, although the launcher allows it
+ * gigabytes.
+ */
 @Tag("slow")
 @NeedsLinux
 class MemoryIT {
@@ -34,48 +38,55 @@ class MemoryIT {
   /** About four times the live data. */
   private static final double MAX_HEAP_MIB = 130;
 
+  /** With its default options, G1 would commit several times as much. */
+  private static final double MAX_COMMITTED_MIB = 2 * MAX_HEAP_MIB;
+
   @TempDir private Path directory;
 
   @Test
-  void the_heap_stays_small() throws Exception {
-    assertThat(heapAfterLoad()).isLessThan(MAX_HEAP_MIB);
-  }
-
-  /**
-   * Prints the node's memory after each round, and returns the MiB that its heap uses after the
-   * last.
-   */
-  private double heapAfterLoad() throws Exception {
+  void the_heap_stays_small_without_a_full_collection() throws Exception {
+    GcLog gc = new GcLog(directory.resolve("gc.log"));
     Map<String, String> settings = EventListeners.settingsFor(2 * STREAMS);
     String[] command = {"node", "--http=127.0.0.1:0", "--data=node"};
-    try (JarNode node = new JarNode(Jar.launcher(MACHINE, directory, settings, command))) {
-      LoadRun load =
-          Benchmarks.load(
-              LoadPlan.Mode.READS, WriteConcern.ACCEPTED, CONNECTIONS, node.url(), node);
-      for (int round = 1; round <= ROUNDS; round++) {
-        // This sends 5 000 messages.
-        load.prefill();
-        long reads = 0;
-        while (reads < READS) {
-          reads += Benchmarks.requests(load, 0, 1);
-        }
-        try (EventListeners listeners = new EventListeners(STREAMS)) {
-          listeners.connect(node);
-        }
-        long residentMib = new ProcessUsage(node.pid()).residentKib().orElseThrow() >> 10;
-        System.out.printf(
-            Locale.ROOT,
-            "round %d: heap %.0f MiB, resident %d MiB%n",
-            round,
-            heapMib(node),
-            residentMib);
-      }
-      return heapMib(node);
+    String options = MACHINE + " " + gc.option();
+    try (JarNode node = new JarNode(Jar.launcher(options, directory, settings, command))) {
+      runLoad(node);
+
+      assertThat(heapMib(node, "used")).isLessThan(MAX_HEAP_MIB);
+      assertThat(heapMib(node, "committed")).isLessThan(MAX_COMMITTED_MIB);
+      assertThat(gc.pauses())
+          .isNotEmpty()
+          .filteredOn(pause -> pause.description().contains("Full"))
+          .isEmpty();
     }
   }
 
-  private static double heapMib(JarNode node) throws Exception {
-    double bytes = node.metric("jvm_memory_used_bytes{area=\"heap\"");
+  /** Prints the node's memory after each round. */
+  private static void runLoad(JarNode node) throws Exception {
+    LoadRun load =
+        Benchmarks.load(LoadPlan.Mode.READS, WriteConcern.ACCEPTED, CONNECTIONS, node.url(), node);
+    for (int round = 1; round <= ROUNDS; round++) {
+      // This sends 5 000 messages.
+      load.prefill();
+      long reads = 0;
+      while (reads < READS) {
+        reads += Benchmarks.requests(load, 0, 1);
+      }
+      try (EventListeners listeners = new EventListeners(STREAMS)) {
+        listeners.connect(node);
+      }
+      long residentMib = new ProcessUsage(node.pid()).residentKib().orElseThrow() >> 10;
+      System.out.printf(
+          Locale.ROOT,
+          "round %d: heap %.0f MiB, resident %d MiB%n",
+          round,
+          heapMib(node, "used"),
+          residentMib);
+    }
+  }
+
+  private static double heapMib(JarNode node, String figure) throws Exception {
+    double bytes = node.metric("jvm_memory_" + figure + "_bytes{area=\"heap\"");
     assertThat(bytes).isPositive();
     return bytes / (1 << 20);
   }
