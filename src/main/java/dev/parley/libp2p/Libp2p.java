@@ -24,7 +24,7 @@ public final class Libp2p {
   /**
    * Starts a host on TCP and WebSocket, secured by Noise. Called in an event-loop verticle, it
    * lives on the verticle's own loop and ends with it; elsewhere it gets a loop of its own and ends
-   * with Vert.x.
+   * with Vert.x. The handlers of the returned future run on that loop, so they may call the host.
    */
   public static Future<Host> host(Vertx vertx, HostOptions options) {
     return host(vertx, options, host -> {});
@@ -42,9 +42,12 @@ public final class Libp2p {
   public static Future<Host> hostAfter(
       Vertx vertx, HostOptions options, Function<Host, Future<?>> prepare) {
     VertxLoop loop = VertxLoop.of(vertx);
-    return vertx
+    Promise<Host> started = loop.context().promise();
+    vertx
         .executeBlocking(Libp2p::load, false)
-        .compose(loaded -> onSockets(loop, options, prepare));
+        .compose(loaded -> onSockets(loop, options, prepare))
+        .onComplete(started);
+    return started.future();
   }
 
   /** Loads native libraries, which blocks on the disk. */

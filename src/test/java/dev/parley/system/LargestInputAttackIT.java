@@ -382,7 +382,7 @@ class LargestInputAttackIT {
         hits.merge("guest", 1, Integer::sum);
       }
     } finally {
-      guests.forEach(one -> one.host().close());
+      guests.forEach(one -> one.host().loop().execute(one.host()::close));
     }
   }
 
@@ -408,7 +408,7 @@ class LargestInputAttackIT {
       on(node, () -> new HostileAsker().attack(node.host(), node.connection(), true));
       on(node, () -> new HostileAsker().attack(node.host(), node.connection(), false));
     } finally {
-      await(node.host().close());
+      on(node, node.host()::close);
     }
   }
 

@@ -70,6 +70,14 @@ class TcpHostTest {
   }
 
   @Test
+  void the_future_of_a_new_host_completes_on_its_loop() throws Exception {
+    Future<Host> starting = Libp2p.host(vertx, HostOptions.of(key(KeyType.ED25519)));
+    Future<Boolean> isOnLoop = starting.map(host -> host.loop().isHere());
+
+    assertThat(await(isOnLoop)).isTrue();
+  }
+
+  @Test
   void a_host_is_dialled_by_name() throws Exception {
     Host bob = host("/ip4/127.0.0.1/tcp/0", KeyType.ED25519);
     Host ann = host("/ip4/127.0.0.1/tcp/0", KeyType.ED25519);
