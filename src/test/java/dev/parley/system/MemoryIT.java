@@ -38,7 +38,7 @@ class MemoryIT {
   /** About four times the live data. */
   private static final double MAX_HEAP_MIB = 130;
 
-  /** With its default options, G1 would commit several times as much. */
+  /** With its default options, G1 commits more. */
   private static final double MAX_COMMITTED_MIB = 2 * MAX_HEAP_MIB;
 
   @TempDir private Path directory;
