@@ -144,11 +144,6 @@ public final class FramedStream {
     return Buffers.unwrap(message).array();
   }
 
-  /** Wraps an array for sending, without copying. It must not change afterwards. */
-  public static Buffer wrap(byte[] message) {
-    return Buffers.wrap(message);
-  }
-
   public Stream stream() {
     return stream;
   }
@@ -236,7 +231,7 @@ public final class FramedStream {
     delivering = true;
     try {
       while (!paused && !stopped && fill()) {
-        Buffer whole = wrap(requireNonNull(message));
+        Buffer whole = Buffers.wrap(requireNonNull(message));
         message = null;
         handler.handle(whole);
       }

@@ -1,5 +1,6 @@
 package dev.parley.libp2p.request;
 
+import dev.parley.base.netty.Buffers;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
@@ -47,7 +48,7 @@ public final class RequestChannel {
     Pending next = new Pending(request, Promise.promise(), loop.now());
     pending.add(next);
     if (frames != null) {
-      frames.write(FramedStream.wrap(next.request()));
+      frames.write(Buffers.wrap(next.request()));
     }
     return next.answer().future();
   }
@@ -61,7 +62,7 @@ public final class RequestChannel {
     stream.closeHandler(cause -> abort(cause == null ? ended() : cause));
     frames.failureHandler(this::abort).endHandler(end -> abort(ended()));
     frames.handler(this::received);
-    List.copyOf(pending).forEach(early -> frames.write(FramedStream.wrap(early.request())));
+    List.copyOf(pending).forEach(early -> frames.write(Buffers.wrap(early.request())));
   }
 
   private static Throwable ended() {

@@ -1,6 +1,7 @@
 package dev.parley.node.sync;
 
 import dev.parley.base.MalformedException;
+import dev.parley.base.netty.Buffers;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
@@ -91,7 +92,7 @@ final class StreamChannel implements SyncChannel {
     roundTrips += pending.isEmpty() ? 1 : 0;
     Promise<A> promise = Promise.promise();
     pending.add(new Pending<>(request, promise, loop.schedule(TIMEOUT_MILLIS, this::timedOut)));
-    frames.write(FramedStream.wrap(encoded));
+    frames.write(Buffers.wrap(encoded));
     return promise.future();
   }
 

@@ -1,5 +1,6 @@
 package dev.parley.node.sync;
 
+import dev.parley.base.netty.Buffers;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.StreamLimits;
@@ -130,7 +131,7 @@ final class SyncProtocol {
             host.loop(),
             ANSWERING,
             budget,
-            request -> server.answer(FramedStream.bytes(request)).map(FramedStream::wrap))
+            request -> server.answer(FramedStream.bytes(request)).map(Buffers::wrap))
         .onComplete(closed -> server.close());
   }
 

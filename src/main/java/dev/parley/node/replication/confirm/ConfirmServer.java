@@ -1,5 +1,6 @@
 package dev.parley.node.replication.confirm;
 
+import dev.parley.base.netty.Buffers;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.StreamLimits;
@@ -84,7 +85,7 @@ public final class ConfirmServer {
         .workers()
         .run(() -> ConfirmProtocol.decode(bytes).stream().map(this::verify).toList())
         .compose(records -> store(records, peer.toString(), bytes.length))
-        .map(FramedStream::wrap);
+        .map(Buffers::wrap);
   }
 
   private Verified verify(@Nullable SignedRecord record) {

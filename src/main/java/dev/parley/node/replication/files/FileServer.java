@@ -1,6 +1,7 @@
 package dev.parley.node.replication.files;
 
 import dev.parley.base.async.AsyncLoop;
+import dev.parley.base.netty.Buffers;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.StreamLimits;
@@ -71,7 +72,7 @@ final class FileServer {
     Promise<byte[]> answer = Promise.promise();
     waiting.add(new Job(stream, request, answer));
     runNext();
-    return answer.future().map(FramedStream::wrap);
+    return answer.future().map(Buffers::wrap);
   }
 
   private void runNext() {

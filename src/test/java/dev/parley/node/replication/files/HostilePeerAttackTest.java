@@ -6,6 +6,7 @@ import static dev.parley.node.replication.files.TransferNetwork.TRACKED;
 import static dev.parley.node.replication.files.TransferNetwork.pieces;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.base.netty.Buffers;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.request.FramedStream;
@@ -110,7 +111,7 @@ class HostilePeerAttackTest {
     for (int i = 0; i < 8; i++) {
       FramedStream frames = open(flooder, open);
       for (int j = 0; j < 1_000; j++) {
-        frames.write(FramedStream.wrap(request));
+        frames.write(Buffers.wrap(request));
       }
     }
     network.run(SECOND);
@@ -131,7 +132,7 @@ class HostilePeerAttackTest {
     FramedStream frames = open(flooder, open);
     frames.pause();
     for (int i = 0; i < 1_000; i++) {
-      frames.write(FramedStream.wrap(TransferCodec.encode(new TransferRequest.Get(bait.ref(), 0))));
+      frames.write(Buffers.wrap(TransferCodec.encode(new TransferRequest.Get(bait.ref(), 0))));
     }
 
     network.run(2 * MINUTE);
