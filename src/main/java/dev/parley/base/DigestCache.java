@@ -2,7 +2,6 @@ package dev.parley.base;
 
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -31,13 +30,9 @@ public final class DigestCache {
 
   /** Returns the digest of a key, which consists of the bytes before the buffer's position. */
   public static byte[] digest(ByteBuffer key) {
-    try {
-      MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
-      sha256.update(key.flip());
-      return sha256.digest();
-    } catch (NoSuchAlgorithmException e) {
-      throw new AssertionError("every Java has SHA-256", e);
-    }
+    MessageDigest sha256 = Digests.newSha256();
+    sha256.update(key.flip());
+    return sha256.digest();
   }
 
   public synchronized boolean contains(byte[] digest) {

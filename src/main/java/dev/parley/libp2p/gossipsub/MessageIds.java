@@ -2,9 +2,8 @@ package dev.parley.libp2p.gossipsub;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.parley.base.Digests;
 import dev.parley.libp2p.pubsub.PubSubMessage;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 
 /** Common functions for message ids. */
@@ -22,10 +21,6 @@ public final class MessageIds {
   }
 
   public static byte[] sha256OfData(PubSubMessage message) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(message.data().getBytes());
-    } catch (NoSuchAlgorithmException e) {
-      throw new AssertionError("every Java has SHA-256", e);
-    }
+    return Digests.sha256(message.data().getBytes());
   }
 }

@@ -1,9 +1,8 @@
 package dev.parley.libp2p.kad;
 
+import dev.parley.base.Digests;
 import dev.parley.libp2p.keys.PeerId;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Locale;
 
 /** A key: the SHA-256 of a peer id or name. The distance of two keys is their XOR. */
@@ -25,11 +24,7 @@ final class KademliaKey {
   }
 
   static KademliaKey of(byte[] name) {
-    try {
-      return new KademliaKey(ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(name)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new AssertionError("every Java has SHA-256", e);
-    }
+    return new KademliaKey(ByteBuffer.wrap(Digests.sha256(name)));
   }
 
   static KademliaKey of(PeerId peer) {

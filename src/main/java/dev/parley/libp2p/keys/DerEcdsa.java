@@ -1,5 +1,6 @@
 package dev.parley.libp2p.keys;
 
+import dev.parley.base.Digests;
 import dev.parley.base.MalformedException;
 import dev.parley.base.secp256k1.Secp256k1;
 
@@ -25,14 +26,12 @@ final class DerEcdsa {
   }
 
   byte[] sign(byte[] secret, byte[] message) {
-    return DerSignature.write(curve.sign(PeerSignatures.sha256(message), secret));
+    return DerSignature.write(curve.sign(Digests.sha256(message), secret));
   }
 
   boolean verify(byte[] key, byte[] message, byte[] signature) {
     byte[] compact = DerSignature.read(signature);
     boolean compressed = key.length == COMPRESSED_LENGTH && (key[0] == 2 || key[0] == 3);
-    return compact != null
-        && compressed
-        && curve.verify(key, PeerSignatures.sha256(message), compact);
+    return compact != null && compressed && curve.verify(key, Digests.sha256(message), compact);
   }
 }

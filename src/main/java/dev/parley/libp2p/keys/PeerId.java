@@ -1,6 +1,7 @@
 package dev.parley.libp2p.keys;
 
 import dev.parley.base.Base58;
+import dev.parley.base.Digests;
 import dev.parley.base.MalformedException;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +51,7 @@ public final class PeerId implements Comparable<PeerId> {
   public static PeerId of(PublicKey key) {
     byte[] encoded = key.encoded();
     boolean isShort = encoded.length <= MAX_LENGTH;
-    byte[] digest = isShort ? encoded : PeerSignatures.sha256(encoded);
+    byte[] digest = isShort ? encoded : Digests.sha256(encoded);
     byte[] multihash = new byte[2 + digest.length];
     multihash[0] = isShort ? IDENTITY : SHA_256;
     multihash[1] = (byte) digest.length;

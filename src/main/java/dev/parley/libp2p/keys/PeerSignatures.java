@@ -1,8 +1,6 @@
 package dev.parley.libp2p.keys;
 
 import dev.parley.base.MalformedException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /** Signatures as libp2p makes them, for each type of key. */
 public final class PeerSignatures {
@@ -34,13 +32,5 @@ public final class PeerSignatures {
       case RSA -> DerKeys.verifyRsa(key, message, signature);
       case ECDSA -> DerKeys.verifyEcdsa(key, message, signature);
     };
-  }
-
-  public static byte[] sha256(byte[] bytes) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(bytes);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
-    }
   }
 }

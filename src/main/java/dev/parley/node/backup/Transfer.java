@@ -1,5 +1,6 @@
 package dev.parley.node.backup;
 
+import dev.parley.base.Digests;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -10,7 +11,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +39,7 @@ final class Transfer {
   }
 
   static String sha256(byte[] bytes) {
-    return HexFormat.of().formatHex(newDigest().digest(bytes));
+    return HexFormat.of().formatHex(Digests.sha256(bytes));
   }
 
   /** Adds to the total of the progress. */
@@ -68,7 +68,7 @@ final class Transfer {
   }
 
   private Content pump(FileChannel from, long length, @Nullable FileChannel to) throws IOException {
-    MessageDigest digest = newDigest();
+    MessageDigest digest = Digests.newSha256();
     long size = 0;
     while (size < length) {
       buffer.clear().limit((int) Math.min(buffer.capacity(), length - size));
@@ -84,13 +84,5 @@ final class Transfer {
       advance(read);
     }
     return new Content(size, HexFormat.of().formatHex(digest.digest()));
-  }
-
-  private static MessageDigest newDigest() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
-    }
   }
 }

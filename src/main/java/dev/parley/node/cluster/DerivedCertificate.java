@@ -1,5 +1,6 @@
 package dev.parley.node.cluster;
 
+import dev.parley.base.Digests;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
@@ -11,8 +12,6 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyStore;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.PrivateKey;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
@@ -134,18 +133,10 @@ record DerivedCertificate(byte[] certificate, byte[] key) {
   private static byte[] sign(BigInteger key, byte[] content) throws IOException {
     ECDSASigner signer = new ECDSASigner(new HMacDSAKCalculator(new SHA256Digest()));
     signer.init(true, new ECPrivateKeyParameters(key, CURVE));
-    BigInteger[] signature = signer.generateSignature(sha256(content));
+    BigInteger[] signature = signer.generateSignature(Digests.sha256(content));
     ASN1Integer r = new ASN1Integer(signature[0]);
     return new DERSequence(new ASN1Encodable[] {r, new ASN1Integer(signature[1])})
         .getEncoded(ASN1Encoding.DER);
-  }
-
-  private static byte[] sha256(byte[] content) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(content);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
-    }
   }
 
   private static Buffer pem(String type, byte[] content) {

@@ -1,5 +1,6 @@
 package dev.parley.node.export;
 
+import dev.parley.base.Digests;
 import dev.parley.base.MalformedException;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.SignedRecord;
@@ -21,7 +22,7 @@ public final class ExportReader {
   record Line(long number, @Nullable SignedRecord record, @Nullable String problem) {}
 
   private final LineReader lines;
-  private final MessageDigest digest = ExportWriter.sha256();
+  private final MessageDigest digest = Digests.newSha256();
   private final @Nullable Hash network;
   private @Nullable String defect;
 

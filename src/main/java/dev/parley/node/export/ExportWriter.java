@@ -1,11 +1,11 @@
 package dev.parley.node.export;
 
+import dev.parley.base.Digests;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.codec.JsonWriter;
 import dev.parley.protocol.records.SignedRecord;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +25,7 @@ public final class ExportWriter {
   public record End(long records, Bytes sha256) {}
 
   private final Consumer<byte[]> lines;
-  private final MessageDigest digest = sha256();
+  private final MessageDigest digest = Digests.newSha256();
   private long records;
 
   /**
@@ -58,13 +58,5 @@ public final class ExportWriter {
     digest.update(line);
     digest.update(NEWLINE);
     lines.accept(line);
-  }
-
-  static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
-    }
   }
 }

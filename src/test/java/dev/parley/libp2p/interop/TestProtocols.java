@@ -2,6 +2,7 @@ package dev.parley.libp2p.interop;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
+import dev.parley.base.Digests;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.StreamLimits;
@@ -12,7 +13,6 @@ import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -49,7 +49,7 @@ public final class TestProtocols {
   }
 
   private static void takeUpload(Stream stream) {
-    MessageDigest hash = sha256();
+    MessageDigest hash = Digests.newSha256();
     stream.handler(chunk -> hash.update(chunk.getBytes()));
     stream.endHandler(end -> {
       stream.write(Buffer.buffer(hash.digest()));
@@ -154,7 +154,7 @@ public final class TestProtocols {
   /** Asks for so many bytes; their SHA-256, in hex. */
   static Future<String> download(Stream stream, long bytes) {
     Promise<String> done = Promise.promise();
-    MessageDigest hash = sha256();
+    MessageDigest hash = Digests.newSha256();
     long[] received = new long[1];
     stream.handler(chunk -> {
       received[0] += chunk.length();
@@ -220,19 +220,11 @@ public final class TestProtocols {
     }
   }
 
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new AssertionError("every Java has SHA-256", e);
-    }
-  }
-
   /** Sends many bytes as fast as the other side takes them, and then the end. */
   private static final class Pattern {
 
     private final Stream stream;
-    private final MessageDigest hash = sha256();
+    private final MessageDigest hash = Digests.newSha256();
     private final byte[] piece = new byte[PIECE];
     private long left;
 

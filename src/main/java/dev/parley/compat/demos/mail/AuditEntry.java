@@ -1,12 +1,12 @@
 package dev.parley.compat.demos.mail;
 
+import dev.parley.base.Digests;
 import dev.parley.node.store.db.StoreException;
 import dev.parley.node.store.rows.Keys;
 import dev.parley.protocol.Bytes;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 
 /**
@@ -86,19 +86,11 @@ public record AuditEntry(
   }
 
   private static byte[] chain(byte[] previous, long sequence, byte[] body) {
-    MessageDigest digest = sha256();
+    MessageDigest digest = Digests.newSha256();
     digest.update(DOMAIN);
     digest.update(previous);
     digest.update(MailKeys.sequence(sequence));
     return digest.digest(body);
-  }
-
-  static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
-    }
   }
 
   private static byte[] utf8(String text) {

@@ -10,6 +10,7 @@ import static dev.parley.compat.demos.mail.MailColumn.REPEATS;
 import static dev.parley.compat.demos.mail.MailColumn.VALUES;
 import static dev.parley.compat.demos.mail.MailColumn.VALUES_BY_AGE;
 
+import dev.parley.base.Digests;
 import dev.parley.compat.demos.bus.Letter;
 import dev.parley.compat.demos.mail.MailBatch.Counted;
 import dev.parley.compat.demos.mail.MailBatch.Counter;
@@ -139,7 +140,7 @@ final class MailSalvage implements Salvage {
     }
     if (letter.hasHistory()) {
       byte[] pair = MailKeys.pair(letter.realm(), letter.from(), letter.to());
-      byte[] content = AuditEntry.sha256().digest(letter.content().view());
+      byte[] content = Digests.sha256(letter.content().view());
       Counter together = batch.counter(Counted.CONVERSATION, pair).plus(1);
       batch.put(CONVERSATIONS, MailKeys.conversation(pair, row.timeMs(), row.id()), key);
       batch.put(REPEATS, MailKeys.repeat(letter), MailKeys.join(key, content));

@@ -5,6 +5,7 @@ import static dev.parley.compat.demos.mail.MailColumn.LETTERS;
 import static dev.parley.compat.demos.mail.MailColumn.REPEATS;
 import static java.util.Objects.requireNonNull;
 
+import dev.parley.base.Digests;
 import dev.parley.compat.demos.bus.Letter;
 import dev.parley.compat.demos.bus.MailChange;
 import dev.parley.compat.demos.bus.PostResult;
@@ -99,7 +100,7 @@ final class MailWrites implements AutoCloseable {
 
   private PostResult post(MailChange.Post post) throws RocksDBException {
     Letter letter = post.letter();
-    byte[] content = AuditEntry.sha256().digest(letter.content().view());
+    byte[] content = Digests.sha256(letter.content().view());
     if (letter.hasHistory()) {
       PostResult before = repeated(letter);
       if (before != null) {

@@ -1,5 +1,6 @@
 package dev.parley.compat.demos.proof;
 
+import dev.parley.base.Digests;
 import dev.parley.protocol.codec.JsonWriter;
 import java.util.HexFormat;
 
@@ -23,7 +24,7 @@ public final class L2psHash {
             .field("content", content)
             .field("timestamp", timestamp)
             .end();
-    return HexFormat.of().formatHex(ProofKeys.sha256(bytes(json.toString())));
+    return HexFormat.of().formatHex(Digests.sha256(bytes(json.toString())));
   }
 
   /**

@@ -1,8 +1,7 @@
 package dev.parley.compat.demos.proof;
 
+import dev.parley.base.Digests;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.StringJoiner;
 import org.bouncycastle.crypto.digests.SHA256Digest;
 import org.bouncycastle.crypto.generators.HKDFBytesGenerator;
@@ -67,15 +66,7 @@ public final class ProofKeys {
     for (byte b : derived) {
       text.add(Integer.toString(b & 0xff));
     }
-    return sha256(text.toString().getBytes(StandardCharsets.US_ASCII));
-  }
-
-  static byte[] sha256(byte[] bytes) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(bytes);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
-    }
+    return Digests.sha256(text.toString().getBytes(StandardCharsets.US_ASCII));
   }
 
   /** Hides the seed, so that a log never contains it. */

@@ -6,6 +6,7 @@ import static dev.parley.compat.demos.mail.MailColumn.LOG_START;
 import static dev.parley.compat.demos.mail.TestMail.letter;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.base.Digests;
 import dev.parley.compat.demos.mail.AuditLog.Head;
 import dev.parley.compat.demos.mail.SignedCheckpoint.Kind;
 import dev.parley.compat.demos.mail.SignedCheckpoint.Signer;
@@ -46,7 +47,7 @@ class AuditLogTamperingAttackTest {
     AuditLogWriter log = new AuditLogWriter(database, TestMail.SIGNER);
     try (MailBatch batch = new MailBatch(database)) {
       for (int i = 1; i <= ENTRIES; i++) {
-        byte[] content = AuditEntry.sha256().digest(new byte[] {(byte) i});
+        byte[] content = Digests.sha256(new byte[] {(byte) i});
         log.append(batch, RecordFactory.NOW + i, letter("ann", "bob", "", "hi"), content);
         log.sign(batch);
         batch.write();

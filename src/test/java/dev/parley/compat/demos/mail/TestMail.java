@@ -2,6 +2,7 @@ package dev.parley.compat.demos.mail;
 
 import static dev.parley.Wait.await;
 
+import dev.parley.base.Digests;
 import dev.parley.compat.demos.bus.Letter;
 import dev.parley.compat.demos.bus.MailClient;
 import dev.parley.compat.demos.bus.PostResult;
@@ -126,7 +127,7 @@ final class TestMail implements AutoCloseable {
   }
 
   static byte[] seal(byte[] message) {
-    return AuditEntry.sha256().digest(message);
+    return Digests.sha256(message);
   }
 
   /** What is wrong with a signature that {@link #SIGNER} did not make. */

@@ -1,11 +1,11 @@
 package dev.parley.compat.demos.server.signaling;
 
+import dev.parley.base.Digests;
 import dev.parley.compat.demos.proof.ProofAlgorithm;
 import dev.parley.compat.demos.server.Json;
 import dev.parley.protocol.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
@@ -77,7 +77,7 @@ record SignedProof(ProofAlgorithm algorithm, byte[] key, byte[] message, byte[] 
 
   /** A hash of the algorithm and the key. */
   Bytes fingerprint() {
-    return Bytes.of(sha256(joined(named(), key)));
+    return Bytes.of(Digests.sha256(joined(named(), key)));
   }
 
   private byte[] named() {
@@ -100,13 +100,5 @@ record SignedProof(ProofAlgorithm algorithm, byte[] key, byte[] message, byte[] 
 
   private static byte[] base64(Json.Members members, String name) {
     return Base64.getDecoder().decode(text(members, name));
-  }
-
-  private static byte[] sha256(byte[] bytes) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(bytes);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
-    }
   }
 }
