@@ -8,6 +8,7 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Ids;
+import dev.parley.protocol.clock.Hlc;
 import dev.parley.protocol.records.Message;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -73,6 +74,7 @@ public final class Repeats {
             new Attempt(
                 Hash.of(Arrays.copyOf(value, Hash.LENGTH)),
                 ByteBuffer.wrap(value).getLong(Hash.LENGTH)))
+        .filter(first -> first.ts >= 0 && first.ts <= Hlc.MAX_PHYSICAL_MS)
         .map(first -> first.id(message.author()))
         .orElse(null);
   }

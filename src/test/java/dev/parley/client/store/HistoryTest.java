@@ -11,6 +11,7 @@ import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.clock.Hlc;
 import dev.parley.protocol.records.Message;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,6 +21,8 @@ import java.util.Random;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class HistoryTest {
@@ -94,6 +97,18 @@ class HistoryTest {
     ann.gets(storage, bob, Repeats.naming(attempt, Draft.text("no")), NOW - 1);
 
     assertThat(ann.reads(storage, bob)).containsExactly("yes", "no");
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {Hlc.MAX_PHYSICAL_MS + 1, -1})
+  void texts_that_name_an_impossible_first_attempt_are_no_repeats(long ts) {
+    Hash digest = Hash.of(new byte[Hash.LENGTH]);
+    Draft text = Repeats.naming(new Repeats.Attempt(digest, ts), Draft.text("yes"));
+
+    ann.gets(storage, bob, text, NOW - 2);
+    ann.gets(storage, bob, text, NOW - 1);
+
+    assertThat(ann.reads(storage, bob)).containsExactly("yes", "yes");
   }
 
   @Test
