@@ -6,6 +6,7 @@
 //   node src/test/web/run.mjs --tier=slow          one tier; see runner/tiers.mjs
 //
 // --timeout=MINUTES is the time for one test (default: 5). --jobs=N files run at once (default: cores + 1).
+// --shards=N runs each file in N processes at once, for a random search with N ranges of seeds.
 import { mkdirSync, readdirSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { posix } from 'node:path';
@@ -16,7 +17,8 @@ import { runFile, seconds } from './runner/test-process.mjs';
 import { LISTED, tierOf } from './runner/tiers.mjs';
 import { WAIT_MS } from './wait.mjs';
 
-const USAGE = 'usage: node src/test/web/run.mjs [--tier=TIER] [--timeout=MINUTES] [--jobs=N] [FILE or FOLDER]…';
+const USAGE =
+  'usage: node src/test/web/run.mjs [--tier=TIER] [--timeout=MINUTES] [--jobs=N] [--shards=N] [FILE or FOLDER]…';
 const SUFFIX = /\.test\.(ts|mjs)$/;
 const SLOWEST_SHOWN = 10;
 /** Ends the gate's waits that have no timeout. The others get the time to fail by themselves, with a better message. */
@@ -53,6 +55,7 @@ function readArguments() {
     tier: { type: 'string' },
     timeout: { type: 'string', default: '5' },
     jobs: { type: 'string', default: String(availableParallelism() + 1) },
+    shards: { type: 'string', default: '1' },
   };
   try {
     return parseArgs({ options, allowPositionals: true });
@@ -66,8 +69,9 @@ if (values.help) {
   console.log(USAGE);
   process.exit(0);
 }
-const [timeoutMs, jobs] = [Number(values.timeout) * 60_000, Number(values.jobs)];
-if (!(timeoutMs > 0 && jobs >= 1)) exitWithUsage('--timeout and --jobs take positive numbers.');
+const [timeoutMs, jobs, shards] = [Number(values.timeout) * 60_000, Number(values.jobs), Number(values.shards)];
+if (!(timeoutMs > 0 && jobs >= 1 && shards >= 1))
+  exitWithUsage('--timeout, --jobs and --shards take positive numbers.');
 const missing = LISTED.filter(listed => !ALL.some(({ name }) => name === listed));
 if (missing.length > 0) exitWithUsage(`runner/tiers.mjs lists files that do not exist: ${missing.join(' ')}`);
 const { tier } = values;
@@ -80,7 +84,10 @@ if (files.length === 0) exitWithUsage(`Unknown tier: ${tier}`);
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => process.exit(1));
 
 mkdirSync(REPORTS, { recursive: true });
-const queue = await prepareScripts(files);
+const queue = (await prepareScripts(files)).flatMap(file =>
+  Array.from({ length: shards }, (_, shard) => ({ ...file, shard })),
+);
+const count = queue.length;
 const withNodes = files.filter(({ folder }) => !['browser/interface', 'runner'].includes(folder));
 const servesPage = withNodes.some(({ folder }) => folder.startsWith('browser'));
 const nodeServer = withNodes.length > 0 ? await startNodeServer(prepareClasses({ servesPage })) : undefined;
@@ -90,18 +97,19 @@ async function work() {
   for (let file; (file = queue.shift());) {
     const stallMs = tierOf(file.name) === 'gate' ? STALL_MS : undefined;
     results.push(await runFile({ ...file, stallMs }, timeoutMs, nodeServer));
-    console.log(`Progress: ${results.length} of ${files.length} web test files`);
+    console.log(`Progress: ${results.length} of ${count} web test files`);
   }
 }
-await Promise.all(Array.from({ length: jobs }, work));
+await Promise.all(Array.from({ length: Math.max(jobs, shards) }, work));
 nodeServer?.stop();
 
 const failed = results.filter(({ failure }) => failure);
-const total = count => results.reduce((sum, result) => sum + result[count], 0);
+const total = field => results.reduce((sum, result) => sum + result[field], 0);
 console.log();
 for (const { name, ms } of results.toSorted((a, b) => b.ms - a.ms).slice(0, SLOWEST_SHOWN))
   console.log(`Slowest: ${seconds(ms).padStart(8)}  ${name}`);
 for (const { name, failure } of failed) console.log(`FAILED ${name}: ${failure}`);
-if (failed.length > 0) console.log(`To repeat: node src/test/web/run.mjs ${failed.map(({ name }) => name).join(' ')}`);
+if (failed.length > 0)
+  console.log(`To repeat: node src/test/web/run.mjs ${[...new Set(failed.map(({ name }) => name))].join(' ')}`);
 console.log(`web: ${total('passed')} passed, ${failed.length} failed, ${total('skipped')} skipped`);
 process.exitCode = failed.length > 0 ? 1 : 0;

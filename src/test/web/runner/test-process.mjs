@@ -43,9 +43,10 @@ export const seconds = ms => `${(ms / 1000).toFixed(1)} s`;
  * Prints what happens, and stops at the first failure: later tests often build on earlier ones. With `stallMs`, the file
  * also fails if it reports no `progress` for that long.
  */
-export async function runFile({ name, script, stallMs }, timeoutMs, nodeServer) {
-  const print = text => console.log(text.replace(/^/gm, `[${name}] `));
-  const reports = join(REPORTS, name);
+export async function runFile({ name, script, stallMs, shard }, timeoutMs, nodeServer) {
+  const label = shard ? `${name}-${shard}` : name;
+  const print = text => console.log(text.replace(/^/gm, `[${label}] `));
+  const reports = join(REPORTS, label);
   rmSync(reports, { recursive: true, force: true });
   mkdirSync(reports, { recursive: true });
   const nodeErrors = join(reports, 'node-errors.log');
@@ -58,6 +59,7 @@ export async function runFile({ name, script, stallMs }, timeoutMs, nodeServer) 
       TEST_REPORTS: reports,
       TEST_NODE_ERRORS: nodeErrors,
       TEST_STALL_MS: stallMs,
+      TEST_SHARD: shard,
     },
     stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
     detached: true,
