@@ -1,4 +1,4 @@
-/** A device's real message store with one chat, without a node. The test sets its time and the facts of the roster. */
+/** A device's real message store, without a node. The test sets its time and the facts of the roster. */
 import 'fake-indexeddb/auto';
 import { randomUUID } from 'node:crypto';
 import { sweep } from 'engine/features/moderation/sweep';
@@ -17,7 +17,7 @@ import { newChat } from 'engine/sync/chats';
 import { newPerson } from 'engine/sync/people';
 import type { Session } from 'engine/sync/session';
 import { IDBFactory } from 'fake-indexeddb';
-import type { Address, MessageId, Time } from 'model';
+import type { Address, ChatId, MessageId, Time } from 'model';
 import { TestEnvironment } from './environment';
 
 export const CHAT = 'c'.repeat(64);
@@ -38,16 +38,14 @@ export interface ShownRow {
   readonly view: MessageView;
 }
 
+/** The methods for messages and ops concern one chat. */
 export class StoreDevice {
-  readonly messages: Messages;
-
   private constructor(
-    self: Address,
     private readonly env: StoppedEnvironment,
     readonly store: Store,
-  ) {
-    this.messages = new Messages({ self, env, store });
-  }
+    readonly messages: Messages,
+    private readonly id: ChatId,
+  ) {}
 
   /** Runs `work` on a new device, and discards it. */
   static async run<T>(
@@ -60,12 +58,19 @@ export class StoreDevice {
     env.clock.compare(0, 0);
     const store = new Store(env, await Database.open(env, name, () => undefined), new Tabs<WriteNotice>(name));
     try {
-      await store.tables.chat.change(CHAT, () => newChat(CHAT, chat, 0));
-      return await work(new StoreDevice(self, env, store));
+      return await work(
+        await new StoreDevice(env, store, new Messages({ self, env, store }), CHAT).addChat(CHAT, chat),
+      );
     } finally {
       store.db.close();
       store.tabs.close();
     }
+  }
+
+  /** Returns this device for another chat. */
+  async addChat(id: ChatId, chat: Pick<Chat, 'kind' | 'peer'>): Promise<StoreDevice> {
+    await this.store.tables.chat.change(id, () => newChat(id, chat, 0));
+    return new StoreDevice(this.env, this.store, this.messages, id);
   }
 
   setTime(time: Time): void {
@@ -73,26 +78,26 @@ export class StoreDevice {
   }
 
   get chat(): Chat {
-    return this.store.tables.chat.peekRequired(CHAT);
+    return this.store.tables.chat.peekRequired(this.id);
   }
 
   get facts(): ChatFacts {
-    return this.messages.facts(CHAT);
+    return this.messages.facts(this.id);
   }
 
   private get number(): number {
-    return this.store.tables.chat.requiredNumber(CHAT);
+    return this.store.tables.chat.requiredNumber(this.id);
   }
 
   async receive(...messages: Message[]): Promise<void> {
-    await this.messages.add(CHAT, messages);
+    await this.messages.add(this.id, messages);
   }
 
   async addOps(...ops: Op[]): Promise<void> {
-    const all = [...((await this.store.tables.group.read(CHAT))?.ops ?? []), ...ops];
-    await this.store.tables.group.change(CHAT, () => ({ ops: all, cursor: '', withheld: false }));
-    await this.store.tables.members.change(CHAT, () => [...new Set(all.map(({ target }) => target))]);
-    await this.messages.rederive(CHAT, old => ({ ...old, ...(resolved(all)?.listed && { listed: true }) }));
+    const all = [...((await this.store.tables.group.read(this.id))?.ops ?? []), ...ops];
+    await this.store.tables.group.change(this.id, () => ({ ops: all, cursor: '', withheld: false }));
+    await this.store.tables.members.change(this.id, () => [...new Set(all.map(({ target }) => target))]);
+    await this.messages.rederive(this.id, old => ({ ...old, ...(resolved(all)?.listed && { listed: true }) }));
   }
 
   setBlocked(key: Address, blocked: boolean): Promise<void> {
@@ -121,9 +126,13 @@ export class StoreDevice {
     await sweep({ session: { store: this.store } as Session, messages: this.messages });
   }
 
-  /** Erases what is due, as the eraser does after it has fetched the roster and the group's ops. */
+  /** Erases what is due in all chats, as the eraser does after it has fetched the roster and the group's ops. */
   async erase(): Promise<void> {
-    for (const [, ids] of await this.store.db.due(this.env.time)) await this.messages.review(CHAT, ids, true);
+    const { db, tables } = this.store;
+    for (const [number, ids] of await db.due(this.env.time)) {
+      const chat = tables.chat.ids.peek().find(id => tables.chat.numberOf(id) === number)!;
+      await this.messages.review(chat, ids, true);
+    }
   }
 
   /** All stored messages that could be shown, oldest first. */

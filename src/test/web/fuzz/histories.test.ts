@@ -1,21 +1,16 @@
-/**
- * Runs random histories for PARLEY_FUZZ_SECONDS, with the seeds from PARLEY_FUZZ_SEED on. Then it shrinks the failures
- * for as long again, or for PARLEY_SHRINK_MINUTES.
- */
+/** Runs random histories with fresh seeds. Then it shrinks the failures for as long again, or for PARLEY_SHRINK_MINUTES. */
 import assert from 'node:assert/strict';
-import { randomInt } from 'node:crypto';
 import { copyFileSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { MINUTE, SECOND } from '../histories/clock';
+import { MINUTE } from '../histories/clock';
 import { type Failure, replayCommand, reportFailure, shrinkFailure } from '../histories/failure';
 import { runHistory } from '../histories/history';
 import { randomSteps, setupOf } from '../histories/random';
 import { OUTPUT, recordSteps, writeHistory } from '../histories/recording';
 import { wholeNumberIn } from '../histories/variables';
+import { SEARCH_MS, seedsUntil } from './seeds';
 
-const FIRST_SEED = wholeNumberIn('PARLEY_FUZZ_SEED') ?? randomInt(1_000_000_000);
-const SEARCH_MS = (wholeNumberIn('PARLEY_FUZZ_SECONDS') ?? 60) * SECOND;
 const SHRINK_MINUTES = wholeNumberIn('PARLEY_SHRINK_MINUTES');
 const SHRINK_MS = SHRINK_MINUTES === undefined ? SEARCH_MS : SHRINK_MINUTES * MINUTE;
 
@@ -34,6 +29,7 @@ async function runSeed(seed: number, isTimeUp: () => boolean): Promise<void> {
     const result = await runHistory(name, setup, world => recordSteps(file, randomSteps(world, seed, isTimeUp)));
     count('histories passed', 1);
     count('steps executed', result.executed);
+    count('steps executed that are actions of users', result.userActions);
     count('steps skipped', result.skipped.length);
     count('requests hit by a fault', result.requestsHit);
     result.interruptions.forEach((times, action) => count(`interruptions of "${action}"`, times));
@@ -61,7 +57,7 @@ async function runSeed(seed: number, isTimeUp: () => boolean): Promise<void> {
 async function search(): Promise<void> {
   const deadline = performance.now() + SEARCH_MS;
   const isTimeUp = () => performance.now() >= deadline;
-  for (let seed = FIRST_SEED; !isTimeUp(); seed++) await runSeed(seed, isTimeUp);
+  for (const seed of seedsUntil(deadline)) await runSeed(seed, isTimeUp);
 }
 
 /** Gives each failure an equal share of the remaining time. Returns their reports. */

@@ -1,10 +1,7 @@
 /** What a hostile admin and a lying node do. */
-import { entropyOf, signingKey } from 'engine/features/keys/words';
 import { hlcAt, opContent, opId } from 'engine/protocol/records';
-import { keySigner } from 'engine/protocol/signing';
 import type { WireOp } from 'engine/protocol/wire';
-import { Api, ApiError, type OpResult } from 'engine/sync/node/api';
-import { TestEnvironment } from '../environment';
+import { ApiError, type OpResult } from 'engine/sync/node/api';
 import { change } from './user-actions';
 import type { Device } from './device';
 import type { Person, Room } from './record';
@@ -16,13 +13,12 @@ import { type Filter, jsonIn, MESSAGE, send } from './wire';
  */
 export async function addBackdated(device: Device, room: Room, person: Person): Promise<boolean> {
   const { world, node, app } = device;
-  const { address: author, recoveryWords } = device.person;
+  const author = device.person.address;
   const ops = (await app.untilKilled(app.storedOps([room.id])))?.[room.id] ?? [];
   const parent = ops.find(({ target, role }) => target === author && role === 'admin');
   if (!parent) return false;
   const action = Object.assign(change(device, room, person, true), { isBackdated: true });
-  const signer = keySigner(await signingKey(entropyOf(recoveryWords)));
-  const api = new Api(new TestEnvironment(world.clock.now), node.url, signer);
+  const api = await world.apiOf(device.person, node);
   const { peer_id: origin } = await api.node();
   const add = { op: 'add', target: person.address, role: 'member', kind: parent.kind, prev: [parent.op_id] } as const;
   const content = opContent(room.id, add);

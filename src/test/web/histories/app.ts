@@ -7,7 +7,7 @@ import type { Device } from './device';
 const never = () => new Promise<never>(() => undefined);
 
 /** A message as both programs show it. */
-export interface Shown extends Omit<Message, 'author' | 'encrypted'> {
+export interface Shown extends Omit<Message, 'author'> {
   readonly author: { readonly address: Address };
   readonly votes?: { readonly own: readonly number[] };
   /** For each option of a poll. Only a `WholeChat` has them. */
@@ -26,7 +26,7 @@ export const isSent = ({ delivery }: { delivery?: { state: string; change?: stri
 
 /** A row in the list of chats. */
 export type Row = Pick<Conversation, 'title' | 'role' | 'unread' | 'unreadCapped'> & {
-  readonly last?: Pick<Message, 'content'> | undefined;
+  readonly last?: Pick<Shown, 'content' | 'author'> | undefined;
 };
 
 /** A chat at the moment when the user has opened it. */
@@ -137,6 +137,9 @@ export abstract class App {
 
   /** Returns the stored ops of at least these groups, and the roster's under `roster`. It makes no request. */
   abstract storedOps(groups: readonly ChatId[]): Promise<Record<ChatId, readonly Op[]>>;
+
+  /** Returns all that its disk and its notifications reveal, as lines of JSON. It makes no request. */
+  abstract storedText(): Promise<string>;
 
   /** Awaits work of the program. The result is undefined if it is killed first. */
   untilKilled<T>(work: Promise<T>): Promise<T | undefined> {

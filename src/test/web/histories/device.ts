@@ -1,10 +1,12 @@
 /** A device of a person, with its disk, its clock and its way to the nodes. */
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
+import type { ChatId, Message } from 'model';
 import type { Node } from '../nodes.mjs';
+import { StoredRows } from '../stored-rows';
 import type { App, Row, Shown } from './app';
 import { JavaClient } from './java-client';
-import type { Person, Room } from './record';
+import type { Moment, Person, Room } from './record';
 import type { Action } from './steps';
 import { Tab } from './tab';
 import { type Filter, type Request, send } from './wire';
@@ -13,6 +15,13 @@ import type { World } from './world';
 /** The programs that a device can run. */
 export const KINDS = ['page', 'Java'] as const;
 export type Kind = (typeof KINDS)[number];
+
+interface Notification extends Moment {
+  readonly chat: ChatId;
+  readonly message: Pick<Message, 'id' | 'author' | 'content'>;
+  /** Whether the device could have known that the message is deleted. */
+  readonly isDeleted?: boolean;
+}
 
 export class Device {
   readonly name: string;
@@ -27,6 +36,10 @@ export class Device {
   readonly locks = new Map<string, Promise<unknown>>();
   /** The texts of which the Java client has said that it gives them up. */
   readonly refused: (Shown & { readonly chat: string })[] = [];
+  /** The messages of which the page has notified its user. */
+  readonly notifications: Notification[] = [];
+  /** What a thief of the page's disk could read. */
+  readonly storedRows = new StoredRows();
   apps: App[] = [];
   isOnline = true;
   /** Whether its program may rightly distrust an answer. */

@@ -7,6 +7,7 @@ import { compileFunction } from 'node:vm';
 import type { clocksOf } from 'engine/base/environment';
 import type { openParley } from 'engine/index';
 import type { Database } from 'engine/store/database';
+import type { PushReader } from 'engine/views/push/push-reader';
 import type { receiveInBackground } from 'engine/worker-replica';
 import { secp256k1 } from '../fast-signatures';
 
@@ -22,7 +23,7 @@ setMaxListeners(50);
 const require = createRequire(join(SOURCES, 'engine/index.ts'));
 const { outputFiles } = require('esbuild').buildSync({
   stdin: {
-    contents: ['index', 'store/database', 'base/environment', 'worker-replica']
+    contents: ['index', 'store/database', 'base/environment', 'worker-replica', 'views/push/push-reader']
       .map(name => `export * from './engine/${name}';`)
       .join(''),
     resolveDir: SOURCES,
@@ -48,6 +49,7 @@ const libraries = (name: string) => (name === '@noble/curves/secp256k1.js' ? { s
 export interface Engine {
   readonly openParley: typeof openParley;
   readonly receiveInBackground: typeof receiveInBackground;
+  readonly PushReader: typeof PushReader;
   readonly Database: typeof Database;
   readonly clocksOf: typeof clocksOf;
 }

@@ -266,6 +266,9 @@ const USER_EXECUTORS = {
   async approval(world, step) {
     const [device, person] = [networkAdmin(world, step), named(world.record.people, step.person)];
     skipUnless(device.kind === 'page' && person.isApplicant && !person.approval?.done);
+    // An admin sees only the requests that have reached her node.
+    const { roster = [] } = await device.app.storedOps([]);
+    skipUnless(roster.some(({ target }) => target === person.address));
     await accountActions.approve(device, person);
   },
   'leave the club': (world, step) => accountActions.leaveClub(leaver(world, step)),
@@ -309,7 +312,7 @@ const USER_EXECUTORS = {
   },
 } satisfies Partial<Executors>;
 
-const USER_ACTIONS: ReadonlySet<string> = new Set(Object.keys(USER_EXECUTORS));
+export const USER_ACTIONS: ReadonlySet<string> = new Set(Object.keys(USER_EXECUTORS));
 
 const EXECUTORS: Executors = {
   ...USER_EXECUTORS,

@@ -57,10 +57,11 @@ export class Guarantees {
 
   isPermanentlyLost(action: UserAction | Text): boolean {
     const isRetired = action.device.person.formerKeys.some(({ replaced }) => replaced.time >= action.time);
-    return (
-      (isRetired || !this.needed(action).every(person => this.members.has(person))) &&
-      this.record.mayBeLost(action, this.world.servers.nodes, 'timestamps' in action ? action.timestamps : [])
-    );
+    return (isRetired || !this.needed(action).every(person => this.members.has(person))) && this.mayBeLost(action);
+  }
+
+  mayBeLost(action: UserAction | Text): boolean {
+    return this.record.mayBeLost(action, this.world.servers.nodes, 'timestamps' in action ? action.timestamps : []);
   }
 
   /** The Java client does not keep the bytes of a file, so it cannot upload them again. */
@@ -70,7 +71,7 @@ export class Guarantees {
 
   /** The first attempt of a text that was sent twice gives it its place, and may lack its timer. Nobody can hand it back. */
   mayLackFirstAttempt(text: Text): boolean {
-    return text.timestamps.size > 1 && this.record.mayBeLost(text, this.world.servers.nodes, text.timestamps);
+    return text.timestamps.size > 1 && this.mayBeLost(text);
   }
 
   private mayDisappear({ disappears, hadTimer }: Text): boolean {
@@ -97,17 +98,25 @@ export class Guarantees {
 
   /** Why a member need not see a text; undefined if the member must. */
   exemption(text: Text, reader: Person): Exemption | undefined {
+    return this.exemptions(text, reader)[0];
+  }
+
+  /** All exemptions that hold for a text and a member, the most telling one first. */
+  exemptions(text: Text, reader: Person): Exemption[] {
     const [own] = this.views.find(view => view.device === text.device)!.texts.get(text.name) ?? [];
-    if (own ? !isSent(own) : !text.done) return 'it was never shown as sent';
     const notCounted = this.notCounted(text, text, reader);
-    if (notCounted === 'it was written for others') return notCounted;
-    if (this.hasDisappeared(text)) return 'it has disappeared';
     const isHiddenByAll = this.views.every(view => !this.members.has(view.device.person) || !view.texts.has(text.name));
-    if (isHiddenByAll && !this.wasAllowed(text) && !this.members.has(text.device.person))
-      return 'its author was no member';
-    if (isHiddenByAll && this.isDatedBeforeJoin(text) && !this.members.has(text.device.person))
-      return 'it is dated before the join of its author, who has left';
-    return this.isPermanentlyLost(text) ? 'the nodes have lost it, and its author is out' : notCounted;
+    const isGoneWithAuthor = isHiddenByAll && !this.members.has(text.device.person);
+    const candidates: (Exemption | false | undefined)[] = [
+      (own ? !isSent(own) : !text.done) && 'it was never shown as sent',
+      notCounted === 'it was written for others' && notCounted,
+      this.hasDisappeared(text) && 'it has disappeared',
+      isGoneWithAuthor && !this.wasAllowed(text) && 'its author was no member',
+      isGoneWithAuthor && this.isDatedBeforeJoin(text) && 'it is dated before the join of its author, who has left',
+      this.isPermanentlyLost(text) && 'the nodes have lost it, and its author is out',
+      notCounted,
+    ];
+    return candidates.flatMap(one => one || []);
   }
 
   private isDatedBeforeJoin({ device, timestamps }: Text): boolean {
@@ -117,7 +126,7 @@ export class Guarantees {
 
   /** The same for an edit, a reaction, a vote or a delete of a text. */
   exemptionOfChange(change: UserAction, text: Text, reader: Person): Exemption | undefined {
-    if (!change.done) return 'it was never shown as sent';
+    if (!change.done || this.mayBeRefused(change, text)) return 'it was never shown as sent';
     const deletion = text.deletes.find(one => one === change);
     if (deletion?.isPurge) return deletion.undo ? 'an admin has undone it' : undefined;
     if (change.device.person.accountDeletion && !deletion) return 'its author has deleted the account';
@@ -133,6 +142,13 @@ export class Guarantees {
       if (this.mayHaveLostRole(change)) return 'its author was no admin';
     }
     return this.wasAllowed(change) ? undefined : 'its author was no member';
+  }
+
+  /** A client refuses to replace a change that is dated ahead of its node's clock, and tells its user so. */
+  private mayBeRefused(change: UserAction, { edits, reactions, votes, answers, titles }: Text): boolean {
+    const isReplaced = ({ device, time }: UserAction) => device.person === change.device.person && time < change.time;
+    const ofKind = [edits, reactions, votes, answers, titles].find(all => all.some(one => one === change)) ?? [];
+    return this.record.roundsWithWrongClock.has(change.round) && ofKind.some(isReplaced);
   }
 
   private isByJuniorAdmin({ device }: UserAction): boolean {

@@ -1,7 +1,7 @@
 /** Runs a history in a new world: the setup, the steps, and then the oracle. */
 import { makePoster } from './account-actions';
 import { anotherDevice, createGroup, createListed, dialogOf, found, join, makeLink } from './user-actions';
-import { execute } from './executor';
+import { execute, USER_ACTIONS } from './executor';
 import { endRound, inWorld, runOracleAfterRestart } from './oracle';
 import type { History, Setup, Step } from './steps';
 import type { World } from './world';
@@ -28,12 +28,9 @@ async function setUp(world: World, { Ada, Ben, Cem, Dora }: Setup): Promise<void
 export const runHistory = (name: string, setup: Setup, stepsIn: (world: World) => Iterable<Step>) =>
   inWorld(name, setup.nodes, async world => {
     await setUp(world, setup);
-    let executed = 0;
+    const executed: Step[] = [];
     const skipped: Step[] = [];
-    for (const step of stepsIn(world)) {
-      if (await execute(world, step)) executed++;
-      else skipped.push(step);
-    }
+    for (const step of stepsIn(world)) ((await execute(world, step)) ? executed : skipped).push(step);
     const verdict = await runOracleAfterRestart(world);
     const texts = [...world.record.texts.values()];
     const changes = texts.flatMap(({ edits, reactions, deletes }) => [...edits, ...reactions, ...deletes]);
@@ -45,7 +42,8 @@ export const runHistory = (name: string, setup: Setup, stepsIn: (world: World) =
       repeatedVerdicts: world.repeatedVerdicts,
       requestsHit: world.requestsHit,
       interruptions: world.interruptions,
-      executed,
+      executed: executed.length,
+      userActions: executed.filter(({ action }) => USER_ACTIONS.has(action)).length,
       skipped,
       texts: texts.length,
       changes: changes.length,

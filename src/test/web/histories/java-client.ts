@@ -175,5 +175,7 @@ export class JavaClient extends App {
   /** Polls the gateway, and returns the new and the edited messages, and those that they reply to. */
   botMessages = async () => (await this.finish(this.ask<BotMessage[]>('botMessages'))) ?? [];
 
+  storedText = () => this.ask<string>('storedText');
+
   storedOps = (groups: readonly ChatId[]) => this.ask<Record<string, Op[]>>('storedOps', { groups });
 }

@@ -1,24 +1,16 @@
 /** Long pauses between the rounds of a history. */
-import { DAY } from 'engine/base/time';
 import { makeLink } from './user-actions';
 import { endRound } from './oracle';
 import type { World } from './world';
 
-/** The default of a private network. */
-const MESSAGE_DAYS = 365;
-
 /** @param beforeRestart runs when the time has passed, and the devices are still off */
 export async function passMonths(world: World, days: number, beforeRestart?: () => Promise<void>): Promise<void> {
-  const { clock, record, servers } = world;
+  const { record, servers } = world;
   const { views } = await endRound(world);
-  world.tell(`${days} days pass, in which all devices are off`);
-  world.devices.forEach(device => device.kill());
-  await clock.skip(days * DAY);
-  await servers.expire();
+  await world.passDays(days);
 
-  const cutoff = Math.floor(clock.now() / DAY - MESSAGE_DAYS) * DAY;
   for (const text of record.texts.values()) {
-    if (text.time < cutoff)
+    if (text.time < servers.cutoff)
       text.keptBy ??= new Set(views.filter(view => view.texts.has(text.name)).map(view => view.device));
   }
 

@@ -26,8 +26,8 @@ export class GuaranteeViolation extends Error {
   }
 }
 
-const headOf = ({ kind, device, room, what }: Finding): string =>
-  `${kind.toUpperCase()} on ${device!.name}${room ? ` in ${room.name}` : ''}: ${what}`;
+const headOf = ({ kind, device, node, room, what }: Finding): string =>
+  `${kind.toUpperCase()} on ${device?.name ?? `node ${node!.name}`}${room ? ` in ${room.name}` : ''}: ${what}`;
 
 /** The steps that concern a finding: faults of the nodes and of the devices in question, the chat's ops, the text. */
 function storyOf({ story, record }: World, finding: Finding): string {

@@ -1,7 +1,7 @@
 /** Generates a random history. Its seed decides the choices, but not the timing. */
-import { ACTIONS } from './actions';
+import { ACTIONS, type Chooser } from './actions';
 import type { Device } from './device';
-import { SeededRandom } from './seeded-random';
+import { SeededRandom, type Table } from './seeded-random';
 import { DEVICE_FAULTS, NETWORK_FAULTS, NODE_FAULTS } from './faults';
 import type { Person } from './record';
 import type { Setup, Step } from './steps';
@@ -9,7 +9,9 @@ import type { World } from './world';
 
 const ROUNDS = 4;
 const CHOICES_PER_ROUND = 100;
-const AIMED_CHOICES_PER_ROUND = 70;
+const AIMED_CHOICES_PER_ROUND = 30;
+/** How many things people try to do while an aimed fault lasts, at least and at most. */
+const [MIN_CHAT, MAX_CHAT] = [5, 12];
 
 /** Every third seed has a lone node. */
 const NODES = [3, 1, 2] as const;
@@ -26,6 +28,15 @@ const FLAT = {
   ...{ add: 12, remove: 5, leave: 4, join: 8, rename: 3, role: 10 },
   ...{ 'lock-out': 5, 'replacement link': 30, replacement: 40 },
 };
+
+/** What people do in between. It changes no membership, so that the groups last. */
+const CHAT: Table<Chooser> = Object.fromEntries(
+  Object.entries({
+    ...{ text: 30, reply: 8, mention: 3, file: 2, poll: 3, event: 1, timer: 1 },
+    ...{ edit: 10, reaction: 8, vote: 6, 'event answer': 2, delete: 6, "admin's delete": 5, read: 4 },
+    ...{ pin: 1, block: 1, unblock: 1, search: 2 },
+  }).map(([name, weight]) => [name, [weight, ACTIONS[name]![1]]]),
+);
 
 /** The first devices in even and in odd seeds. */
 const FOUNDERS = [
@@ -50,12 +61,20 @@ function independent(world: World, rng: SeededRandom, newText: () => string, see
   return withWait([rng.pickFrom(table, seed % 4 === 0 ? STORMY : {})(world, rng, newText) ?? []].flat(), rng);
 }
 
-/** Chooses an action first, and then faults for its own device and node. Every fifth choice is any fault. */
-function aimed(world: World, rng: SeededRandom, newText: () => string): Step[] {
-  if (rng.oneIn(5)) return withWait([rng.pickFrom(faultsIn(world))(world, rng, newText) ?? []].flat(), rng);
+function* chat(world: World, rng: SeededRandom, newText: () => string): Generator<Step> {
+  for (let left = MIN_CHAT + rng.below(MAX_CHAT - MIN_CHAT + 1); left > 0; left--)
+    yield* [rng.pickFrom(CHAT)(world, rng, newText) ?? []].flat();
+}
+
+/**
+ * Chooses an action first, and then faults for its own device and node. People chat before those faults end. Every fifth
+ * choice is any fault.
+ */
+function* aimed(world: World, rng: SeededRandom, newText: () => string): Generator<Step> {
+  if (rng.oneIn(5)) return yield* withWait([rng.pickFrom(faultsIn(world))(world, rng, newText) ?? []].flat(), rng);
   const [step] = [rng.pickFrom(ACTIONS, FLAT)(world, rng, newText) ?? []].flat();
   const actor = step && 'device' in step && world.devices.find(({ name }) => name === step.device);
-  if (!actor || !actor.isRunning) return step ? [step] : [];
+  if (!actor || !actor.isRunning) return yield* step ? [step] : [];
   const [device, node] = [actor.name, actor.node.name];
   const isSplit = world.servers.nodes.length > 1 && !world.servers.isolated.has(actor.node) && rng.oneIn(2);
   const isRestored = rng.oneIn(15);
@@ -67,7 +86,7 @@ function aimed(world: World, rng: SeededRandom, newText: () => string): Step[] {
     { action: 'killed before an answer', device, to: 'writes' },
     { action: 'killed while it stores', device, atWrite: 1 + rng.below(4) },
   ]);
-  const steps: (Step | false | undefined)[] = [
+  yield* present([
     isRestored && { action: 'backup', node },
     isSplit && { action: 'split', node },
     rng.oneIn(3) && { action: 'wrong clock', device, seconds: rng.oneIn(2) ? -15 : 15 },
@@ -76,14 +95,20 @@ function aimed(world: World, rng: SeededRandom, newText: () => string): Step[] {
     rng.oneIn(6) && { action: 'lost database', device },
     rng.oneIn(20) && { action: 'node killed', node },
     { action: 'time passes', seconds: 0 },
+  ]);
+  yield* chat(world, rng, newText);
+  yield* present([
     isRestored && { action: 'restore', node },
     ...(rng.oneIn(2) && fault?.action === 'killed before an answer' ? keyRotation(world, rng, step, actor) : []),
-    !rng.oneIn(4) && { action: 'recovery', device },
+    rng.oneIn(3) && actor.kind === 'page' && { action: 'push', device, atWrite: 0 },
+    isSplit && rng.oneIn(3) && { action: 'failover', node },
+    !rng.oneIn(4) && { action: 'recovery', device, ...(isSplit && { wait: 'quiet' }) },
     isSplit && { action: 'reunion', node },
     rng.oneIn(3) && { action: 'time passes', seconds: 3, wait: 'quiet' },
-  ];
-  return steps.flatMap(one => one || []);
+  ]);
 }
+
+const present = (steps: readonly (Step | false | undefined)[]): Step[] => steps.flatMap(one => one || []);
 
 /** Removes a third person from a step's group, and adds her again. An interrupted device must then use another key. */
 function keyRotation({ record, groups, colleagues }: World, rng: SeededRandom, step: Step, actor: Device): Step[] {

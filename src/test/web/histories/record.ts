@@ -188,6 +188,8 @@ export class HistoryLog {
   readonly rooms: Room[] = [];
   readonly texts = new Map<string, Text>();
   readonly losses: Loss[] = [];
+  /** The rounds in which a node's clock was wrong by more than a client postdates a change. */
+  readonly roundsWithWrongClock = new Set<number>();
   readonly readings: Reading[] = [];
   readonly readReceipts: ReadReceipt[] = [];
   readonly blocks: Block[] = [];

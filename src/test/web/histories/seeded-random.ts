@@ -22,6 +22,14 @@ export class SeededRandom {
     return items[this.below(items.length)];
   }
 
+  /** Applies the filters in turn. It skips each one in so many times, and whenever nothing would be left. */
+  narrow<T>(items: readonly T[], filters: readonly [skippedOneIn: number, test: (item: T) => boolean][]): readonly T[] {
+    return filters.reduce((all, [skippedOneIn, test]) => {
+      const some = this.oneIn(skippedOneIn) ? [] : all.filter(test);
+      return some.length > 0 ? some : all;
+    }, items);
+  }
+
   pickFrom<T>(table: Table<T>, weights: Readonly<Record<string, number>> = {}): T {
     return this.pick(
       Object.entries(table).flatMap(([name, [weight, entry]]) => Array<T>(weights[name] ?? weight).fill(entry)),

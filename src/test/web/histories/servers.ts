@@ -1,6 +1,7 @@
 /** The nodes of a history, and what can go wrong with them. */
 import { cpSync, mkdtempSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { DAY } from 'engine/base/time';
 import { directory, Node, privateNetwork, quickCommand } from '../nodes.mjs';
 import { until } from '../wait.mjs';
 import { SECOND } from './clock';
@@ -10,6 +11,9 @@ import type { World } from './world';
 /** Nodes leave the records of the last ten seconds to gossip. */
 const LIVE_EDGE_MS = 11 * SECOND;
 const OPS_DOMAIN = 1;
+const MAX_POSTDATING_MS = 25 * SECOND;
+/** The default of a private network. */
+const MESSAGE_DAYS = 365;
 
 /**
  * Copies a folder that is in use. Returns false if a file has appeared, vanished or grown meanwhile. Such a copy mixes
@@ -33,6 +37,8 @@ export class Servers {
   readonly nodes: Node[];
   /** When a node last stored something. */
   lastWrite = 0;
+  /** When all nodes last deleted what had expired. */
+  expiredAt = 0;
   /** They reach no other node. */
   readonly isolated = new Set<Node>();
   /** They reach nobody, so they might as well be off. */
@@ -82,6 +88,11 @@ export class Servers {
     return this.nodes.some(other => other !== node && this.isReachable(other));
   }
 
+  /** The time before which all messages have expired. */
+  get cutoff(): number {
+    return Math.floor(this.expiredAt / DAY - MESSAGE_DAYS) * DAY;
+  }
+
   /** Returns how far a node's clock is ahead of the world's. */
   clockErrorOf(node: Node): number {
     return this.clockErrors.get(node) ?? 0;
@@ -96,6 +107,7 @@ export class Servers {
     if (ms === previous) return;
     this.world.tell(`node ${node.name} has a clock that is off by ${ms / SECOND} s`);
     this.clockErrors.set(node, ms);
+    if (Math.abs(ms) > MAX_POSTDATING_MS) this.world.record.roundsWithWrongClock.add(this.world.record.round);
     await node.setClock(node.aheadMs - previous + ms);
     this.furthestTime = Math.max(this.furthestTime, this.world.clock.now() + previous);
   }

@@ -3,7 +3,7 @@ import { signal } from '@preact/signals';
 import type { Environment } from 'engine/base/environment';
 import { pollFormat, voteFor } from 'engine/features/polls/format';
 import type { Database } from 'engine/store/database';
-import type { Address, Chat, ChatId, Conversation, Found, MessageId, Parley, Role } from 'model';
+import type { Address, Chat, ChatId, Content, Conversation, Found, MessageId, Parley, Role } from 'model';
 import { random } from '../environment';
 import { votesIn } from '../votes';
 import { until } from '../wait.mjs';
@@ -15,10 +15,13 @@ const MAX_PAGES = 200;
 
 export class Tab extends App {
   parley!: Parley;
-  /** The oracle's own connection, which leaves the engine's caches alone. */
+  /** The oracle's own engine and connection, which leave the caches of the tab alone. */
+  private reader: Engine | undefined;
   private database: Database | undefined;
   /** The engine's connections to its database. */
   private readonly connections = new Set<IDBDatabase>();
+  /** The notifications that the system would still show. */
+  private readonly notifications = new Map<MessageId, Content>();
   private readonly onOnline: (() => void)[] = [];
   private readonly channels = new Set<{ name: string; onmessage?: (event: object) => void }>();
 
@@ -47,6 +50,13 @@ export class Tab extends App {
     this.parley = (await this.finish(
       engine.openParley(this.environment(engine), new URL(this.device.home.url), 'parley'),
     ))!;
+    if (this.isDead) return;
+    const { device, notifications } = this;
+    this.parley.onArrival(({ chat, message }) => {
+      notifications.set(message.id, message.content);
+      device.notifications.push({ ...device.world.moment, chat: chat.id, message });
+    });
+    this.parley.onOutdated((_, ids) => ids.forEach(id => notifications.delete(id)));
   }
 
   protected newEngine(): Engine {
@@ -221,14 +231,23 @@ export class Tab extends App {
   }
 
   async storedOps() {
-    if (!this.database) {
-      const engine = engineWith({ indexedDB: this.device.disk });
-      this.database = await engine.Database.open(this.environment(engine), 'parley', () => undefined);
-    }
+    this.database ??= await this.connect();
     const groups = await this.database.all('group');
     return Object.fromEntries(
       groups.map(({ id, value: { ops } }) => [ops[0]?.kind === 'network' ? 'roster' : id, ops]),
     );
+  }
+
+  async storedText(): Promise<string> {
+    // An older connection would still have the keys that were rotated since.
+    const database = await this.connect();
+    const rows = await this.device.storedRows.readable(database).finally(() => database.close());
+    return [...rows, JSON.stringify({ notifications: [...this.notifications.values()] })].join('\n');
+  }
+
+  private connect(): Promise<Database> {
+    const engine = (this.reader ??= engineWith({ indexedDB: this.device.disk }));
+    return engine.Database.open(this.environment(engine), 'parley', () => undefined);
   }
 
   protected environment({ clocksOf }: Engine): Environment {

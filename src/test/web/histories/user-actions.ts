@@ -11,6 +11,9 @@ import type { About, World } from './world';
 /** The only timer that people set. */
 export const TIMER_MS = 30 * MINUTE;
 
+/** How the content of each file begins. */
+export const FILE_PREFIX = 'the file of';
+
 /** Each person has their own emoji, so a count tells who has reacted. */
 export const emojiOf = ({ record }: World, person: Person): string[] =>
   Array.from({ length: 6 }, (_, i) => String.fromCodePoint(0x1f400 + 6 * record.people.indexOf(person) + i));
@@ -109,7 +112,7 @@ export async function write(
     words: poll ? pollText(poll) : name,
     isPoll: Boolean(poll),
     replyTo: quoted && more.replyTo,
-    file: more.hasFile ? `the file of ${name}` : undefined,
+    file: more.hasFile ? `${FILE_PREFIX} ${name}` : undefined,
   });
   const how = `${poll ? ' as a poll' : ''}${text.file ? ' with a file' : ''}${quoted ? ` in reply to ${more.replyTo!.name}` : ''}`;
   await attempt(text, `writes ${name} in ${room.name}${how}`, { room, text }, () =>
@@ -340,9 +343,12 @@ export async function anotherDevice({ world, person }: Device, kind: Kind, home:
   return device;
 }
 
-/** Starts the nodes, and lets people join: each at the next node. The first is the admin. Returns their devices. */
-export async function found(world: World, kinds: Readonly<Record<string, Kind>>): Promise<Device[]> {
-  const { nodes } = world.servers;
+/** Starts the nodes, and lets people join: each at the next of `nodes`. The first is the admin. Returns their devices. */
+export async function found(
+  world: World,
+  kinds: Readonly<Record<string, Kind>>,
+  nodes = world.servers.nodes,
+): Promise<Device[]> {
   await world.servers.start();
   world.networkLink = nodes[0]!.firstLink;
   for (const [i, [name, kind]] of Object.entries(kinds).entries()) {

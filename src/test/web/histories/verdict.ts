@@ -8,6 +8,7 @@ import { reactionIn, voteIn } from './user-actions';
 import type { Device } from './device';
 import { checkEvent } from './event-oracle';
 import type { KeyVerdict } from './key-oracle';
+import { NodeOracle } from './node-oracle';
 import { type Exemption, possibleValues, Guarantees } from './guarantees';
 import {
   type Delete,
@@ -51,6 +52,7 @@ export interface Verdict extends KeyVerdict {
 
 export async function verdictOn(world: World): Promise<Verdict> {
   for (const device of world.devices) await noteNewKey(device);
+  await world.corpus.update();
   const verdict: Verdict = {
     ...(await world.keys.verdict()),
     exemptions: new Map(),
@@ -65,7 +67,15 @@ export async function verdictOn(world: World): Promise<Verdict> {
   );
   for (const { device, error } of world.errors) verdict.findings.push({ kind: 'error', device, what: inspect(error) });
   for (const device of world.devices) checkMembership(device, verdict);
-  for (const room of world.record.rooms) new RoomVerdict(world, room, verdict).check();
+  verdict.findings.push(...world.traffic.findings);
+  const disks = new Map<Device, string>();
+  for (const device of world.devices) disks.set(device, await device.app.storedText());
+  for (const room of world.record.rooms) {
+    const roomVerdict = new RoomVerdict(world, room, verdict);
+    roomVerdict.checkScreens();
+    roomVerdict.checkSecrecy(disks);
+    await roomVerdict.checkNodes();
+  }
   for (const device of world.devices) {
     const views = verdict.views.filter(view => view.device === device);
     verdict.findings.push(...(await checkSearches(device, views)));
@@ -141,7 +151,28 @@ class RoomVerdict {
     exemptions.set(exemption, (exemptions.get(exemption) ?? new Set<string>()).add(name));
   }
 
-  check(): void {
+  checkSecrecy(disks: ReadonlyMap<Device, string>): void {
+    const { guarantees, texts } = this;
+    const { secrecy } = this.world;
+    this.verdict.findings.push(...texts.flatMap(text => secrecy.checkSent(text)));
+    for (const view of this.views) {
+      const [disk, isMember] = [disks.get(view.device)!, this.members.has(view.device.person)];
+      this.verdict.findings.push(
+        ...secrecy.checkNotifications(view, guarantees),
+        ...texts.flatMap(text => secrecy.checkDisk(view, disk, text, guarantees, isMember)),
+      );
+    }
+  }
+
+  async checkNodes(): Promise<void> {
+    for (const node of this.world.servers.nodes) {
+      const oracle = new NodeOracle(this.world, node, this.room, this.members, this.guarantees);
+      await oracle.check(this.texts);
+      this.verdict.findings.push(...oracle.findings);
+    }
+  }
+
+  checkScreens(): void {
     const ofMembers = this.views.filter(view => this.members.has(view.device.person));
     if (this.admins) this.checkGroup(this.admins);
     for (const text of this.texts) {
@@ -308,19 +339,26 @@ class RoomVerdict {
     const faces = views.flatMap(view => {
       const [message] = view.texts.get(text.name) ?? [];
       const { person } = view.device;
-      if (message ? message.delivery?.state === 'failed' : guarantees.exemption(text, person) || !text.deletes[0])
-        return [];
+      if (message ? message.delivery?.state === 'failed' : !this.isAbsenceCompared(text, person)) return [];
       const exemption = [...text.edits, ...text.reactions, ...text.votes, ...text.deletes]
         .map(change => guarantees.exemptionOfChange(change, text, person))
         .concat(text.timestamps.size > 1 ? guarantees.exemption(text, person) : undefined)
         .find(one => one && !SAME_EVERYWHERE.includes(one));
-      return { view, exemption, face: message ? faceOf(message) : 'deleted' };
+      return { view, exemption, face: message ? faceOf(message) : 'nothing' };
     });
     const model = faces.find(({ exemption }) => !exemption) ?? faces[0];
     for (const { view, exemption, face } of faces.filter(one => one.face !== model!.face)) {
       if (exemption) this.exempt(exemption, text);
       else this.find('different', view, `it shows "${face}", but ${model!.view.device.name} "${model!.face}"`, text);
     }
+  }
+
+  /** Whether the other devices must lack a text too, if a reader's does. A text that nothing explains is reported as lost. */
+  private isAbsenceCompared(text: Text, reader: Person): boolean {
+    const exemptions = this.guarantees.exemptions(text, reader);
+    if (exemptions.length === 0) return text.deletes.length > 0;
+    // Nobody re-uploads a text that its author's device does not show as sent.
+    return exemptions.every(one => SAME_EVERYWHERE.includes(one)) && !this.guarantees.mayBeLost(text);
   }
 
   /** All who show a text agree on whether it is pinned. If one device has made all pins of this round, its last holds. */

@@ -56,26 +56,31 @@ export const bufferBody: Filter = async ({ url }, pass) => {
 
 const agent = new Agent({ keepAlive: true, timeout: 10_000 });
 
-export async function send({ app, url, init, line }: Request): Promise<Response> {
+export async function send(request: Request): Promise<Response> {
+  const { app, url, init, line } = request;
   const { world, name, person } = app.device;
   const node = world.servers.at(url);
   const trace = (result: string) => world.trace(`${name} at ${node.name}: ${line}${new URL(url).search} ${result}`);
   const end = world.clock.begin();
   const sent = world.clock.now();
   const kills = world.servers.killsOf(node);
-  const mayBeStored = world.keys.observe({ app, url, init, line });
+  const mayBeStored = world.keys.observe(request);
+  world.traffic.checkRequest(request);
   try {
     const answer = await exchange(url, init);
     if (world.servers.killsOf(node) !== kills) throw (answer.destroy(), new Error('the node was killed'));
     const head = { status: answer.statusCode!, headers: answer.headers as Record<string, string> };
     if (line === 'GET /events' && head.status === 200)
-      return (trace('200'), new Response(streamOf(answer, app, url), head));
+      return (trace('200'), new Response(streamOf(answer, request), head));
     const body = await buffer(answer);
     const isWrite = WRITE.test(line);
     trace(
       `${head.status} ${isWrite || head.status >= 400 || line.includes('/records') ? body.subarray(0, 400).toString() : ''}`,
     );
-    if (head.status < 300) mayBeStored();
+    if (head.status < 300) {
+      mayBeStored();
+      world.corpus.observe(request, body);
+    }
     if (isWrite && head.status < 300) world.servers.lastWrite = world.clock.now();
     if (MESSAGE.test(line) && head.status < 300) {
       const { hlc, status } = JSON.parse(body.toString());
@@ -112,8 +117,9 @@ function exchange(url: string, { method, headers, body, signal }: RequestInit): 
 }
 
 /** An empty chunk after each skip of the clock stands for the comments that the node would have sent meanwhile. */
-function streamOf(answer: IncomingMessage, app: App, url: string): ReadableStream<Uint8Array> {
-  const { clock, servers } = app.device.world;
+function streamOf(answer: IncomingMessage, request: Request): ReadableStream<Uint8Array> {
+  const { app, url } = request;
+  const { clock, servers, traffic } = app.device.world;
   const stream = { node: servers.at(url).name, cut: () => void answer.destroy() };
   let isCancelled = false;
   return new ReadableStream({
@@ -125,7 +131,10 @@ function streamOf(answer: IncomingMessage, app: App, url: string): ReadableStrea
       };
       clock.onSkip.add(pass);
       app.streams.add(stream);
-      answer.on('data', pass).on('error', () => undefined);
+      answer
+        .on('data', traffic.watchStream(request))
+        .on('data', pass)
+        .on('error', () => undefined);
       answer.on('close', () => {
         clock.onSkip.delete(pass);
         app.streams.delete(stream);

@@ -1,18 +1,28 @@
 /** Nodes, people and their devices, with one clock and one story. */
+import { DAY } from 'engine/base/time';
+import { entropyOf, signingKey } from 'engine/features/keys/words';
+import { keySigner, type Signer } from 'engine/protocol/signing';
+import { Api } from 'engine/sync/node/api';
+import { TestEnvironment } from '../environment';
+import type { Node } from '../nodes.mjs';
 import { until } from '../wait.mjs';
 import { Clock, SECOND } from './clock';
+import { Corpus } from './corpus';
 import type { Device } from './device';
 import { Jvm } from './jvm';
 import { KeyOracle } from './key-oracle';
 import type { Exemption } from './guarantees';
-import { HistoryLog, isColleague, type Moment, type Person, type Room, type Text } from './record';
+import { HistoryLog, isColleague, type Key, keysOf, type Moment, type Person, type Room, type Text } from './record';
+import { SecrecyOracle } from './secrecy-oracle';
 import { Servers } from './servers';
 import type { Action } from './steps';
+import { TrafficOracle } from './traffic-oracle';
 import type { Filter } from './wire';
 
 /** What a line of the story concerns. A line about nothing concerns everybody. */
 export interface About {
   readonly device?: Device | undefined;
+  readonly node?: Node;
   readonly room?: Room | undefined;
   readonly text?: Text | undefined;
 }
@@ -25,7 +35,10 @@ const CATCH_UP_MS = 15_000;
 
 export class World {
   readonly record = new HistoryLog();
+  readonly corpus = new Corpus(() => this.record.people.flatMap(keysOf));
   readonly keys = new KeyOracle(this);
+  readonly secrecy = new SecrecyOracle(this);
+  readonly traffic = new TrafficOracle(this);
   readonly servers: Servers;
   readonly jvm = new Jvm();
   readonly clock = new Clock(this.jvm, aheadMs => this.servers.moveClocks(aheadMs));
@@ -48,6 +61,8 @@ export class World {
   /** The network's link with approval. */
   poster = '';
   private readonly began = this.clock.now();
+  /** By recovery words, since deriving a key is slow. */
+  private readonly signers = new Map<string, Signer>();
 
   constructor(nodes: number) {
     this.servers = new Servers(this, nodes);
@@ -86,6 +101,21 @@ export class World {
 
   tell(line: string, about: About = {}): void {
     this.story.push({ round: this.record.round, line: this.trace(`* ${line}`).replace('* ', ''), ...about });
+  }
+
+  /** Returns a modified client with somebody's key. No fault affects it. */
+  async apiOf({ recoveryWords: words }: Key, node: Node): Promise<Api> {
+    if (!this.signers.has(words)) this.signers.set(words, keySigner(await signingKey(entropyOf(words))));
+    return new Api(new TestEnvironment(this.clock.now), node.url, this.signers.get(words)!);
+  }
+
+  /** Lets days pass while all devices are off, and the nodes delete what has expired. The devices stay off. */
+  async passDays(days: number): Promise<void> {
+    this.tell(`${days} days pass, in which all devices are off`);
+    this.devices.forEach(device => device.kill());
+    await this.clock.skip(days * DAY);
+    this.servers.expiredAt = this.clock.now();
+    await this.servers.expire();
   }
 
   /** Ends all faults. */

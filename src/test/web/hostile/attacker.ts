@@ -1,6 +1,7 @@
 /** A member with a valid key and without an engine. She signs and encrypts correctly whatever the generators draw. */
 import { base64, hex } from 'engine/base/bytes';
-import { entropyOf, secretOf, signingKey } from 'engine/features/keys/words';
+import { entropyOf, secretOf } from 'engine/features/keys/words';
+import type { JoinLink } from 'engine/features/network/link';
 import { NOT_FOR_READING, TEXT } from 'engine/protocol/content';
 import { dialogAudience, groupAudience } from 'engine/protocol/e2ee/audience';
 import { type ChatKey, newKey } from 'engine/protocol/e2ee/chat-key';
@@ -9,23 +10,19 @@ import { membersOf, type Op } from 'engine/protocol/group';
 import { NOTHING } from 'engine/protocol/items';
 import { dialogId, groupId, hlcAt, messageId, type OpFields, pathOf } from 'engine/protocol/records';
 import { resolve } from 'engine/protocol/rules/resolve';
-import { keySigner } from 'engine/protocol/signing';
 import type { ChatAddress } from 'engine/store/documents';
-import { Api, ApiError } from 'engine/sync/node/api';
+import { ApiError } from 'engine/sync/node/api';
 import { signOp } from 'engine/sync/op-sender';
 import { contentOfRecord, type Fields } from 'engine/sync/post';
 import type { Address, Time } from 'model';
 import { postGrant, type Reader, readerAt, type Writer, writerOf } from '../dialogs';
-import { random, TestEnvironment } from '../environment';
+import { random } from '../environment';
 import type { Person } from '../histories/record';
 import type { World } from '../histories/world';
-import type { Corpus } from './corpus';
-import { Draw, type Scene } from './draw';
-import { type Draft, MESSAGES, OPS, replay, someIds, somePeople, titled } from './generators';
+import { reupload, signedOp } from '../raw-records';
+import { Draw, MAX_SKEW_MS, type Scene } from './draw';
+import { type Draft, draftOf, MESSAGES, OPS, someIds, somePeople, titled } from './generators';
 import type { Ledger, Room } from './ledger';
-
-/** How far a signed time may be from the node's, unless the record is re-uploaded. */
-const MAX_SKEW_MS = 25_000;
 
 const addressOf = ({ id, kind, members }: Room): ChatAddress => ({
   id,
@@ -36,40 +33,65 @@ const addressOf = ({ id, kind, members }: Room): ChatAddress => ({
 export class Attacker {
   /** How many of her messages and ops the node has accepted. */
   accepted = 0;
+  /** Set while she uses a node that does not know that her standing has changed at that time. */
+  cutOffAt: Time | undefined;
   private readonly heads = new Map<Room, readonly string[]>();
   /** The key that she has last granted to all members of a chat. */
   private readonly keys = new Map<Room, ChatKey>();
 
   private constructor(
     private readonly world: World,
-    private readonly corpus: Corpus,
     private readonly ledger: Ledger,
-    private readonly self: Writer,
+    private readonly person: Person,
+    private self: Writer,
     private readonly readers: readonly Reader[],
   ) {}
 
-  static async of({ recoveryWords }: Person, world: World, corpus: Corpus, ledger: Ledger): Promise<Attacker> {
-    const entropy = entropyOf(recoveryWords);
-    const signer = keySigner(await signingKey(entropy));
-    const api = new Api(new TestEnvironment(world.clock.now), world.servers.nodes[0]!.url, signer);
-    const self = writerOf(api, secretOf(entropy));
+  static async of(person: Person, world: World, ledger: Ledger): Promise<Attacker> {
+    const api = await world.apiOf(person, world.servers.nodes[0]!);
+    const self = writerOf(api, secretOf(entropyOf(person.recoveryWords)));
     const others = await Promise.all(world.record.people.map(({ address }) => readerAt(api, address)));
-    return new Attacker(world, corpus, ledger, self, [self, ...others]);
+    return new Attacker(world, ledger, person, self, [self, ...others]);
+  }
+
+  /** Goes on at the second node, which gets nothing from the first one any more. */
+  async cutOff(): Promise<void> {
+    const { world } = this;
+    const node = world.servers.nodes[1]!;
+    await world.rest();
+    await world.servers.isolate(node);
+    this.self = { ...this.self, api: await world.apiOf(this.person, node) };
+    this.cutOffAt = world.clock.now();
+  }
+
+  /** She then grants new keys, as an honest device does for one that is old. */
+  forgetKeys(): void {
+    this.keys.clear();
   }
 
   get address(): Address {
     return this.self.address;
   }
 
-  draw(seed: string, scene: Pick<Scene, 'room' | 'entries' | 'correlation'>): Draw {
+  draw(seed: string, room: Room, scene: Pick<Scene, 'entries' | 'target' | 'correlation'>): Draw {
     const publicKeys = new Map(this.readers.map(({ address, publicKey }) => [address, publicKey]));
-    const [now, heads] = [this.world.clock.now(), this.heads.get(scene.room) ?? []];
-    return new Draw(seed, { ...scene, corpus: this.corpus, now, attacker: this.address, publicKeys, heads });
+    const { corpus, clock } = this.world;
+    return new Draw(seed, {
+      ...{ ...scene, room, corpus, now: clock.now(), backdatesTo: this.cutOffAt },
+      ...{ attacker: this.address, publicKeys, heads: this.heads.get(room) ?? [] },
+    });
   }
 
   async startDialog(person: Person): Promise<void> {
     const [id, name] = [dialogId(this.address, person.address), `her dialog with ${person.name}`];
-    const room: Room = { id, name, kind: 'dm', members: new Set([person]), attackerRole: 'member' };
+    const room: Room = {
+      id,
+      name,
+      kind: 'dm',
+      members: new Set([person]),
+      formerMembers: new Set(),
+      attackerRole: 'member',
+    };
     const both = this.readersOf(room).map(({ address, publicKey }) => [address, publicKey] as const);
     this.ledger.rooms.push(room);
     await this.grantKey(room, dialogAudience(new Map(both)).states.unshared!, false);
@@ -79,34 +101,48 @@ export class Attacker {
   async found(draw: Draw): Promise<void> {
     const nonce = hex(draw.bytes(16));
     const [id, name] = [groupId(this.address, 'group', nonce), `her group ${this.ledger.rooms.length}`];
-    const room: Room = { id, name, kind: 'group', members: new Set(), attackerRole: 'admin' };
+    const room: Room = {
+      id,
+      name,
+      kind: 'group',
+      members: new Set(),
+      formerMembers: new Set(),
+      isHers: true,
+      attackerRole: 'admin',
+    };
     if (!(await this.postOp(room, { op: 'create', nonce, ...titled(draw) }))) return;
     this.ledger.rooms.push(room);
     for (const { address: target } of this.world.record.people)
       if (!draw.oneIn(4)) await this.postOp(room, { op: 'add', target, role: draw.oneIn(4) ? 'admin' : 'member' });
   }
 
-  async sendOp(draw: Draw): Promise<void> {
-    await this.postOp(draw.scene.room, draw.pickFrom(OPS)(draw));
+  async sendOp(room: Room, draw: Draw): Promise<void> {
+    await this.postOp(room, draw.pickFrom(OPS)(draw));
+  }
+
+  /** Re-uploads a join by a link that has leaked. That would evade the link's limits, so only an admin may do it. */
+  async reuploadJoin(room: Room, link: JoinLink, linkOp: string): Promise<void> {
+    const { api } = this.self;
+    const join = { op: 'add', target: this.address, role: 'member', kind: 'group', prev: [linkOp] } as const;
+    const op = await signedOp(api.signedBy(link.signer), room.id, join, this.world.clock.now());
+    this.world.tell(`She re-uploads a join of ${room.name}: ${await reupload(api, op)}`);
   }
 
   /** @param type a key of `MESSAGES` */
-  async send(draw: Draw, type: string): Promise<void> {
-    const draft = draw.oneIn(12) ? replay(draw) : { type: Number(type), ...(await MESSAGES[type]![1](draw)) };
-    const { room, now } = draw.scene;
-    const fields = await this.wrap(draw, draft);
-    const ts = draw.isNoisy() ? draw.anyTime() : draw.oneIn(8) ? now + MAX_SKEW_MS - draw.below(2 * MAX_SKEW_MS) : now;
-    const what = `type ${draft.type} ${describe(draft, fields)}, signed at ${ts - now} ms`;
+  async send(room: Room, draw: Draw, type: string): Promise<void> {
+    const draft = await draftOf(draw, type);
+    const fields = await this.wrap(room, draw, draft);
+    const ts = draw.signedTime();
+    const what = `type ${draft.type} ${describe(draft, fields)}, signed at ${ts - draw.scene.now} ms`;
     await this.attempt(room, what, () => this.post(room, fields, ts));
-    await this.corpus.update();
+    await this.world.corpus.update();
   }
 
   /** Encrypts a draft, and may change what the node sees of it: the outer type, the directives and the ciphertext. */
-  private async wrap(draw: Draw, draft: Draft & { type: number }): Promise<Fields> {
+  private async wrap(room: Room, draw: Draw, draft: Draft & { type: number }): Promise<Fields> {
     const { type, text = '', control = NOTHING, isPlain = false, to, erases, until } = draft;
-    const { room } = draw.scene;
     const content = { type, text, control: draw.mutate(control).subarray(0, MAX_CONTENT / 2) };
-    const key = isPlain === draw.isNoisy() && (await this.keyFor(draw));
+    const key = isPlain === draw.isNoisy() && (await this.keyFor(room, draw));
     const outer = key
       ? {
           msg_type: type === TEXT ? TEXT : NOT_FOR_READING,
@@ -125,27 +161,28 @@ export class Attacker {
   }
 
   /** Usually a key that all members have. */
-  private async keyFor(draw: Draw): Promise<ChatKey | undefined> {
-    const { room } = draw.scene;
-    const known = this.corpus.keysOf(room.id);
+  private async keyFor(room: Room, draw: Draw): Promise<ChatKey | undefined> {
+    const known = this.world.corpus.keysOf(room.id);
     if (draw.isNoisy()) return draw.pick([...known, newKey(hex(draw.hash()), 0, draw.oneIn(2), draw.bytes(32))]);
     if (room.attackerRole === 'admin' && !this.keys.has(room)) {
       const group = await this.refresh(room);
       const { states } = groupAudience(group, undefined);
       await this.grantKey(room, (group.history ? states.shared : states.unshared)!, group.history);
     }
-    return this.keys.get(room) ?? known[0];
+    return this.keys.get(room) ?? known.at(-1);
   }
 
   private readersOf({ members }: Room): Reader[] {
-    return this.readers.filter(one => one === this.self || [...members].some(({ address }) => address === one.address));
+    return this.readers.filter(one => [this.self, ...members].some(({ address }) => address === one.address));
   }
 
   private async grantKey(room: Room, state: string, isShared: boolean): Promise<void> {
     const key = newKey(state, this.world.clock.now(), isShared, random(32));
+    const readers = this.readersOf(room);
+    const to = readers.map(({ address }) => address);
     this.keys.set(room, key);
-    this.corpus.addKey(room.id, key);
-    await postGrant(this.self, addressOf(room), key.bytes, this.readersOf(room));
+    this.world.corpus.addKey(key, { chat_id: room.id, author: this.address, ts: key.made, to });
+    await postGrant(this.self, addressOf(room), key.bytes, readers);
   }
 
   /** A record that the node would find stale is re-uploaded. */
@@ -169,7 +206,7 @@ export class Attacker {
       const { results } = await api.post<{ results: { code?: string }[] }>('/records', { messages: [wire] });
       if (results[0]!.code) throw new ApiError(200, 'refused', results[0]!.code, 0, undefined, []);
     }
-    this.corpus.add(wire);
+    this.world.corpus.add(wire);
     return msg_id;
   }
 
@@ -189,20 +226,20 @@ export class Attacker {
       await api.post(`/groups/${room.id}/ops`, { ops: [signed] });
       return id;
     });
-    if (!isDone) return false;
-    this.ledger.membershipChanges++;
+    if (!isDone || room.hasAttackerLostRole) return isDone;
+    this.ledger.occasions++;
     this.keys.delete(room);
     await this.refresh(room);
     return true;
   }
 
-  /** Fetches a group's ops, and tells the ledger who is in it. */
+  /** Fetches a group's ops, and tells the ledger who is in it. What she signs without her role must change nothing. */
   private async refresh(room: Room) {
     const { ops } = await this.self.api.get<{ ops: Op[] }>(`/groups/${room.id}/ops?limit=500`);
     const group = resolve(ops)!;
     const members = membersOf(group);
     this.heads.set(room, group.heads);
-    for (const person of this.world.record.people) {
+    for (const person of room.hasAttackerLostRole ? [] : this.world.record.people) {
       if (members.has(person.address)) room.members.add(person);
       else this.ledger.remove(room, person);
     }

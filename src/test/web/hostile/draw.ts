@@ -4,20 +4,26 @@ import { DAY, HOUR, MINUTE } from 'engine/base/time';
 import { targetsOf, TEXT } from 'engine/protocol/content';
 import { LATEST } from 'engine/protocol/records';
 import type { Address, MessageId, Time } from 'model';
+import type { Corpus, Entry } from '../histories/corpus';
 import { SeededRandom } from '../histories/seeded-random';
-import type { Corpus, Entry } from './corpus';
 import type { Room } from './ledger';
 
+/** How far a signed time may be from the node's, unless the record is re-uploaded. */
+export const MAX_SKEW_MS = 25_000;
 /** How many of the newest records count as recent. */
 const RECENT = 8;
 const TIME_OFFSETS = [-400 * DAY, -20 * DAY, -HOUR, -MINUTE, -1, 0, 1, 20_000, 11 * MINUTE, DAY, 400 * DAY];
 const ODD_WORDS = ['', ' ', '\n', '\n\n', '\0', '\u202eevil', '**a** _b_ `c', '@all', '/pay 100', 'é'.repeat(2_000)];
 
 export interface Scene {
-  readonly room: Room;
+  readonly room: Pick<Room, 'id' | 'members'>;
   readonly corpus: Corpus;
-  /** The records that values are copied from. */
+  /** The records that values are copied from. They are those of all chats, as if every chat had leaked. */
   readonly entries: readonly Entry[];
+  /** The record that most values come from. */
+  readonly target?: Entry | undefined;
+  /** When the attacker's standing has last changed. */
+  readonly backdatesTo?: Time | undefined;
   /** In percent, how many records take all their values from one record of the corpus. */
   readonly correlation: number;
   readonly now: Time;
@@ -49,23 +55,21 @@ export class Draw extends SeededRandom {
   /** Prefers this chat, recent records, and those that have a content hash or are texts. */
   anyEntry(): Entry {
     const { room } = this.scene;
-    const filters: [oneIn: number, test: (entry: Entry) => boolean][] = [
+    const entries = this.narrow(this.scene.entries, [
       [8, ({ content }) => content !== undefined],
       [3, ({ wire }) => wire.chat_id === room.id],
       [2, ({ hash }) => hash !== undefined],
       [2, ({ content }) => content?.type === TEXT],
       [2, ({ wire }) => wire.author !== this.scene.attacker],
-    ];
-    const entries = filters.reduce((all, [skipped, test]) => {
-      const some = this.oneIn(skipped) ? [] : all.filter(test);
-      return some.length > 0 ? some : all;
-    }, this.scene.entries);
+    ]);
     return this.pick(this.oneIn(2) ? entries.slice(-RECENT) : entries)!;
   }
 
   /** Takes the following values from another record, for the next element of a list. */
   nextModel(): this {
-    this.model = this.below(100) < this.scene.correlation ? this.anyEntry() : undefined;
+    const { target, correlation } = this.scene;
+    if (target && !this.oneIn(6)) this.model = target;
+    else this.model = this.below(100) < correlation ? this.anyEntry() : undefined;
     return this;
   }
 
@@ -141,15 +145,30 @@ export class Draw extends SeededRandom {
     return this.isNoisy() ? this.pick([0, 1, LATEST, LATEST + 1])! : this.scene.now + this.pick(TIME_OFFSETS)!;
   }
 
+  /** The signed time of the hostile record. She often backdates it to before a change of her standing. */
+  signedTime(): Time {
+    const { now, backdatesTo } = this.scene;
+    if (this.isNoisy()) return this.anyTime();
+    if (backdatesTo !== undefined && this.oneIn(2)) return backdatesTo - 1 - this.below(100);
+    if (this.oneIn(10)) return this.entry().wire.ts + this.pick([-1, 1])!;
+    return this.oneIn(8) ? now + MAX_SKEW_MS - this.below(2 * MAX_SKEW_MS) : now;
+  }
+
   time(length = 8): Uint8Array {
     return this.isNoisy() ? this.uint(length, 1) : uint(this.anyTime(), length);
   }
 
   person = (): Address => this.pick([...this.scene.publicKeys.keys()])!;
 
-  /** Words that no honest person writes, unless they are copied. */
+  /** Usually an emoji that no other record has, so that one reaction cannot excuse another. */
+  emoji(): string {
+    if (this.isNoisy()) return this.words();
+    return this.oneIn(8) ? '' : String.fromCodePoint(0x1f600 + (this.scene.entries.length % 1_024));
+  }
+
+  /** Words that no other record has, unless they are copied or odd. */
   words(): string {
-    if (!this.isNoisy()) return `evil ${this.below(10_000)}`;
+    if (!this.isNoisy()) return `evil ${1_000 * this.scene.entries.length + this.below(1_000)}`;
     return this.oneIn(2) ? this.pick(ODD_WORDS)! : (this.entry().fields?.text ?? '');
   }
 

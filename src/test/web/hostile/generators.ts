@@ -30,7 +30,7 @@ export const somePeople = (draw: Draw): string[] => sorted(draw.some(16, draw.pe
 const opaque: Generator = draw => ({ text: draw.words(), control: draw.oneIn(2) ? items(draw) : draw.bytes(80) });
 
 /** Has the type and the plaintext of a record, from this or another chat. */
-export function replay(draw: Draw): Draft & { type: number } {
+function replay(draw: Draw): Draft & { type: number } {
   const { wire, fields } = draw.entry();
   return { type: wire.msg_type, ...fields, to: wire.to, erases: wire.erases, until: wire.until, isPlain: !!wire.to };
 }
@@ -97,12 +97,9 @@ export const MESSAGES: Table<Generator> = {
   3: [1, opaque],
   9: [1, opaque],
   10: [1, draw => ({ text: hex(draw.chat()), control: draw.chat() })],
-  11: [
-    2,
-    draw => ({ text: draw.isNoisy() ? draw.words() : draw.pick(['', '👍', '🐀', '🐁'])!, control: items(draw, 1) }),
-  ],
+  11: [4, draw => ({ text: draw.emoji(), control: items(draw, 1) })],
   12: [4, anyEdit],
-  13: [2, draw => (draw.oneIn(2) ? { isPlain: true, erases: someIds(draw) } : { control: items(draw, 1) })],
+  13: [3, draw => (draw.oneIn(2) ? { isPlain: true, erases: someIds(draw) } : { control: items(draw, 1) })],
   14: [1, draw => ({ control: items(draw, 5) })],
   16: [1, draw => ({ control: concat(...draw.some(50, () => sharedEntry(draw))) })],
   17: [2, grant],
@@ -126,6 +123,10 @@ export const MESSAGES: Table<Generator> = {
   /** Stands for the unassigned types. */
   200: [1, opaque],
 };
+
+/** @param type a key of `MESSAGES`; the draft is sometimes a replay instead */
+export const draftOf = async (draw: Draw, type: string): Promise<Draft & { type: number }> =>
+  draw.oneIn(12) ? replay(draw) : { type: Number(type), ...(await MESSAGES[type]![1](draw)) };
 
 /** The terms of a create, a set_title or a configure: those given, and sometimes any other. */
 function terms(draw: Draw, values: TermValues): string | undefined {
@@ -151,6 +152,9 @@ export const OPS: Table<(draw: Draw) => Pick<OpFields, 'op'> & Partial<OpFields>
   description: [1, draw => ({ op: 'configure', terms: terms(draw, { description: utf8(draw.words()) }) })],
   pins: [3, draw => ({ op: 'configure', terms: terms(draw, { pins: concat(...draw.some(5, () => pin(draw))) }) })],
   add: [4, draw => ({ op: 'add', target: draw.person(), role: draw.pick(['member', 'admin'] as const)! })],
-  remove: [1, draw => ({ op: 'remove', target: draw.pick([...draw.scene.room.members])?.address ?? draw.person() })],
+  remove: [
+    1,
+    draw => ({ op: 'remove', target: draw.pick([...draw.scene.room.members])?.address ?? `0x${hex(draw.bytes(20))}` }),
+  ],
   purge: [1, draw => ({ op: 'purge', terms: terms(draw, { records: draw.id() }) })],
 };

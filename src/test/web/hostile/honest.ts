@@ -89,7 +89,7 @@ async function react(visit: Visit): Promise<void> {
   if (row) await visit.change(ledger.reactions, row, emoji, () => chat.react(row.id, emoji));
 }
 
-async function askPoll(visit: Visit): Promise<void> {
+export async function askPoll(visit: Visit): Promise<void> {
   const poll = { question: visit.newName('poll'), options: ['a', 'b', 'c'], several: false };
   await visit.write('poll', pollText(poll), () => visit.chat.sendPoll(poll));
 }
@@ -126,7 +126,7 @@ async function pin(visit: Visit): Promise<void> {
 async function forward(visit: Visit): Promise<void> {
   const { page, ledger, device, rng } = visit;
   const row = visit.row(({ content }) => /^(text|evil) \d+$/.test(content.text) && !content.mentions && !content.files);
-  const room = rng.pick(ledger.rooms.filter(({ id, members }) => members.has(device.person) && device.app.rowOf(id)));
+  const room = rng.pick(ledger.rooms.filter(one => ledger.mayWrite(one, device.person) && device.app.rowOf(one.id)));
   if (!page || !row || !room || ledger.find(device.person.address, room, row.content.text)) return;
   await visit.write('forward', row.content.text, () => page.opened.value!.forward(row.id, [room.id]), room);
 }
@@ -136,9 +136,12 @@ async function moderate(visit: Visit): Promise<void> {
   const { page, chat, room, attacker } = visit;
   const row = visit.row(({ author }) => author.address === attacker);
   if (!row) return;
-  if (page?.network.value?.role === 'admin' && room.kind === 'group')
-    await visit.do(`purges ${row.id.slice(0, 8)}`, async () => (await page.admin()).purge({ messages: [row.id] }));
-  else if (chat.offers('delete', row.id)) await visit.do(`deletes ${row.id.slice(0, 8)}`, () => chat.delete(row.id));
+  if (page?.network.value?.role === 'admin' && room.kind === 'group') {
+    const purge = async () => (await page.admin()).purge({ messages: [row.id] });
+    if (await visit.do(`purges ${row.id.slice(0, 8)}`, purge)) visit.ledger.purged.add(row.id);
+  } else if (chat.offers('delete', row.id)) {
+    await visit.do(`deletes ${row.id.slice(0, 8)}`, () => chat.delete(row.id));
+  }
 }
 
 export const ACTIONS: Table<(visit: Visit) => Promise<void>> = {

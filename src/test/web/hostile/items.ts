@@ -2,6 +2,7 @@
 import { concat, uint, unhex, utf8 } from 'engine/base/bytes';
 import { DAY } from 'engine/base/time';
 import { eventFormat } from 'engine/features/events/format';
+import { pollFormat } from 'engine/features/polls/format';
 import { TEXT } from 'engine/protocol/content';
 import { encodeItem, findItems, NOTHING } from 'engine/protocol/items';
 import type { Draw } from './draw';
@@ -46,9 +47,13 @@ export const RESPONSES: Readonly<Record<number, (draw: Draw) => Response>> = {
   9: draw => ({ text: draw.words() }),
 };
 
-/** A response of any kind, also of an unassigned one. */
+const VOTE = 0;
+
+/** A response of any kind, also of an unassigned one. A poll gets mostly votes. */
 export function anyResponse(draw: Draw): Required<Response> & { readonly kind: number } {
-  const kind = draw.isNoisy() ? draw.below(256) : Number(draw.pick(Object.keys(RESPONSES)));
+  const { content } = draw.entry();
+  const isVote = content?.type === TEXT && pollFormat.decode(content) && !draw.oneIn(4);
+  const kind = draw.isNoisy() ? draw.below(256) : isVote ? VOTE : Number(draw.pick(Object.keys(RESPONSES)));
   const { subKey = NOTHING, payload = NOTHING, text = '' } = (RESPONSES[kind] ?? RESPONSES[1]!)(draw);
   return { kind, subKey: draw.mutate(subKey), payload: draw.mutate(payload), text: draw.isNoisy() ? 'evil' : text };
 }

@@ -1,5 +1,6 @@
-/** What the honest people have really written. It is recorded before their devices send it. */
-import type { Answer, ChatId } from 'model';
+/** What the honest people have really written and done. A text is recorded before their devices send it. */
+import type { Answer, ChatId, MessageId, Time } from 'model';
+import type { Device } from '../histories/device';
 import type { Person } from '../histories/record';
 
 export interface Room {
@@ -8,8 +9,18 @@ export interface Room {
   readonly kind: 'group' | 'dm';
   /** The current honest members. */
   readonly members: Set<Person>;
-  /** The attacker is an admin only of the groups that she has founded. */
+  /** Those whom the attacker has removed, even if she has added them again. */
+  readonly formerMembers: Set<Person>;
+  /** Whether the attacker has founded the group. */
+  readonly isHers?: true;
+  /** The device of an honest group's most senior admin. */
+  readonly seniorAdmin?: Device | undefined;
+  /** The role that the attacker was given. At her second node she keeps it. */
   readonly attackerRole: 'admin' | 'member' | 'stranger';
+  /** Set once the senior admin has demoted or removed her. */
+  hasAttackerLostRole?: true;
+  /** Since when she must get no key for this chat. */
+  attackerIsOutSince?: Time;
 }
 
 export interface Text {
@@ -44,10 +55,19 @@ export class Ledger {
   readonly texts: Text[] = [];
   readonly reactions: Change<string>[] = [];
   readonly responses: Change<Answer>[] = [];
+  /** The attacker's texts that the network's admin has purged. */
+  readonly purged = new Set<MessageId>();
+  /** Who has blocked the attacker. */
+  readonly blockedSince = new Map<Person, Time>();
+  hasAttackerDeparted = false;
+  attackerRetiredAt: Time = Infinity;
   /** How many actions the users have taken, pins and deletes included. */
   actions = 0;
-  /** Each op of the attacker counts, since it can force a new chat key. A new device counts once for each chat. */
-  membershipChanges = 0;
+  /**
+   * How many times each device may have had to sign a record by itself, such as a grant: after each op of the attacker,
+   * and in each chat after a change of her standing, a long pause or the setup of a device.
+   */
+  occasions = 0;
 
   /** Finds a text by the words of any version. An event is also found after an amendment. */
   find(author: string, room: Room, words: string): Text | undefined {
@@ -60,9 +80,15 @@ export class Ledger {
     );
   }
 
+  /** Whether a person can write in a chat. A dialog ends with a block, and when the other user is out. */
+  mayWrite(room: Room, person: Person): boolean {
+    const isOver = room.attackerIsOutSince !== undefined || this.blockedSince.has(person);
+    return room.members.has(person) && !(room.kind === 'dm' && room.attackerRole !== 'stranger' && isOver);
+  }
+
   /** Notes that a person is not in a group, so that its texts need not reach her. */
   remove(room: Room, person: Person): void {
-    room.members.delete(person);
+    if (room.members.delete(person)) room.formerMembers.add(person);
     for (const text of this.texts) if (text.room === room) text.readers.delete(person);
   }
 }

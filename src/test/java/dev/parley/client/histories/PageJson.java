@@ -9,6 +9,7 @@ import dev.parley.client.chat.GroupDetails;
 import dev.parley.client.chat.Outbox;
 import dev.parley.client.chat.Quote;
 import dev.parley.client.content.Content;
+import dev.parley.client.content.Mention;
 import dev.parley.client.conversation.Actions;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -16,6 +17,7 @@ import dev.parley.protocol.clock.Hlc;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -45,7 +47,11 @@ final class PageJson {
     }
     boolean isText = last.type() == Content.Type.TEXT.number() && !last.text().isEmpty();
     String other = last.type() == Content.Type.TIMER.number() ? "timer" : "deleted";
-    return JsonObject.of("content", isText ? text(last.text()) : JsonObject.of("type", other));
+    return JsonObject.of(
+        "author",
+        person(last.author()),
+        "content",
+        isText ? text(last.text()) : JsonObject.of("type", other));
   }
 
   /**
@@ -67,7 +73,9 @@ final class PageJson {
         .forEach(entry -> messages.add(unsent(self, entry, JsonObject.of("state", "waiting"))));
     Duration timer =
         Stream.concat(
-                stored.stream().map(ChatMessage::content),
+                stored.stream()
+                    .sorted(Comparator.comparing(ChatMessage::time))
+                    .map(ChatMessage::content),
                 queued.stream().map(Outbox.Entry::content))
             .filter(Content.Timer.class::isInstance)
             .map(change -> ((Content.Timer) change).duration())
@@ -91,7 +99,7 @@ final class PageJson {
   private static JsonObject line(Hash id, ChatMessage message, JsonObject content) {
     return JsonObject.of(
         "id", id.toHex(),
-        "author", JsonObject.of("address", message.author().toString()),
+        "author", person(message.author()),
         "own", message.own(),
         "time", Hlc.physicalMs(message.hlc()),
         "content", content);
@@ -101,6 +109,8 @@ final class PageJson {
     Actions actions = ChatMessages.actions(message);
     return line(message.id(), message, content(message))
         .put("delivery", message.own() ? delivery(message) : null)
+        .put("encrypted", message.isEncrypted())
+        .put("edited", message.editedAt() == null ? null : message.editedAt().toEpochMilli())
         .put("late", message.isLate() ? true : null)
         .put(
             "disappears",
@@ -136,13 +146,29 @@ final class PageJson {
 
   private static JsonObject content(ChatMessage message) {
     if (message.deletedBy() != null) {
-      return JsonObject.of("type", "deleted");
-    } else if (message.content() instanceof Content.Text) {
-      Quote quote = message.quote();
+      boolean isByAuthor = message.deletedBy().equals(message.author());
+      return JsonObject.of(
+          "type", "deleted", "admin", isByAuthor ? null : person(message.deletedBy()));
+    } else if (message.content() instanceof Content.Text content) {
       return text(message.text())
-          .put("replyTo", quote == null ? null : JsonObject.of("text", quote.text()));
+          .put("replyTo", message.quote() == null ? null : quote(message.quote()))
+          .put("mentions", content.markup().mentions().stream().map(PageJson::mention).toList());
     }
     return JsonObject.of("type", message.content() instanceof Content.Timer ? "timer" : "closed");
+  }
+
+  private static JsonObject quote(Quote quote) {
+    return JsonObject.of(
+        "text", quote.text(), "author", quote.isKnown() ? person(quote.author()) : null);
+  }
+
+  private static JsonObject mention(Mention mention) {
+    JsonObject person = mention.user().equals(Mention.ALL) ? null : person(mention.user());
+    return JsonObject.of("start", mention.start(), "end", mention.end(), "person", person);
+  }
+
+  private static JsonObject person(Address address) {
+    return JsonObject.of("address", address.toString());
   }
 
   private static JsonObject text(String words) {
@@ -159,7 +185,7 @@ final class PageJson {
   private static JsonObject unsent(Address self, Outbox.Entry entry, JsonObject delivery) {
     return new JsonObject()
         .put("id", entry.id().toHex())
-        .put("author", JsonObject.of("address", self.toString()))
+        .put("author", person(self))
         .put("own", true)
         .put("content", text(entry.content().text()))
         .put("offers", new JsonObject())

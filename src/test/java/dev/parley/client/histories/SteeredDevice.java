@@ -237,6 +237,9 @@ final class SteeredDevice implements Outbox.Listener {
       case "storedOps" -> {
         return storedOps(command.getJsonArray("groups"));
       }
+      case "storedText" -> {
+        return storage.readableMessages();
+      }
       case "botMessages" -> {
         return gateway.pollMessages();
       }

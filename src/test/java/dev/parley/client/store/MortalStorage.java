@@ -1,12 +1,20 @@
 package dev.parley.client.store;
 
 import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.codec.CborReader;
+import dev.parley.protocol.records.Domain;
+import dev.parley.protocol.records.Message;
+import dev.parley.protocol.records.RecordCodec;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import org.sqlite.SQLiteCommitListener;
 import org.sqlite.SQLiteConnection;
 
@@ -60,6 +68,29 @@ public final class MortalStorage {
 
   public ChatStorageImpl storage() {
     return storage;
+  }
+
+  /** Returns the text of each stored message and the id of each signed copy, as lines of JSON. */
+  public String readableMessages() {
+    DeviceDatabase database = storage.database;
+    List<JsonObject> lines = new ArrayList<>();
+    lines.addAll(
+        database.query(
+            "SELECT id, chat, content FROM messages",
+            row -> {
+              byte[] content =
+                  database.cipher.open(row.getLong(1) ^ row.getLong(2), row.getBytes(3));
+              return JsonObject.of("text", StoredMessage.decode(content).read().message().text());
+            }));
+    lines.addAll(
+        database.query(
+            "SELECT id, content FROM signed",
+            row -> {
+              byte[] content = database.cipher.open(row.getLong(1), row.getBytes(2));
+              Message copy = (Message) RecordCodec.read(Domain.MESSAGES, new CborReader(content));
+              return JsonObject.of("msg_id", copy.key().toHex());
+            }));
+    return lines.stream().map(JsonObject::encode).collect(Collectors.joining("\n"));
   }
 
   /** Lets the program die just before it commits so many more writes; 0 for never. */
