@@ -4,6 +4,7 @@ import { DAY } from 'engine/base/time';
 import * as accountActions from './histories/account-actions';
 import { MINUTE } from './histories/clock';
 import type { Device } from './histories/device';
+import { passMonths } from './histories/months';
 import { endRound, runOracle } from './histories/oracle';
 import { purge, restoreText } from './histories/page-actions';
 import type { Room, Text } from './histories/record';
@@ -377,4 +378,17 @@ story('a deleted text is not unread, unless it is restored', 1, async cast => {
   assert.ok(await restoreText(ada, byAdmin));
   await world.settle();
   assert.equal(cem.rowOf(club)?.unread, 1);
+});
+
+storyOfBoth('a device that starts offline erases an admin’s delete as soon as it is online', 1, async cast => {
+  const { world, ada, ben, cem, club } = cast;
+  await erase(ada, await say(ben, club));
+
+  await passMonths(world, 20, async () => {
+    cem.setOnline(false);
+    await cem.start();
+    await world.settle();
+  });
+
+  assert.doesNotMatch(await cem.app.storedText(), /"t1"/);
 });

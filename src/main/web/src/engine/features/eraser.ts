@@ -7,7 +7,7 @@ import type { Messages } from '../store/messages/messages';
 import { viewOf } from '../store/messages/stored';
 import type { Groups } from '../sync/groups';
 import type { History } from '../sync/history';
-import { hasCode } from '../sync/node/api';
+import { hasCode, Unreachable } from '../sync/node/api';
 import type { Roster } from '../sync/roster';
 import type { Session } from '../sync/session';
 
@@ -70,7 +70,7 @@ export class Eraser {
 
   /**
    * Erases messages that an admin has deleted, after checking that the deletion was not revoked or undone while this
-   * device was offline. If the node is unreachable, it retries a day later.
+   * device was offline. It retries while the node is unreachable, and a day after any other failure.
    */
   private async eraseForAdmins(chat: ChatId, ids: readonly MessageId[]): Promise<void> {
     try {
@@ -78,6 +78,10 @@ export class Eraser {
       await this.groups.current(chat);
       await this.history.resync(chat);
     } catch (e) {
+      if (e instanceof Unreachable)
+        this.session.env.after(LONGEST_WAIT_MS, () => {
+          if (!this.end.aborted) this.session.background(this.eraseForAdmins(chat, ids));
+        });
       if (!hasCode(e, 'not_member') && !hasCode(e, 'not_invited')) throw e;
       // A former member would miss a restore, and may return.
       return void (await this.messages.review(chat, await this.unrestorableAmong(chat, ids), true));
