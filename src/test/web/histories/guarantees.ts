@@ -129,6 +129,8 @@ export class Guarantees {
     if (!change.done || this.mayBeRefused(change, text)) return 'it was never shown as sent';
     const deletion = text.deletes.find(one => one === change);
     if (deletion?.isPurge) return deletion.undo ? 'an admin has undone it' : undefined;
+    if (change.time < this.world.servers.cutoff && this.membership(reader, change) !== 'in')
+      return 'it had expired before the device could fetch it';
     if (change.device.person.accountDeletion && !deletion) return 'its author has deleted the account';
     // The admins' devices re-upload a delete that they have received.
     const isKeptByAdmins = deletion && text.wasDeleted && this.room.admin;

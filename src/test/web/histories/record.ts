@@ -194,16 +194,17 @@ export class HistoryLog {
   readonly readReceipts: ReadReceipt[] = [];
   readonly blocks: Block[] = [];
   readonly searches: Search[] = [];
-  private readonly receipts = new Map<string, Receipt>();
+  /** After a clock was put back, many messages of an author have the same time, since the HLC does not go back. */
+  private readonly receipts = new Map<string, Receipt[]>();
 
   /** Notes that a node has taken a message. */
   stamped(author: Person, timestamp: Time, receipt: Receipt): void {
-    const key = `${author.name} ${timestamp}`;
-    if (!this.receipts.has(key)) this.receipts.set(key, receipt);
+    this.receipts.getOrInsert(`${author.name} ${timestamp}`, []).push(receipt);
   }
 
-  private receiptOf({ device }: UserAction, timestamp: Time): Partial<Receipt> {
-    return this.receipts.get(`${device.person.name} ${timestamp}`) ?? {};
+  private receiptOf({ device, time }: UserAction, timestamp: Time): Partial<Receipt> {
+    const all = this.receipts.get(`${device.person.name} ${timestamp}`) ?? [];
+    return all.find(one => one.time >= time) ?? all[0] ?? {};
   }
 
   wasIn(room: Room, person: Person, round = this.round): boolean {
