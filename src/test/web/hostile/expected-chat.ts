@@ -57,7 +57,7 @@ const bySignedTime = ({ wire: a }: Entry, { wire: b }: Entry): number => a.ts - 
 const isAmendment = ({ kind }: Response): boolean => responseKind(kind)?.isAmendment === true;
 
 export class ExpectedChat {
-  /** The texts that have one row each. That leaves out the attacker's repeats and what they name, whose rows may merge. */
+  /** One attempt of each text. That leaves out the attacker's repeats and what they name, whose rows may merge. */
   readonly texts: readonly TextEntry[];
   private readonly attempts: Map<MessageId, TextEntry[]>;
   private readonly changes = new Map<MessageId, Entry[]>();
@@ -71,13 +71,15 @@ export class ExpectedChat {
     for (const entry of entries)
       for (const target of new Set(targetsOf(entry.content))) this.changes.getOrInsert(target, []).push(entry);
     this.attempts = Map.groupBy(entries.filter(isTextEntry), firstAttemptOf);
-    this.texts = [...this.attempts.values()].flatMap(all =>
-      all.filter(({ wire, content }) => !content.repeats && (wire.author !== attacker || all.length === 1)),
+    this.texts = [...this.attempts.values()].flatMap(([first, ...later]) =>
+      first!.wire.author !== attacker || (!first!.content.repeats && later.length === 0) ? first! : [],
     );
   }
 
-  idsOf({ wire }: TextEntry): MessageId[] {
-    return this.attempts.get(wire.msg_id)!.map(one => one.wire.msg_id);
+  /** The ids of a text's attempts. The node may have refused the first one. */
+  idsOf(text: TextEntry): MessageId[] {
+    const first = firstAttemptOf(text);
+    return [...new Set([first, ...this.attempts.get(first)!.map(({ wire }) => wire.msg_id)])];
   }
 
   /** All records that name a text, whether they count or not, oldest first. */
