@@ -1,4 +1,4 @@
-/** Fixed seeds of the store search. `fuzz/store.test.ts` searches with fresh ones. */
+/** Fixed seeds of the store fuzzer. `fuzz/store.test.ts` searches with fresh ones. */
 import { test } from 'node:test';
 import { searchStore } from './hostile/store/search';
 

@@ -2,6 +2,7 @@
 import { cpSync, mkdtempSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { DAY } from 'engine/base/time';
+import { MAX_POSTDATING_MS } from 'engine/sync/outbox';
 import { directory, Node, privateNetwork, quickCommand } from '../nodes.mjs';
 import { until } from '../wait.mjs';
 import { SECOND } from './clock';
@@ -11,7 +12,6 @@ import type { World } from './world';
 /** Nodes leave the records of the last ten seconds to gossip. */
 const LIVE_EDGE_MS = 11 * SECOND;
 const OPS_DOMAIN = 1;
-const MAX_POSTDATING_MS = 25 * SECOND;
 /** The default of a private network. */
 const MESSAGE_DAYS = 365;
 

@@ -1,14 +1,13 @@
 /** Compares the words that the gateway hands to a bot's program with those that their named author has signed. */
-import { unhex } from 'engine/base/bytes';
 import { callFormat } from 'engine/features/calls/format';
 import { currentEventOf } from 'engine/features/events/format';
 import { EDIT, type Edit, TEXT, type Text } from 'engine/protocol/content';
 import { blocksOf } from 'engine/protocol/conversation/markdown';
 import { ALL } from 'engine/protocol/items';
-import { messageIdOf } from 'engine/protocol/records';
 import type { Address } from 'model';
 import type { Entry } from '../histories/corpus';
 import type { BotMessage } from '../histories/java-client';
+import { firstAttemptOf, isTextEntry } from './expected-chat';
 
 export interface Mentioned {
   nameOf(address: Address): string;
@@ -47,10 +46,7 @@ function wordsGivenIn({ text, caption, document, username }: BotMessage, botName
   return wordsIn([text, caption, name].join('\n').replaceAll(`@${username}`, `@${botName}`));
 }
 
-function idsOf({ wire, content }: Entry): string[] {
-  const first = content?.type === TEXT ? content.repeats : undefined;
-  return [wire.msg_id, ...(first ? [messageIdOf(wire.author, first.ts, unhex(first.digest))] : [])];
-}
+const idsOf = (entry: Entry): string[] => [entry.wire.msg_id, ...(isTextEntry(entry) ? [firstAttemptOf(entry)] : [])];
 
 /** Describes a bot's message unless all its words are visible in one version that its author has signed in that chat. */
 export function unsignedWordsIn(

@@ -1,4 +1,4 @@
-/** What has really happened in a seed of the store search: all records, and the standing of each key. */
+/** What has really happened in a seed of the store fuzzer: all records, and the standing of each key. */
 import { compareHlc } from 'engine/protocol/records';
 import type { ReceivedPurge } from 'engine/protocol/rules/purges';
 import type { WireMessage } from 'engine/protocol/wire';

@@ -1,5 +1,5 @@
 /**
- * The store search: the hostile generators feed a device's message store directly. Without signatures, encryption and
+ * The store fuzzer: the hostile generators feed a device's message store directly. Without signatures, encryption and
  * nodes it is fast, and a seed determines everything. No node filters the records, so each rule is the device's own.
  */
 import { base64, hex, uint } from 'engine/base/bytes';

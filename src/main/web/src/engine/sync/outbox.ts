@@ -78,7 +78,7 @@ const UPLOAD_VALID_MS = HOUR;
 const BACKOFF_MS = 2_000;
 
 /** How far an amendment is postdated to supersede another author's. Nodes reject a time that is much further ahead. */
-const MAX_POSTDATING_MS = 25_000;
+export const MAX_POSTDATING_MS = 25_000;
 
 /** The size of the header inside encrypted content: the type and two lengths. */
 const FRAME_BYTES = 9;
