@@ -1,4 +1,5 @@
 /** What the promise says about the messages of one chat: who must see what, who must not, and its exceptions. */
+import { REUPLOAD_MS } from 'engine/store/signed';
 import { isSent } from './app';
 import { MINUTE } from './clock';
 import { TIMER_MS } from './user-actions';
@@ -55,9 +56,13 @@ export class Guarantees {
     return this.needed(action).every(person => this.membership(person, action) === 'in');
   }
 
+  /** An author who returns to the chat re-uploads only her recent messages. */
   isPermanentlyLost(action: UserAction | Text): boolean {
     const isRetired = action.device.person.formerKeys.some(({ replaced }) => replaced.time >= action.time);
-    return (isRetired || !this.needed(action).every(person => this.members.has(person))) && this.mayBeLost(action);
+    const isTooOld = action.time + REUPLOAD_MS < this.world.clock.now();
+    const isOut = (person: Person) =>
+      !this.members.has(person) || (isTooOld && !this.record.wasIn(this.room, person, action.round + 1));
+    return (isRetired || this.needed(action).some(isOut)) && this.mayBeLost(action);
   }
 
   mayBeLost(action: UserAction | Text): boolean {
