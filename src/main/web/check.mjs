@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { delimiter } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { install } from './build.mjs';
+import './install.mjs';
 
 const pathOf = relative => fileURLToPath(new URL(relative, import.meta.url));
 
@@ -19,7 +19,6 @@ const CHECKS = {
   format: [pathOf('format.mjs'), '--check'],
 };
 
-install();
 // oxlint looks for its type checker, tsgolint, on the path.
 process.env.PATH = pathOf('node_modules/.bin') + delimiter + process.env.PATH;
 const options = { cwd: pathOf('../../..'), stdio: 'inherit' };

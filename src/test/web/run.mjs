@@ -1,57 +1,41 @@
-// Runs tests of the web client, each file in its own process and with its own nodes.
-//
-//   node src/test/web/run.mjs                      the gate, as `mvn verify` does
-//   node src/test/web/run.mjs talk browser/docs    two files
-//   node src/test/web/run.mjs browser/devices      the gate and slow files of a folder; `engine` stands for this one
-//   node src/test/web/run.mjs --tier=slow          one tier; see runner/tiers.mjs
-//
-// --timeout=MINUTES is the time for one test (default: 5). --jobs=N files run at once (default: cores + 1).
-// --shards=N runs each file in N processes at once, for a random search with N ranges of seeds.
-import { mkdirSync, readdirSync } from 'node:fs';
+// Runs tests of the web client. It is `npm test` in src/main/web.
+import { url as debuggerUrl } from 'node:inspector';
 import { availableParallelism } from 'node:os';
-import { posix } from 'node:path';
 import { parseArgs } from 'node:util';
-import { prepareClasses, prepareScripts, REPORTS, TESTS } from './runner/build.mjs';
+import { prepareClasses, prepareScripts } from './runner/build.mjs';
+import { ALL_FILES, filesNamed, filesOfTiers, filesWithText, similarNames } from './runner/files.mjs';
 import { startNodeServer } from './runner/node-server.mjs';
+import { runInPlaywright } from './runner/playwright.mjs';
 import { runFile, seconds } from './runner/test-process.mjs';
 import { LISTED, tierOf } from './runner/tiers.mjs';
-import { WAIT_MS } from './wait.mjs';
+import { WAIT_MS } from './support/wait.mjs';
 
-const USAGE =
-  'usage: node src/test/web/run.mjs [--tier=TIER] [--timeout=MINUTES] [--jobs=N] [--shards=N] [FILE or FOLDER]…';
-const SUFFIX = /\.test\.(ts|mjs)$/;
+const USAGE = `usage: npm test -- [OPTION…] [FILE or FOLDER…]
+
+Without a file, it runs the web tests of the gate. The end of a path is enough, such as talk or interface/pins.
+
+  --name=TEXT        runs only the tests whose name contains the text
+  --inspect          makes a test of the engine wait for a debugger, and turns the timeouts off
+  --tier=TIER        runs only the files of a tier: gate, slow, release or fuzz
+  --timeout=MINUTES  the time for one test (default: 5)
+  --jobs=N           how many files run at once (default: cores + 1)
+  --shards=N         runs each file in N processes at once, for a random search with N ranges of seeds`;
+
 const SLOWEST_SHOWN = 10;
 /** Ends the gate's waits that have no timeout. The others get the time to fail by themselves, with a better message. */
 const STALL_MS = WAIT_MS + 5_000;
-
-/** The longest files start first, so that no core is idle at the end. */
-const FOLDERS = ['browser/devices', 'browser', 'engine', 'browser/interface', 'runner'];
-
-const ALL = readdirSync(TESTS, { recursive: true })
-  .map(path => path.replaceAll('\\', '/'))
-  .filter(path => SUFFIX.test(path) && !path.includes('node_modules/'))
-  .map(path => ({ path, name: path.replace(SUFFIX, ''), folder: path.includes('/') ? posix.dirname(path) : 'engine' }))
-  .sort((a, b) => FOLDERS.indexOf(a.folder) - FOLDERS.indexOf(b.folder) || a.name.localeCompare(b.name));
+const DEBUGGING_MS = 24 * 3_600_000;
 
 function exitWithUsage(problem) {
-  console.error(`${problem}\n${USAGE}`);
+  console.error(`${problem}\n\n${USAGE}`);
   process.exit(2);
-}
-
-function filesNamed(argument, tiers) {
-  const wanted = argument.replace(/^.*src\/test\/web\/|\/$/g, '').replace(SUFFIX, '');
-  const found = ALL.filter(
-    ({ name, folder }) => name === wanted || (folder === wanted && tiers.includes(tierOf(name))),
-  );
-  if (found.length > 0) return found;
-  const start = posix.basename(wanted).slice(0, 2);
-  const similar = ALL.map(({ name }) => name).filter(name => posix.basename(name).startsWith(start));
-  return exitWithUsage(`There is no "${argument}". Try one of: ${[...similar, ...FOLDERS].join(' ')}`);
 }
 
 function readArguments() {
   const options = {
     help: { type: 'boolean' },
+    name: { type: 'string' },
+    inspect: { type: 'boolean' },
     tier: { type: 'string' },
     timeout: { type: 'string', default: '5' },
     jobs: { type: 'string', default: String(availableParallelism() + 1) },
@@ -64,40 +48,63 @@ function readArguments() {
   }
 }
 
+function selectFiles({ values: { tier, name }, positionals }) {
+  if (positionals.length === 0) return name ? filesWithText(name) : filesOfTiers([tier ?? 'gate']);
+  const files = positionals.flatMap(argument => {
+    const found = filesNamed(argument, tier ? [tier] : ['gate', 'slow']);
+    if (found.length === 0) exitWithUsage(`There is no "${argument}". Similar: ${similarNames(argument).join(' ')}`);
+    return found;
+  });
+  return [...new Set(files)];
+}
+
 const { values, positionals } = readArguments();
 if (values.help) {
   console.log(USAGE);
   process.exit(0);
 }
-const [timeoutMs, jobs, shards] = [Number(values.timeout) * 60_000, Number(values.jobs), Number(values.shards)];
+// An editor's debugger attaches to this process, and from there to its children.
+const isDebugged = values.inspect || debuggerUrl() !== undefined;
+const timeoutMs = isDebugged ? DEBUGGING_MS : Number(values.timeout) * 60_000;
+const [jobs, shards] = [isDebugged ? 1 : Number(values.jobs), Number(values.shards)];
 if (!(timeoutMs > 0 && jobs >= 1 && shards >= 1))
   exitWithUsage('--timeout, --jobs and --shards take positive numbers.');
-const missing = LISTED.filter(listed => !ALL.some(({ name }) => name === listed));
+const missing = LISTED.filter(listed => !ALL_FILES.some(({ name }) => name === listed));
 if (missing.length > 0) exitWithUsage(`runner/tiers.mjs lists files that do not exist: ${missing.join(' ')}`);
-const { tier } = values;
-const files = positionals.length
-  ? [...new Set(positionals.flatMap(argument => filesNamed(argument, tier ? [tier] : ['gate', 'slow'])))]
-  : ALL.filter(({ name }) => tierOf(name) === (tier ?? 'gate'));
-if (files.length === 0) exitWithUsage(`Unknown tier: ${tier}`);
+const files = selectFiles({ values, positionals });
+if (files.length === 0)
+  exitWithUsage(values.name ? `No test file contains "${values.name}".` : `Unknown tier: ${values.tier}`);
+if (isDebugged) process.env.TEST_WAIT_MS = String(DEBUGGING_MS);
+const testName = values.name || undefined;
 
 // The listeners for "exit" stop the child processes.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => process.exit(1));
 
-mkdirSync(REPORTS, { recursive: true });
-const queue = (await prepareScripts(files)).flatMap(file =>
-  Array.from({ length: shards }, (_, shard) => ({ ...file, shard })),
+const isInBrowser = ({ name }) => name.startsWith('browser/');
+const browserFiles = files.filter(isInBrowser);
+const scripts = await prepareScripts(files.filter(file => !isInBrowser(file)));
+const withNodes = files.filter(({ name }) => !/^(browser\/interface|runner|ui)\//.test(name));
+const nodeServer =
+  withNodes.length > 0 ? await startNodeServer(prepareClasses({ servesPage: withNodes.some(isInBrowser) })) : undefined;
+
+/** Each job resolves to the results of its files. */
+const queue = scripts.flatMap(file =>
+  Array.from({ length: shards }, (_, shard) => async () => {
+    const stallMs = tierOf(file.name) === 'gate' && !isDebugged ? STALL_MS : undefined;
+    return [await runFile({ ...file, shard, stallMs, testName, inspect: values.inspect }, timeoutMs, nodeServer)];
+  }),
 );
-const count = queue.length;
-const withNodes = files.filter(({ folder }) => !['browser/interface', 'runner'].includes(folder));
-const servesPage = withNodes.some(({ folder }) => folder.startsWith('browser'));
-const nodeServer = withNodes.length > 0 ? await startNodeServer(prepareClasses({ servesPage })) : undefined;
+if (browserFiles.length > 0) {
+  // Beside other files, Playwright gets its share of the jobs.
+  const workers = Math.ceil((jobs * browserFiles.length) / files.length);
+  queue.unshift(() => runInPlaywright(browserFiles, { workers, timeoutMs, testName }, nodeServer));
+}
 
 const results = [];
 async function work() {
-  for (let file; (file = queue.shift());) {
-    const stallMs = tierOf(file.name) === 'gate' ? STALL_MS : undefined;
-    results.push(await runFile({ ...file, stallMs }, timeoutMs, nodeServer));
-    console.log(`Progress: ${results.length} of ${count} web test files`);
+  for (let job; (job = queue.shift());) {
+    results.push(...(await job()));
+    console.log(`Progress: ${results.length} of ${browserFiles.length + scripts.length * shards} web test files`);
   }
 }
 await Promise.all(Array.from({ length: Math.max(jobs, shards) }, work));
@@ -106,10 +113,13 @@ nodeServer?.stop();
 const failed = results.filter(({ failure }) => failure);
 const total = field => results.reduce((sum, result) => sum + result[field], 0);
 console.log();
-for (const { name, ms } of results.toSorted((a, b) => b.ms - a.ms).slice(0, SLOWEST_SHOWN))
-  console.log(`Slowest: ${seconds(ms).padStart(8)}  ${name}`);
+if (results.length > 1)
+  for (const { name, ms } of results.toSorted((a, b) => b.ms - a.ms).slice(0, SLOWEST_SHOWN))
+    console.log(`Slowest: ${seconds(ms).padStart(8)}  ${name}`);
 for (const { name, failure } of failed) console.log(`FAILED ${name}: ${failure}`);
 if (failed.length > 0)
   console.log(`To repeat: node src/test/web/run.mjs ${[...new Set(failed.map(({ name }) => name))].join(' ')}`);
 console.log(`web: ${total('passed')} passed, ${failed.length} failed, ${total('skipped')} skipped`);
-process.exitCode = failed.length > 0 ? 1 : 0;
+const hasRunNothing = failed.length + total('passed') + total('skipped') === 0;
+if (hasRunNothing) console.log(`FAILED: no test of these files has "${values.name}" in its name`);
+process.exitCode = failed.length > 0 || hasRunNothing ? 1 : 0;

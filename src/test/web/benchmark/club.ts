@@ -14,10 +14,10 @@ import type { WireMessage, WireOp } from 'engine/protocol/wire';
 import type { ChatAddress } from 'engine/store/documents';
 import { type Change, sendOps } from 'engine/sync/op-sender';
 import type { Address, ChatId } from 'model';
-import { joinAll, joinedApi } from '../crowd';
-import { announce, postRecord, postSealed, type Writer } from '../dialogs';
-import { env, random } from '../environment';
-import { until } from '../wait.mjs';
+import { joinAll, joinedApi } from '../support/crowd';
+import { announce, postRecord, postSealed, type Writer } from '../support/dialogs';
+import { env, random } from '../support/environment';
+import { until } from '../support/wait.mjs';
 import { measureReaders } from './readers';
 
 const [CREWS, CREW_SIZE, DIALOGS] = [4, 50, 25];

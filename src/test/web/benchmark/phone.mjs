@@ -1,9 +1,9 @@
 // A browser with a phone's screen behind a mobile link, and the cost of what it does.
 import { readdirSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { onDisk } from '../browser/browser.mjs';
-import { pusher, tapNotification } from '../browser/pusher.mjs';
-import { openPage } from '../browser/user.mjs';
+import { onDisk } from '../browser/support/browser.mjs';
+import { pusher, tapNotification } from '../browser/support/pusher.mjs';
+import { openPage } from '../browser/support/user.mjs';
 import { KEY_HASH, MobileLink } from './mobile-link.mjs';
 
 /** A page is at rest if it has made no request, and has hardly computed, for this long. */
@@ -82,7 +82,7 @@ export class Phone {
   async switchOn() {
     await this.switchOff();
     const browser = onDisk(this.profile, [`--ignore-certificate-errors-spki-list=${KEY_HASH}`]);
-    this.page = await openPage(browser, 'about:blank', { phone: true, permissions: ['notifications'], trace: false });
+    this.page = await openPage(browser, 'about:blank', { phone: true, permissions: ['notifications'] });
     this.page.setDefaultTimeout(TIMEOUT_MS);
     await this.page.addInitScript(watchPage, TIMEOUT_MS);
     this.#devTools = await this.page.context().newCDPSession(this.page);

@@ -4,8 +4,8 @@ import { forEachConcurrently } from 'engine/base/lists';
 import { readContent } from 'engine/protocol/records';
 import { readEvents } from 'engine/sync/node/events';
 import type { ChatId } from 'model';
-import type { Writer } from '../dialogs';
-import { until } from '../wait.mjs';
+import type { Writer } from '../support/dialogs';
+import { until } from '../support/wait.mjs';
 
 const AT_ONCE = 8;
 const QUIET_MS = 500;

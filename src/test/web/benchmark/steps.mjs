@@ -1,8 +1,8 @@
 // What a member of a club does with a phone. Each step reports the rows that it measures.
 import { readdirSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { photo } from '../browser/test-media.mjs';
-import { press } from '../browser/user.mjs';
+import { photo } from '../browser/support/test-media.mjs';
+import { press } from '../browser/support/user.mjs';
 
 const [TEXTS_OF_A_YEAR, TEXTS_OF_A_MONTH, TEXTS_OF_A_WEEK] = [9_000, 2_800, 700];
 const TEXTS_OF_AN_HOUR = 5;

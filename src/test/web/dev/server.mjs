@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { pipeline } from 'node:stream';
 import { setTimeout as delay } from 'node:timers/promises';
 import { newest } from '../../../main/web/build.mjs';
-import { PAGE_OPTIONS, sendFile, staticFiles } from '../browser/sample-server.mjs';
+import { PAGE_OPTIONS, sendFile, staticFiles } from '../browser/sample/server.mjs';
 import { CLIENT, loadEsbuild } from '../runner/build.mjs';
 
 /** Polling costs little. The watch mode of esbuild can take two seconds to notice an edit. */

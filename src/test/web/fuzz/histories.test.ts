@@ -3,12 +3,12 @@ import assert from 'node:assert/strict';
 import { copyFileSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { MINUTE } from '../histories/clock';
-import { type Failure, replayCommand, reportFailure, shrinkFailure } from '../histories/failure';
-import { runHistory } from '../histories/history';
-import { randomSteps, setupOf } from '../histories/random';
-import { OUTPUT, recordSteps, writeHistory } from '../histories/recording';
-import { wholeNumberIn } from '../histories/variables';
+import { MINUTE } from '../support/histories/clock';
+import { type Failure, replayCommand, reportFailure, shrinkFailure } from '../support/histories/failure';
+import { runHistory } from '../support/histories/history';
+import { randomSteps, setupOf } from '../support/histories/random';
+import { OUTPUT, recordSteps, writeHistory } from '../support/histories/recording';
+import { wholeNumberIn } from '../support/histories/variables';
 import { SEARCH_MS, seedsUntil } from './seeds';
 
 const SHRINK_MINUTES = wholeNumberIn('PARLEY_SHRINK_MINUTES');

@@ -1,6 +1,6 @@
 /** Runs the hostile member with fresh seeds. */
 import { test } from 'node:test';
-import { runSeed, Violation } from '../hostile/run';
+import { runSeed, Violation } from '../support/hostile/run';
 import { FailingSeeds, SEARCH_MS, seedsUntil } from './seeds';
 
 test('a hostile member forges nothing, and stops no device', async () => {

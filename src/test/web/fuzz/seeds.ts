@@ -1,8 +1,8 @@
 /** A search runs for PARLEY_FUZZ_SECONDS, with the seeds from PARLEY_FUZZ_SEED on. */
 import assert from 'node:assert/strict';
 import { randomInt } from 'node:crypto';
-import { SECOND } from '../histories/clock';
-import { wholeNumberIn } from '../histories/variables';
+import { SECOND } from '../support/histories/clock';
+import { wholeNumberIn } from '../support/histories/variables';
 
 /** A prime, so that the shards begin with different setups. */
 const SEEDS_PER_SHARD = 1_000_003;

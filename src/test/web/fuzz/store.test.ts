@@ -1,7 +1,7 @@
 /** Searches a device's message store with fresh seeds: against the ledger, and against itself in another order. */
 import { test } from 'node:test';
-import { checkAnyOrder } from '../any-order';
-import { searchStore } from '../hostile/store/search';
+import { checkAnyOrder } from '../support/any-order';
+import { searchStore } from '../support/hostile/store/search';
 import { FailingSeeds, SEARCH_MS, seedsUntil } from './seeds';
 
 /** The first line of an error, without the ids and numbers that differ between seeds. */

@@ -33,7 +33,7 @@ export async function bundle(options) {
     alias: {
       engine: join(CLIENT, 'src/engine'),
       model: join(CLIENT, 'src/model'),
-      '@noble/hashes/scrypt.js': join(TESTS, 'scrypt.ts'),
+      '@noble/hashes/scrypt.js': join(TESTS, 'support/scrypt.ts'),
     },
     define: {
       VECTORS: JSON.stringify(join(TESTS, '../resources/vectors')),
@@ -50,19 +50,18 @@ export const fastSignatures = {
   name: 'fast-signatures',
   setup(build) {
     build.onResolve({ filter: /^@noble\/curves\/secp256k1/ }, ({ importer }) =>
-      importer.startsWith(join(CLIENT, 'src')) ? { path: join(TESTS, 'fast-signatures.ts') } : undefined,
+      importer.startsWith(join(CLIENT, 'src')) ? { path: join(TESTS, 'support/fast-signatures.ts') } : undefined,
     );
   },
 };
 
 /** Tests of attacks and of vectors use the cryptography that is shipped. */
 const needsRealSignatures = ({ name, path }) =>
-  name.endsWith('attacks') || readFileSync(join(TESTS, path), 'utf8').includes("'./vectors'");
+  name.endsWith('attacks') || readFileSync(join(TESTS, path), 'utf8').includes("/support/vectors'");
 
 /** Returns the files, each with the `script` that Node.js runs: TypeScript is bundled. */
 export async function prepareScripts(files) {
   const isTypeScript = ({ path }) => path.endsWith('.ts');
-  if (!files.every(isTypeScript)) install(join(TESTS, 'browser'));
   const bundleFiles = (selected, plugins) =>
     bundle({
       entryPoints: selected.filter(isTypeScript).map(({ name, path }) => ({ in: join(TESTS, path), out: name })),

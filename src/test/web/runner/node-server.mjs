@@ -1,9 +1,9 @@
 // One JVM runs the nodes of all test files, since a new JVM for each would take seconds.
 import { spawn } from 'node:child_process';
-import { openSync, readFileSync } from 'node:fs';
+import { mkdirSync, openSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { WAIT_MS } from '../wait.mjs';
+import { WAIT_MS } from '../support/wait.mjs';
 import { REPORTS } from './build.mjs';
 
 export const JAVA = [
@@ -15,6 +15,7 @@ export const JAVA = [
 
 /** Takes the result of `prepareClasses`. The returned `environment` is for nodes.mjs. */
 export async function startNodeServer(classFlags) {
+  mkdirSync(REPORTS, { recursive: true });
   const log = join(REPORTS, 'nodes.log');
   const [java, ...flags] = [...JAVA, ...classFlags];
   const server = spawn(java, [...flags, '-Xmx1g', 'dev.parley.system.fixtures.SteeredNodeServer'], {

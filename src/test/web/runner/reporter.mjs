@@ -5,6 +5,9 @@ import { inspect } from 'node:util';
 
 const MAX_DETAILS = 20_000;
 
+/** The name of the test that waits for the file to load. It does not count. */
+export const LOADING = 'before the first test';
+
 /** Writes at once, since the event loop may never turn again. */
 export const send = event => writeSync(3, `${JSON.stringify(event)}\n`);
 
@@ -19,7 +22,7 @@ function report({ type, data }) {
   if (type === 'test:fail' && details.error.failureType !== 'cancelledByParent')
     sendFailure(details.error.cause ?? details.error, name);
   else if (type === 'test:pass' && (skip || todo)) send({ type: 'skip', reason: name });
-  else if (type === 'test:pass' && details.type !== 'suite')
+  else if (type === 'test:pass' && details.type !== 'suite' && name !== LOADING)
     send({ type: 'pass', test: name, ms: details.duration_ms });
   else if (type === 'test:diagnostic' && !hasEnded) console.log(data.message);
   else if (type === 'test:plan' && data.nesting === 0) {

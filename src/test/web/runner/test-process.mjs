@@ -7,10 +7,9 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { REPORTS } from './build.mjs';
+import { LOADING } from './reporter.mjs';
 
-/** The time that a process gets to report its pages and to save its traces. */
-export const REPORT_MS = 30_000;
-/** The time that it then gets to print its stack. */
+/** The time that a process gets to print its stack. */
 const STACK_MS = 3_000;
 
 const ARGUMENTS = [
@@ -41,9 +40,9 @@ export const seconds = ms => `${(ms / 1000).toFixed(1)} s`;
 
 /**
  * Prints what happens, and stops at the first failure: later tests often build on earlier ones. With `stallMs`, the file
- * also fails if it reports no `progress` for that long.
+ * also fails if it reports no `progress` for that long. With `testName`, only the tests run whose name contains it.
  */
-export async function runFile({ name, script, stallMs, shard }, timeoutMs, nodeServer) {
+export async function runFile({ name, script, stallMs, shard, testName, inspect }, timeoutMs, nodeServer) {
   const label = shard ? `${name}-${shard}` : name;
   const print = text => console.log(text.replace(/^/gm, `[${label}] `));
   const reports = join(REPORTS, label);
@@ -51,7 +50,11 @@ export async function runFile({ name, script, stallMs, shard }, timeoutMs, nodeS
   mkdirSync(reports, { recursive: true });
   const nodeErrors = join(reports, 'node-errors.log');
   const began = performance.now();
-  const child = spawn(process.execPath, [...ARGUMENTS, script], {
+  const options = [
+    testName && `--test-name-pattern=^${LOADING}$|${RegExp.escape(testName)}`,
+    inspect && '--inspect-wait',
+  ].filter(Boolean);
+  const child = spawn(process.execPath, [...options, ...ARGUMENTS, script], {
     env: {
       ...process.env,
       ...nodeServer?.environment,
@@ -69,28 +72,19 @@ export async function runFile({ name, script, stallMs, shard }, timeoutMs, nodeS
 
   const result = { name, passed: 0, skipped: 0, failure: undefined };
   let isComplete = false;
-  let place = 'before the first test';
+  let place = LOADING;
   function fail(details) {
     if (result.failure) return;
     result.failure = `${place}: ${details.split('\n')[0]}`;
     print(`✖ ${place}\n${details}`);
   }
 
-  function stop() {
-    child.kill('SIGTERM');
-    // An endless loop never gets to handle SIGTERM.
-    setTimeout(() => child.kill('SIGINT'), REPORT_MS).unref();
-    setTimeout(() => {
-      child.kill('SIGKILL');
-      // A process that has left the group may keep the pipes open.
-      child.stdio.forEach(pipe => pipe?.destroy());
-    }, REPORT_MS + STACK_MS).unref();
-  }
-
   const timer = setTimeout(() => {
     fail(`timeout after ${seconds(timeoutMs)} (--timeout)`);
     nodeServer?.dumpThreads();
-    stop();
+    // Because of --trace-sigint, this prints the stack of an endless loop.
+    child.kill('SIGINT');
+    setTimeout(() => child.kill('SIGKILL'), STACK_MS).unref();
   }, timeoutMs);
 
   const handlers = {
@@ -112,7 +106,7 @@ export async function runFile({ name, script, stallMs, shard }, timeoutMs, nodeS
     fail: ({ test = place, details }) => {
       place = test;
       fail(details);
-      stop();
+      child.kill('SIGKILL');
     },
   };
   for (const output of [child.stdout, child.stderr]) createInterface(output).on('line', print);
@@ -127,12 +121,10 @@ export async function runFile({ name, script, stallMs, shard }, timeoutMs, nodeS
   running.delete(child);
   if (existsSync(nodeErrors)) fail(`a node logged an ERROR: ${readFileSync(nodeErrors, 'utf8')}`);
   if (code !== 0 || !isComplete) fail(`the process ended early, with ${signal ?? `exit code ${code}`}`);
-  if (result.passed + result.skipped === 0) fail('the file has no test');
+  if (result.passed + result.skipped === 0 && !testName) fail('the file has no test');
   result.ms = performance.now() - began;
   print(
-    result.failure
-      ? `FAILED; any logs, pictures and traces are in ${reports}, and nodes.log beside it`
-      : `done in ${seconds(result.ms)}`,
+    result.failure ? `FAILED; any logs are in ${reports}, and nodes.log beside it` : `done in ${seconds(result.ms)}`,
   );
   return result;
 }

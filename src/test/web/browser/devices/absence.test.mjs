@@ -1,10 +1,12 @@
-// A tablet lies in a drawer while its owner uses a laptop. Each test goes on where the one before has ended.
+// A tablet lies in a drawer while its owner uses a laptop.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { test } from 'node:test';
-import { expect } from '../expect.mjs';
-import { chatRow, press, sees, write } from '../user.mjs';
-import { copyOf, DAY, firstAdmin, inviteFriend, join, moveClocks, network, texts } from './harness.mjs';
+import { copyOf, DAY, firstAdmin, inviteFriend, join, moveClocks, test, texts } from '../support/devices.mjs';
+import { expect } from '../support/expect.mjs';
+import { story } from '../support/fixtures.ts';
+import { chatRow, press, sees, write } from '../support/user.mjs';
+
+story();
 
 const WITH_GAP = ['Day 0', 'Day 50', 'Day 100', 'Day 200', 'Day 300'];
 
@@ -41,8 +43,10 @@ async function restore(buffer, outcome) {
   await tablet.page.getByText(outcome).first().waitFor();
 }
 
-test('after 100 days the tablet catches up, and finds a message in a chat that it has not opened', async () => {
-  [a] = await network('a');
+test('after 100 days the tablet catches up, and finds a message in a chat that it has not opened', async ({
+  httpsNodes,
+}) => {
+  [a] = await httpsNodes.network('a');
   laptop = await firstAdmin(a, 'Ada');
   await a.manage('set', '--message-days', '150');
   ben = await join(await inviteFriend(laptop.page), 'Ben');

@@ -1,13 +1,15 @@
 // A backup file restores an account on a new device, also while the server is down.
 import { join as path } from 'node:path';
-import { test } from 'node:test';
-import { directory } from '../../nodes.mjs';
-import { expect } from '../expect.mjs';
-import { chatRow, press, readWords, remove, row, sees, write } from '../user.mjs';
-import { device, firstAdmin, inviteFriend, join, network } from './harness.mjs';
+import { directory } from '../../support/nodes.mjs';
+import { device, firstAdmin, inviteFriend, join, test } from '../support/devices.mjs';
+import { expect } from '../support/expect.mjs';
+import { independentTests } from '../support/fixtures.ts';
+import { chatRow, press, readWords, remove, row, sees, write } from '../support/user.mjs';
 
-test('a page without a node restores a backup file, and catches up when the node is back', async () => {
-  const [a] = await network('a');
+independentTests();
+
+test('a page without a node restores a backup file, and catches up when the node is back', async ({ httpsNodes }) => {
+  const [a] = await httpsNodes.network('a');
   const ada = await firstAdmin(a, 'Ada');
   let { page } = ada;
   const ben = await join(await inviteFriend(page), 'Ben');

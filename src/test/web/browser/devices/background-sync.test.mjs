@@ -1,25 +1,30 @@
-// A closed page sends, with sync events that Chromium fires itself. Each test goes on where the one before has ended.
+// A closed page sends, with sync events that Chromium fires itself.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:https';
-import { after, test } from 'node:test';
-import { privateNetwork } from '../../nodes.mjs';
-import { until } from '../../wait.mjs';
-import { expect } from '../expect.mjs';
-import { pusher } from '../pusher.mjs';
-import { chatRow, confirm, openAdvanced, press, sees, write } from '../user.mjs';
-import { firstAdmin, hostName, httpsNode, inviteFriend, join, texts, tls } from './harness.mjs';
+import { privateNetwork } from '../../support/nodes.mjs';
+import { until } from '../../support/wait.mjs';
+import { firstAdmin, hostName, inviteFriend, join, test, texts, tls } from '../support/devices.mjs';
+import { expect } from '../support/expect.mjs';
+import { story } from '../support/fixtures.ts';
+import { pusher } from '../support/pusher.mjs';
+import { chatRow, confirm, openAdvanced, press, sees, write } from '../support/user.mjs';
 
-let node, ada, ben;
+story();
+
+let host, service, node, ada, ben;
 
 let pushes = 0;
-const host = hostName('push');
-const service = createServer({ cert: readFileSync(tls.certificate), key: readFileSync(tls.key) }, (_, response) => {
-  pushes++;
-  response.writeHead(201).end();
+
+test.beforeAll(async () => {
+  host = hostName('push');
+  service = createServer({ cert: readFileSync(tls.certificate), key: readFileSync(tls.key) }, (_, response) => {
+    pushes++;
+    response.writeHead(201).end();
+  });
 });
-after(() => service.close().closeAllConnections());
+test.afterAll(() => service.close().closeAllConnections());
 
 /** Runs in the page, in place of the browser's link to its push service. */
 function usePushService(host) {
@@ -51,10 +56,10 @@ const stallSending = () =>
     };
   });
 
-test('two members have a chat', async () => {
+test('two members have a chat', async ({ httpsNodes }) => {
   await once(service.listen(0, '127.0.0.1'), 'listening');
   [node] = await privateNetwork(
-    await httpsNode('a', { PARLEY_HTTP_PUSH_HOSTS: host, PUSH_SERVICE_PORT: service.address().port }),
+    await httpsNodes.create('a', { PARLEY_HTTP_PUSH_HOSTS: host, PUSH_SERVICE_PORT: service.address().port }),
   );
   ada = await firstAdmin(node, 'Ada', { permissions: ['notifications'] });
   await ada.context.addInitScript(usePushService, host);

@@ -1,12 +1,13 @@
-// Pages behind the shipped Caddyfile, where each request goes to another node. Each test goes on where the one before
-// has ended.
+// Pages behind the shipped Caddyfile, where each request goes to another node.
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { test } from 'node:test';
-import { expect } from '../expect.mjs';
-import { chatRow, newGroup, press, sees, write } from '../user.mjs';
-import { balancedNetwork, device, firstAdmin, inviteFriend, join } from './harness.mjs';
+import { device, firstAdmin, inviteFriend, join, test } from '../support/devices.mjs';
+import { expect } from '../support/expect.mjs';
+import { story } from '../support/fixtures.ts';
+import { chatRow, newGroup, press, sees, write } from '../support/user.mjs';
+
+story();
 
 let url, nodes, ada, ben, phone;
 
@@ -37,8 +38,8 @@ async function sendFile(from, to, name) {
   assert.ok(buffer.equals(readFileSync(path)), name);
 }
 
-test('the first admin and a friend join by links, and talk', async () => {
-  ({ url, nodes } = await balancedNetwork('chat'));
+test('the first admin and a friend join by links, and talk', async ({ httpsNodes }) => {
+  ({ url, nodes } = await httpsNodes.balancedNetwork('chat'));
   ada = await firstAdmin(nodes[0], 'Ada');
   watch(ada);
   ben = await join(await inviteFriend(ada.page), 'Ben');
@@ -84,18 +85,18 @@ test('a phone is linked', async () => {
   assert.deepEqual(refusals, []);
 });
 
-test('they go on while each node is killed in turn', async context => {
+test('they go on while each node is killed in turn', async () => {
   for (const [i, node] of nodes.entries()) {
     await node.kill();
     const killedAt = Date.now();
     await say(phone, ben, `Without node ${i}`);
     await say(ben, phone, `Still here ${i}`);
-    context.diagnostic(`two messages took ${Date.now() - killedAt} ms after the kill`);
+    console.log(`two messages took ${Date.now() - killedAt} ms after the kill`);
     await sendFile(ben, phone, `chart-${i}.bin`);
     await node.start();
     await node.ready();
   }
-  context.diagnostic(`refused meanwhile: ${refusals.join(', ') || 'nothing'}`);
+  console.log(`refused meanwhile: ${refusals.join(', ') || 'nothing'}`);
   assert.deepEqual(
     refusals.filter(one => !/^50[23]/.test(one)),
     [],

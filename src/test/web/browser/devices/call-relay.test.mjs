@@ -1,24 +1,38 @@
 // Calls through coturn between two people at two nodes, each of which has its own relay.
-import { after, before, test } from 'node:test';
-import { startCoturn } from '../../coturn.mjs';
-import { privateNetwork } from '../../nodes.mjs';
-import { launch } from '../browser.mjs';
-import { CALL_FLAGS, foundClub, hangUp, joinClub, receives, statistics, switchRelay, videoCall } from '../calls.mjs';
-import { expect } from '../expect.mjs';
-import { chatRow, press, write } from '../user.mjs';
-import { browserFlags, httpsNode } from './harness.mjs';
+import { privateNetwork } from '../../support/nodes.mjs';
+import { launch } from '../support/browser.mjs';
+import {
+  CALL_FLAGS,
+  foundClub,
+  hangUp,
+  joinClub,
+  receives,
+  statistics,
+  switchRelay,
+  videoCall,
+} from '../support/calls.mjs';
+import { startCoturn } from '../support/coturn.mjs';
+import { browserFlags, test } from '../support/devices.mjs';
+import { expect } from '../support/expect.mjs';
+import { story } from '../support/fixtures.ts';
+import { chatRow, press, write } from '../support/user.mjs';
+
+story();
 
 const NO_UDP = [
   '--force-webrtc-ip-handling-policy=disable_non_proxied_udp',
   '--webrtc-ip-handling-policy=disable_non_proxied_udp',
 ];
-const relays = [await startCoturn(), await startCoturn()];
-const [a, b] = await privateNetwork(await httpsNode('a', relays[0].settings), await httpsNode('b', relays[1].settings));
-let browser, withoutUdp, ada, ben, cem;
+let relays, a, b, browser, withoutUdp, ada, ben, cem;
 
 const hasPath = (page, path) => expect.poll(() => statistics(page)).toMatchObject([{ path }]);
 
-before(async () => {
+test.beforeAll(async ({ httpsNodes }) => {
+  relays = [await startCoturn(), await startCoturn()];
+  [a, b] = await privateNetwork(
+    await httpsNodes.create('a', relays[0].settings),
+    await httpsNodes.create('b', relays[1].settings),
+  );
   browser = await launch({ flags: [...CALL_FLAGS, ...browserFlags] });
   withoutUdp = await launch({ flags: [...CALL_FLAGS, ...browserFlags, ...NO_UDP] });
   let fragment;
@@ -27,7 +41,7 @@ before(async () => {
   cem = await joinClub(withoutUdp, b.url + fragment, 'Cem');
   for (const page of [ben, cem]) await write(page, 'Call me');
 });
-after(() => Promise.all([browser?.close(), withoutUdp?.close()]));
+test.afterAll(() => Promise.all([browser?.close(), withoutUdp?.close()]));
 
 test('"Always relay calls" uses the relay of the caller by UDP, and reveals no other candidate', async () => {
   await chatRow(ada, 'Ben').click();

@@ -1,28 +1,22 @@
-// What reaches people whose page is closed, across two nodes. Each test continues from the previous one.
+// What reaches people whose page is closed, across two nodes.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:https';
-import { after, before, test } from 'node:test';
-import { privateNetwork } from '../../nodes.mjs';
-import { until } from '../../wait.mjs';
-import { pusher, usePushService } from '../pusher.mjs';
-import { chatRow, press, sees, write } from '../user.mjs';
-import { device, hostName, httpsNode, tls } from './harness.mjs';
+import { privateNetwork } from '../../support/nodes.mjs';
+import { until } from '../../support/wait.mjs';
+import { device, hostName, test, tls } from '../support/devices.mjs';
+import { story } from '../support/fixtures.ts';
+import { pusher, usePushService } from '../support/pusher.mjs';
+import { chatRow, press, sees, write } from '../support/user.mjs';
 
-let a, b, ada, mara, poster;
+story();
+
+let host, service, a, b, ada, mara, poster;
 
 /** The paths of the pushes that the nodes have sent. */
 const pushes = [];
-const host = hostName('push');
-const service = createServer(
-  { cert: readFileSync(tls.certificate), key: readFileSync(tls.key) },
-  ({ url }, response) => {
-    pushes.push(url);
-    response.writeHead(201).end();
-  },
-);
-after(() => service.close().closeAllConnections());
+test.afterAll(() => service.close().closeAllConnections());
 
 const describe = ({ title, body, silent }) =>
   `${title} | ${body}${silent ? ' (silent)' : ''}`.replace(/[\u2068\u2069]/g, '');
@@ -77,12 +71,17 @@ async function ask(name) {
   return applicant;
 }
 
-before(async () => {
+test.beforeAll(async ({ httpsNodes }) => {
+  host = hostName('push');
+  service = createServer({ cert: readFileSync(tls.certificate), key: readFileSync(tls.key) }, ({ url }, response) => {
+    pushes.push(url);
+    response.writeHead(201).end();
+  });
   await once(service.listen(0, '127.0.0.1'), 'listening');
   const settings = { PARLEY_HTTP_PUSH_HOSTS: host, PUSH_SERVICE_PORT: service.address().port };
   [a, b] = await privateNetwork(
-    await httpsNode('a', { ...settings, PARLEY_FIRST_GROUP: 'General' }),
-    await httpsNode('b', settings),
+    await httpsNodes.create('a', { ...settings, PARLEY_FIRST_GROUP: 'General' }),
+    await httpsNodes.create('b', settings),
   );
   ada = await device(a.firstLink, { permissions: ['notifications'] });
   await ada.page.getByLabel('Your name').fill('Ada');

@@ -1,10 +1,12 @@
-// A page survives its node. Each test goes on where the one before has ended.
+// A page survives its node.
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
-import { until } from '../../wait.mjs';
-import { expect } from '../expect.mjs';
-import { chatRow, sees, write } from '../user.mjs';
-import { firstAdmin, inviteFriend, join, network, texts } from './harness.mjs';
+import { until } from '../../support/wait.mjs';
+import { firstAdmin, inviteFriend, join, test, texts } from '../support/devices.mjs';
+import { expect } from '../support/expect.mjs';
+import { story } from '../support/fixtures.ts';
+import { chatRow, sees, write } from '../support/user.mjs';
+
+story();
 
 let a, b, ada, ben;
 const said = [];
@@ -36,14 +38,14 @@ async function bothSeeAll() {
 const openChat = ({ page }) => chatRow(page, 'Ben').click();
 
 /** Prints how long some work takes. */
-async function timed(context, what, work) {
+async function timed(what, work) {
   const began = performance.now();
   await work();
-  context.diagnostic(`${what}: ${((performance.now() - began) / 1000).toFixed(1)} s`);
+  console.log(`${what}: ${((performance.now() - began) / 1000).toFixed(1)} s`);
 }
 
-test('two people talk at two nodes', async () => {
-  [a, b] = await network('a', 'b');
+test('two people talk at two nodes', async ({ httpsNodes }) => {
+  [a, b] = await httpsNodes.network('a', 'b');
   ada = await firstAdmin(a, 'Ada');
   ben = await join(await inviteFriend(ada.page), 'Ben', { at: b });
   said.push('Hello');
@@ -53,8 +55,8 @@ test('two people talk at two nodes', async () => {
   await ada.installed();
 });
 
-test('her node is killed in the middle of the conversation', async context => {
-  await timed(context, 'from the kill until both have read each other', async () => {
+test('her node is killed in the middle of the conversation', async () => {
+  await timed('from the kill until both have read each other', async () => {
     await a.kill();
     await Promise.all([say(ada, ben, 'Still there?'), say(ben, ada, 'See you at seven')]);
   });
@@ -63,8 +65,8 @@ test('her node is killed in the middle of the conversation', async context => {
   await bothSeeAll();
 });
 
-test('the page starts without its node, after a reload and after a restart of the browser', async context => {
-  await timed(context, 'from the reload until her message is read', async () => {
+test('the page starts without its node, after a reload and after a restart of the browser', async () => {
+  await timed('from the reload until her message is read', async () => {
     await ada.page.reload();
     await openChat(ada);
     await say(ada, ben, 'Reloaded');
@@ -72,7 +74,7 @@ test('the page starts without its node, after a reload and after a restart of th
   await ada.close();
   said.push('While you were gone');
   await write(ben.page, 'While you were gone');
-  await timed(context, 'from the start of the browser until her message is read', async () => {
+  await timed('from the start of the browser until her message is read', async () => {
     await ada.open();
     await openChat(ada);
     await say(ada, ben, 'Restarted');
@@ -91,7 +93,7 @@ test('the page returns when its node is back', async () => {
   await bothSeeAll();
 });
 
-test('her node hangs while she sends, and later stores that message too', async context => {
+test('her node hangs while she sends, and later stores that message too', async () => {
   // A node that has just started can be so slow that the page leaves it once more.
   for (let round = 1, url = ''; !url.startsWith(a.url); round++) {
     assert.ok(round <= 10, 'the page stays at its node');
@@ -105,7 +107,7 @@ test('her node hangs while she sends, and later stores that message too', async 
     async () => !(await (await fetch(`${b.plainUrl}/node`)).json()).network.catching_up,
     'that b is up to date',
   );
-  await timed(context, 'from the freeze until her message is read', async () => {
+  await timed('from the freeze until her message is read', async () => {
     a.freeze();
     await say(ada, ben, 'Into the void');
   });

@@ -1,12 +1,14 @@
-// On day 200 a linked phone has all that the old device has. Each test goes on where the one before has ended.
+// On day 200 a linked phone has all that the old device has.
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { test } from 'node:test';
-import { eventually, until } from '../../wait.mjs';
-import { expect } from '../expect.mjs';
-import { chatRow, confirm, newGroup, press, remove, sees, write } from '../user.mjs';
-import { DAY, device, firstAdmin, inviteFriend, join, moveClocks, network, texts } from './harness.mjs';
+import { eventually, until } from '../../support/wait.mjs';
+import { DAY, device, firstAdmin, inviteFriend, join, moveClocks, test, texts } from '../support/devices.mjs';
+import { expect } from '../support/expect.mjs';
+import { story } from '../support/fixtures.ts';
+import { chatRow, confirm, newGroup, press, remove, sees, write } from '../support/user.mjs';
+
+story();
 
 /** Together they are larger than the quota. */
 const FILES = ['map.bin', 'chart.bin'].map(name => ({
@@ -51,8 +53,8 @@ async function pass(days) {
   await chatRow(await ben.open(), /^\W*Ada/).click();
 }
 
-test('two people meet at a node that keeps messages for 150 days', async () => {
-  [a] = await network('a');
+test('two people meet at a node that keeps messages for 150 days', async ({ httpsNodes }) => {
+  [a] = await httpsNodes.network('a');
   const limits = '--message-days 150 --quota 4MB --largest-file 3MB'.split(' ');
   ada = await firstAdmin(a, 'Ada');
   await a.manage('set', ...limits);

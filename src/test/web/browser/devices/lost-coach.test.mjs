@@ -1,8 +1,10 @@
-// A coach loses the phone with his only login. Each test continues from the previous one.
-import { test } from 'node:test';
-import { expect } from '../expect.mjs';
-import { chatRow, confirm, newGroup, press, sees, start, write } from '../user.mjs';
-import { device, firstAdmin, inviteFriend, join, network } from './harness.mjs';
+// A coach loses the phone with his only login.
+import { device, firstAdmin, inviteFriend, join, test } from '../support/devices.mjs';
+import { expect } from '../support/expect.mjs';
+import { story } from '../support/fixtures.ts';
+import { chatRow, confirm, newGroup, press, sees, start, write } from '../support/user.mjs';
+
+story();
 
 let ada, coach, mia, ben;
 
@@ -29,8 +31,10 @@ async function expectUpcoming(page, count) {
   await page.keyboard.press('Escape');
 }
 
-test('the coach of a team and of a private group loses his phone, and the parents are told to wait', async () => {
-  const [node] = await network('a');
+test('the coach of a team and of a private group loses his phone, and the parents are told to wait', async ({
+  httpsNodes,
+}) => {
+  const [node] = await httpsNodes.network('a');
   ada = (await firstAdmin(node, 'Ada')).page;
   const link = await inviteFriend(ada);
   const phone = await join(link, 'Tom');

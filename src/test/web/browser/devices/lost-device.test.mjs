@@ -1,14 +1,16 @@
-// A lost device is locked out at both nodes, and its owner goes on. Each test goes on where the one before has ended.
-import { test } from 'node:test';
-import { until } from '../../wait.mjs';
-import { expect } from '../expect.mjs';
-import { chatRow, comeBack, lockOut, makeReplacementLink, press, sees, write } from '../user.mjs';
-import { firstAdmin, inviteFriend, join, network, texts } from './harness.mjs';
+// A lost device is locked out at both nodes, and its owner goes on.
+import { until } from '../../support/wait.mjs';
+import { firstAdmin, inviteFriend, join, test, texts } from '../support/devices.mjs';
+import { expect } from '../support/expect.mjs';
+import { story } from '../support/fixtures.ts';
+import { chatRow, comeBack, lockOut, makeReplacementLink, press, sees, write } from '../support/user.mjs';
+
+story();
 
 let ada, dora, oldPlace;
 
-test('the owner locks out the old account, and keeps her chat', async () => {
-  const [a, b] = await network('a', 'b');
+test('the owner locks out the old account, and keeps her chat', async ({ httpsNodes }) => {
+  const [a, b] = await httpsNodes.network('a', 'b');
   ada = await firstAdmin(a, 'Ada');
   dora = await join(await inviteFriend(ada.page), 'Dora', { at: b });
   await write(dora.page, 'before');

@@ -1,10 +1,12 @@
-// Pages move away from a node that is gone. Each test goes on where the one before has ended.
-import { test } from 'node:test';
-import { parley } from '../../nodes.mjs';
-import { until } from '../../wait.mjs';
-import { expect } from '../expect.mjs';
-import { chatRow, press, saveWordsForMove, sees, write } from '../user.mjs';
-import { DAY, firstAdmin, inviteFriend, join, moveClocks, network, texts } from './harness.mjs';
+// Pages move away from a node that is gone.
+import { parley } from '../../support/nodes.mjs';
+import { until } from '../../support/wait.mjs';
+import { DAY, firstAdmin, inviteFriend, join, moveClocks, test, texts } from '../support/devices.mjs';
+import { expect } from '../support/expect.mjs';
+import { story } from '../support/fixtures.ts';
+import { chatRow, press, saveWordsForMove, sees, write } from '../support/user.mjs';
+
+story();
 
 let a, b, c, ada, ben;
 
@@ -31,8 +33,8 @@ async function hasRemovedItself({ page }) {
   await until(async () => (await page.evaluate(remains)).length === 0, 'that nothing is left');
 }
 
-test('two people talk at two nodes, which then fail', async () => {
-  [a, b, c] = await network('a', 'b', 'c');
+test('two people talk at two nodes, which then fail', async ({ httpsNodes }) => {
+  [a, b, c] = await httpsNodes.network('a', 'b', 'c');
   ada = await firstAdmin(a, 'Ada');
   ben = await join(await inviteFriend(ada.page), 'Ben', { at: b });
   await write(ben.page, 'Hello');

@@ -1,11 +1,13 @@
-// The server gets a new domain. Each test goes on where the one before has ended.
+// The server gets a new domain.
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
-import { test } from 'node:test';
-import { converged, directory, NodeProcess, parley, privateNetwork } from '../../nodes.mjs';
-import { expect } from '../expect.mjs';
-import { chatRow, joinAndMessageInviter, moveToNewAddress, press, sees, write } from '../user.mjs';
-import { device, firstAdmin, hostName, httpsNode, inviteFriend, join, removeHostName, texts } from './harness.mjs';
+import { converged, directory, NodeProcess, parley, privateNetwork } from '../../support/nodes.mjs';
+import { device, firstAdmin, hostName, inviteFriend, join, removeHostName, test, texts } from '../support/devices.mjs';
+import { expect } from '../support/expect.mjs';
+import { story } from '../support/fixtures.ts';
+import { chatRow, joinAndMessageInviter, moveToNewAddress, press, sees, write } from '../support/user.mjs';
+
+story();
 
 const KEY = ['--key', 'dan.json', '--passphrase-file', 'passphrase'];
 
@@ -16,9 +18,9 @@ const chat = (...words) => parley('chat', ...words, ...KEY, '--node', oldUrl);
 
 const asksToMove = page => page.getByText(/Move to .new\.parley\.test. soon/).waitFor();
 
-test('a network has a server, and a node at home that has joined by its URL', async () => {
+test('a network has a server, and a node at home that has joined by its URL', async ({ httpsNodes }) => {
   // Without a port for peers, the node at home depends on the URL.
-  [server] = await privateNetwork(await httpsNode('old', { PARLEY_P2P_LISTEN: '' }));
+  [server] = await privateNetwork(await httpsNodes.create('old', { PARLEY_P2P_LISTEN: '' }));
   oldUrl = server.url;
   home = await server.add(new NodeProcess('home'));
   await converged(server, home);

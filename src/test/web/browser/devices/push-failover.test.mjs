@@ -1,18 +1,20 @@
-// A closed page still rings after the loss of its server. Each test goes on where the one before has ended.
+// A closed page still rings after the loss of its server.
 import assert from 'node:assert/strict';
 import { createPublicKey, verify } from 'node:crypto';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:https';
 import { join as path } from 'node:path';
-import { after, test } from 'node:test';
-import { privateNetwork } from '../../nodes.mjs';
-import { until } from '../../wait.mjs';
-import { pusher, usePushService } from '../pusher.mjs';
-import { chatRow, press, write } from '../user.mjs';
-import { firstAdmin, hostName, httpsNode, inviteFriend, join, tls } from './harness.mjs';
+import { privateNetwork } from '../../support/nodes.mjs';
+import { until } from '../../support/wait.mjs';
+import { firstAdmin, hostName, inviteFriend, join, test, tls } from '../support/devices.mjs';
+import { story } from '../support/fixtures.ts';
+import { pusher, usePushService } from '../support/pusher.mjs';
+import { chatRow, press, write } from '../support/user.mjs';
 
-let a, b, ada, ben, deliver;
+story();
+
+let host, service, a, b, ada, ben, deliver;
 
 /** Whether a push is signed with the key that its endpoint names. */
 function isAuthorized({ url, headers }) {
@@ -25,15 +27,15 @@ function isAuthorized({ url, headers }) {
 
 /** The statuses of all the push service's responses. */
 const statuses = [];
-const host = hostName('push');
-const service = createServer(
-  { cert: readFileSync(tls.certificate), key: readFileSync(tls.key) },
-  (request, response) => {
+
+test.beforeAll(async () => {
+  host = hostName('push');
+  service = createServer({ cert: readFileSync(tls.certificate), key: readFileSync(tls.key) }, (request, response) => {
     statuses.push(isAuthorized(request) ? 201 : 403);
     response.writeHead(statuses.at(-1)).end();
-  },
-);
-after(() => service.close().closeAllConnections());
+  });
+});
+test.afterAll(() => service.close().closeAllConnections());
 
 /** Lets Ben write, and returns what Ada's worker shows after the one push that this causes. */
 async function shownAfter(text) {
@@ -53,10 +55,10 @@ function hasSavedSubscription(node) {
   }
 }
 
-test('a member subscribes at a server that is in no pool, and closes the page', async () => {
+test('a member subscribes at a server that is in no pool, and closes the page', async ({ httpsNodes }) => {
   await once(service.listen(0, '127.0.0.1'), 'listening');
   const settings = { PARLEY_HTTP_PUSH_HOSTS: host, PUSH_SERVICE_PORT: service.address().port };
-  [a, b] = await privateNetwork(await httpsNode('a', settings), await httpsNode('b', settings));
+  [a, b] = await privateNetwork(await httpsNodes.create('a', settings), await httpsNodes.create('b', settings));
   ada = await firstAdmin(a, 'Ada', { permissions: ['notifications'] });
   await ada.context.addInitScript(usePushService, host);
   await ada.page.evaluate(usePushService, host);

@@ -1,30 +1,35 @@
-// A closed page rings. Each test goes on where the one before has ended.
+// A closed page rings.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:https';
 import { text as bodyOf } from 'node:stream/consumers';
-import { after, test } from 'node:test';
-import { privateNetwork } from '../../nodes.mjs';
-import { until } from '../../wait.mjs';
-import { pusher, usePushService } from '../pusher.mjs';
-import { chatRow, confirm, openAdvanced, press, remove, sees, write } from '../user.mjs';
-import { DAY, device, firstAdmin, hostName, httpsNode, inviteFriend, join, moveClocks, tls } from './harness.mjs';
+import { privateNetwork } from '../../support/nodes.mjs';
+import { until } from '../../support/wait.mjs';
+import { DAY, device, firstAdmin, hostName, inviteFriend, join, moveClocks, test, tls } from '../support/devices.mjs';
+import { story } from '../support/fixtures.ts';
+import { pusher, usePushService } from '../support/pusher.mjs';
+import { chatRow, confirm, openAdvanced, press, remove, sees, write } from '../support/user.mjs';
 
-let a, b, ada, laptop, ben, cem, deliver;
+story();
+
+let host, service, a, b, ada, laptop, ben, cem, deliver;
 
 /** All that the push service has seen. */
 const pushes = [];
 let taken = 0;
-const host = hostName('push');
-const service = createServer(
-  { cert: readFileSync(tls.certificate), key: readFileSync(tls.key) },
-  async (request, response) => {
-    pushes.push({ url: request.url, headers: request.headers, body: await bodyOf(request) });
-    response.writeHead(201).end();
-  },
-);
-after(() => service.close().closeAllConnections());
+
+test.beforeAll(async () => {
+  host = hostName('push');
+  service = createServer(
+    { cert: readFileSync(tls.certificate), key: readFileSync(tls.key) },
+    async (request, response) => {
+      pushes.push({ url: request.url, headers: request.headers, body: await bodyOf(request) });
+      response.writeHead(201).end();
+    },
+  );
+});
+test.afterAll(() => service.close().closeAllConnections());
 
 /** Waits for the next push, and hands it to the worker. Returns the notifications that are there afterwards. */
 async function rings() {
@@ -51,10 +56,10 @@ async function choose({ page }, chat, ...items) {
   for (const item of items) await page.locator('dialog[open] button', { hasText: item }).first().click();
 }
 
-test('a founder turns notifications on before anybody has written', async () => {
+test('a founder turns notifications on before anybody has written', async ({ httpsNodes }) => {
   await once(service.listen(0, '127.0.0.1'), 'listening');
   const settings = { PARLEY_HTTP_PUSH_HOSTS: host, PUSH_SERVICE_PORT: service.address().port };
-  [a, b] = await privateNetwork(await httpsNode('a', settings), await httpsNode('b', settings));
+  [a, b] = await privateNetwork(await httpsNodes.create('a', settings), await httpsNodes.create('b', settings));
   ada = await firstAdmin(a, 'Ada', { permissions: ['notifications'] });
   await ada.context.addInitScript(usePushService, host);
   await ada.page.evaluate(usePushService, host);
@@ -107,7 +112,7 @@ test('beside an open page, only a message that stays unread rings', async () => 
   assert.deepEqual(shown, ['Ben | Left unread']);
 });
 
-test('the closed page shows sender and text, also of somebody new, and the service saw neither', async context => {
+test('the closed page shows sender and text, also of somebody new, and the service saw neither', async () => {
   const link = await inviteFriend(ada.page);
   await closePage();
   cem = await join(link, 'Cem', { at: b });
@@ -116,7 +121,7 @@ test('the closed page shows sender and text, also of somebody new, and the servi
   await say(ben, 'Is the **crane** free?');
   const shown = await rings();
   assert.deepEqual(shown, ['Ben | Is the crane free?']);
-  context.diagnostic(`from typing to the notification: ${Math.round(performance.now() - began)} ms`);
+  console.log(`from typing to the notification: ${Math.round(performance.now() - began)} ms`);
   await say(cem, 'I am new');
   const shownNext = await rings();
   assert.deepEqual(shownNext, ['Ben | Is the crane free?', 'Cem | I am new']);

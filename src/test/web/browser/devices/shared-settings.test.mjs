@@ -1,7 +1,9 @@
-// Devices agree, also after 400 days. Each test goes on where the one before has ended.
-import { test } from 'node:test';
-import { chatRow, confirm, openAdvanced, press, sees, write } from '../user.mjs';
-import { DAY, device, firstAdmin, inviteFriend, join, moveClocks, network } from './harness.mjs';
+// Devices agree, also after 400 days.
+import { DAY, device, firstAdmin, inviteFriend, join, moveClocks, test } from '../support/devices.mjs';
+import { story } from '../support/fixtures.ts';
+import { chatRow, confirm, openAdvanced, press, sees, write } from '../support/user.mjs';
+
+story();
 
 let a, b, ada, phone, words;
 
@@ -12,8 +14,8 @@ async function choose(page, text, item) {
   await page.locator('dialog[open] button', { hasText: item }).first().click();
 }
 
-test('a user names and pins a friend, and writes a note', async () => {
-  [a, b] = await network('a', 'b');
+test('a user names and pins a friend, and writes a note', async ({ httpsNodes }) => {
+  [a, b] = await httpsNodes.network('a', 'b');
   ada = await firstAdmin(a, 'Ada');
   const { page } = ada;
   const ben = await join(await inviteFriend(page), 'Ben');

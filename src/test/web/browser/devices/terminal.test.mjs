@@ -1,11 +1,13 @@
-// The page and the terminal of one user agree. Each test goes on where the one before has ended.
+// The page and the terminal of one user agree.
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
-import { test } from 'node:test';
-import { directory, parley } from '../../nodes.mjs';
-import { until } from '../../wait.mjs';
-import { chatRow, confirm, press, sees, write } from '../user.mjs';
-import { device, firstAdmin, inviteFriend, network } from './harness.mjs';
+import { directory, parley } from '../../support/nodes.mjs';
+import { until } from '../../support/wait.mjs';
+import { device, firstAdmin, inviteFriend, test } from '../support/devices.mjs';
+import { story } from '../support/fixtures.ts';
+import { chatRow, confirm, press, sees, write } from '../support/user.mjs';
+
+story();
 
 const KEY = ['--key', 'ada.json', '--passphrase-file', 'passphrase'];
 let node, ada, ben, self, friend;
@@ -21,8 +23,8 @@ async function choose(text, item) {
   await ada.page.locator('dialog[open] button', { hasText: item }).first().click();
 }
 
-test('a new browser has the chats of the terminal', async () => {
-  [node] = await network('a');
+test('a new browser has the chats of the terminal', async ({ httpsNodes }) => {
+  [node] = await httpsNodes.network('a');
   ben = await firstAdmin(node, 'Ben');
   writeFileSync(`${directory}/passphrase`, 'secret');
   const [address, words] = (await parley('key', 'new', '--light', ...KEY)).split('\n');

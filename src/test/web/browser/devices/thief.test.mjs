@@ -1,8 +1,10 @@
-// A thief has a device that is logged in. Each test goes on where the one before has ended.
-import { test } from 'node:test';
-import { expect } from '../expect.mjs';
-import { chatRow, comeBack, lockOut, makeReplacementLink, newGroup, press, sees, write } from '../user.mjs';
-import { copyOf, firstAdmin, inviteFriend, join, network, texts } from './harness.mjs';
+// A thief has a device that is logged in.
+import { copyOf, firstAdmin, inviteFriend, join, test, texts } from '../support/devices.mjs';
+import { expect } from '../support/expect.mjs';
+import { story } from '../support/fixtures.ts';
+import { chatRow, comeBack, lockOut, makeReplacementLink, newGroup, press, sees, write } from '../support/user.mjs';
+
+story();
 
 let a, b, ada, dora, eve, thief;
 
@@ -52,8 +54,8 @@ async function assertRefused(node, group) {
   await expect.poll(() => texts(page)).toStrictEqual(['before']);
 }
 
-test('the owner locks the thief out, and is back in all groups', async () => {
-  [a, b] = await network('a', 'b');
+test('the owner locks the thief out, and is back in all groups', async ({ httpsNodes }) => {
+  [a, b] = await httpsNodes.network('a', 'b');
   ada = await firstAdmin(a, 'Ada');
   dora = await newMember('Dora', 'Rowing');
   await createGroup(dora, 'Choir', 'Ada');

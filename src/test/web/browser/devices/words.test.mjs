@@ -1,11 +1,13 @@
-// Twelve words bring everything back after 200 days. Each test goes on where the one before has ended.
+// Twelve words bring everything back after 200 days.
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
-import { test } from 'node:test';
-import { directory, parley, parleyWith } from '../../nodes.mjs';
-import { expect } from '../expect.mjs';
-import { chatRow, confirm, newGroup, press, sees, write } from '../user.mjs';
-import { DAY, device, firstAdmin, inviteFriend, join, moveClocks, network, texts } from './harness.mjs';
+import { directory, parley, parleyWith } from '../../support/nodes.mjs';
+import { DAY, device, firstAdmin, inviteFriend, join, moveClocks, test, texts } from '../support/devices.mjs';
+import { expect } from '../support/expect.mjs';
+import { story } from '../support/fixtures.ts';
+import { chatRow, confirm, newGroup, press, sees, write } from '../support/user.mjs';
+
+story();
 
 const DAYS = [0, 70, 140, 200];
 const inDialog = DAYS.flatMap(day => [`Question ${day}`, `Answer ${day}`]);
@@ -59,8 +61,8 @@ async function train(day) {
   await chatRow(ada.page, `Training ${day}`).waitFor();
 }
 
-test('the page marks the words until they are written down', async () => {
-  [a, b] = await network('a', 'b');
+test('the page marks the words until they are written down', async ({ httpsNodes }) => {
+  [a, b] = await httpsNodes.network('a', 'b');
   ada = await firstAdmin(a, 'Ada');
   const { page } = ada;
   ben = await join(await inviteFriend(page), 'Ben', { at: b });

@@ -2,12 +2,11 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
-import { test } from 'node:test';
-import { ALL_LOOKS } from '../browser.mjs';
-import { expect } from '../expect.mjs';
-import { applyLook, LOOKS, overflowing } from '../looks.mjs';
 import { SCREENS } from '../screens/all.mjs';
-import { visit } from './visit.mjs';
+import { ALL_LOOKS } from '../support/browser.mjs';
+import { expect } from '../support/expect.mjs';
+import { test } from '../support/fixtures.ts';
+import { applyLook, LOOKS, overflowing } from '../support/looks.mjs';
 
 const axe = await readFile(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
@@ -30,7 +29,7 @@ const wanted = new RegExp(process.env.PARLEY_SCREENS ?? '');
 for (const [index, { name, query, steps }] of SCREENS.entries()) {
   if (!wanted.test(name) || (!ALL_LOOKS && index % EVERY !== 0)) continue;
   for (const phone of ALL_LOOKS ? [true, false] : [index % (2 * EVERY) === 0]) {
-    test(`${name}: fits a ${phone ? 'phone' : 'desktop'} and is accessible`, () =>
+    test(`${name}: fits a ${phone ? 'phone' : 'desktop'} and is accessible`, ({ visit }) =>
       visit(query, { phone, bypassCSP: true }, async page => {
         await steps(page);
         for (const [lookName, look] of Object.entries(LOOKS)) {

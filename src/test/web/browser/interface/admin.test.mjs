@@ -1,9 +1,9 @@
-import { test } from 'node:test';
-import { expect } from '../expect.mjs';
 import { admin, choose, flood, server } from '../screens/admin.mjs';
 import { node } from '../screens/operator.mjs';
 import { inNetwork, press, see } from '../screens/steps.mjs';
-import { calls, visit } from './visit.mjs';
+import { expect } from '../support/expect.mjs';
+import { test } from '../support/fixtures.ts';
+import { calls } from '../support/sample-calls.mjs';
 
 const ADA = '0xc4bad3c248edcf608bbd5652139374456583616f';
 
@@ -14,7 +14,7 @@ const confirm = async (page, name) => {
   await page.getByRole('dialog').waitFor({ state: 'detached' });
 };
 
-test('an admin on a phone sees which node brings strangers’ data, and removes it and purges its data', () =>
+test('an admin on a phone sees which node brings strangers’ data, and removes it and purges its data', ({ visit }) =>
   visit('#operator', { phone: true }, async page => {
     await flood(page);
     await admin()(page);
@@ -32,7 +32,7 @@ test('an admin on a phone sees which node brings strangers’ data, and removes 
     await page.locator('h1:focus').waitFor();
   }));
 
-test('admins and operators see the disaster recovery checks, and what to do', () =>
+test('admins and operators see the disaster recovery checks, and what to do', ({ visit }) =>
   visit('#operator', {}, async page => {
     const facts = card(page, 'If this server is lost');
     await server('unprepared')(page);
@@ -45,7 +45,9 @@ test('admins and operators see the disaster recovery checks, and what to do', ()
     await facts.getByText('There is no backup.').waitFor();
   }));
 
-test('an admin gets the operator’s cards too, an operator only those, and a member is told that the page is for admins', () =>
+test('an admin gets the operator’s cards too, an operator only those, and a member is told that the page is for admins', ({
+  visit,
+}) =>
   visit('#operator', {}, async page => {
     await admin()(page);
     for (const name of ['Tools', 'Servers', 'Storage by user']) await expect(card(page, name)).toHaveCount(0);
@@ -65,7 +67,7 @@ test('an admin gets the operator’s cards too, an operator only those, and a me
     await page.getByRole('heading', { name: 'This page is for the admins of' }).waitFor();
   }));
 
-test('10 000 people are sorted, searched and shown in steps', () =>
+test('10 000 people are sorted, searched and shown in steps', ({ visit }) =>
   visit('#operator', {}, async page => {
     await admin('well', { people: 10_000 })(page);
     const rows = card(page, 'People').getByRole('listitem');
@@ -79,7 +81,7 @@ test('10 000 people are sorted, searched and shown in steps', () =>
     await rows.nth(1).waitFor({ state: 'detached' });
   }));
 
-test('an admin changes a role, and removes a person with what was selected', () =>
+test('an admin changes a role, and removes a person with what was selected', ({ visit }) =>
   visit('#operator', {}, async page => {
     await admin()(page);
     await press(/Options for .Ada/)(page);
@@ -96,7 +98,7 @@ test('an admin changes a role, and removes a person with what was selected', () 
       .toStrictEqual([`setNetworkRole ${ADA} member`, `removeFromNetwork ${ADA} withUsedLinks withInvitees withLinks`]);
   }));
 
-test('settings apply at once, but a shorter time is confirmed first', () =>
+test('settings apply at once, but a shorter time is confirmed first', ({ visit }) =>
   visit('#operator', {}, async page => {
     await admin()(page);
     const days = page.getByLabel('Keep messages for', { exact: true });
@@ -122,7 +124,7 @@ test('settings apply at once, but a shorter time is confirmed first', () =>
       ]);
   }));
 
-test('the link for a new node is made once, and can be turned off', () =>
+test('the link for a new node is made once, and can be turned off', ({ visit }) =>
   visit('#operator', {}, async page => {
     await server()(page);
     for (let i = 0; i < 2; i++) {
@@ -137,7 +139,7 @@ test('the link for a new node is made once, and can be turned off', () =>
     await expect.poll(() => changes(page)).toStrictEqual(['forNode 1 1', 'revoke']);
   }));
 
-test('the link of a report offers no purge of a message that the admin cannot read', () => {
+test('the link of a report offers no purge of a message that the admin cannot read', ({ visit }) => {
   const id = 'ab'.repeat(32);
   return visit(`#purge=${id}&by=0x${'cd'.repeat(20)}`, {}, async page => {
     await see('Only an admin of this club')(page);
@@ -147,7 +149,7 @@ test('the link of a report offers no purge of a message that the admin cannot re
   });
 });
 
-test('an open page shows the name of a newcomer once it has arrived', () =>
+test('an open page shows the name of a newcomer once it has arrived', ({ visit }) =>
   visit('#operator', {}, async page => {
     await page.clock.install();
     await admin()(page);

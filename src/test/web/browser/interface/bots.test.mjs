@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
-import { expect } from '../expect.mjs';
 import { addBot, answerIn, createLink, hasNewAccount, makeBots, replyKeyboard } from '../screens/bots.mjs';
 import { hasPoster, listed } from '../screens/club.mjs';
 import { details, inNetwork, press, see, steps } from '../screens/steps.mjs';
-import { calls, visit } from './visit.mjs';
+import { expect } from '../support/expect.mjs';
+import { test } from '../support/fixtures.ts';
+import { calls } from '../support/sample-calls.mjs';
 
 const WITHOUT_GROUP = /^parley bot --key bot\.json --join '[^']+#join=[^']+' --name Bot$/;
 const WITH_GROUP = /^parley bot --key bot\.json --join '[^']+#join=[^']+' --group [\da-f]{64} --name Bot$/;
@@ -20,7 +20,7 @@ const asMember = page =>
     conversation.value = { ...conversation.value, role: 'member' };
   });
 
-test('an admin gets a link for one bot only by asking: into a closed group, or into the network', () =>
+test('an admin gets a link for one bot only by asking: into a closed group, or into the network', ({ visit }) =>
   visit('', {}, async page => {
     await steps(inNetwork({ role: 'admin' }), club, addBot, see('A bot reads everything'))(page);
     await expect.poll(() => linksMade(page)).toStrictEqual([]);
@@ -32,7 +32,7 @@ test('an admin gets a link for one bot only by asking: into a closed group, or i
     await expect.poll(() => linksMade(page)).toStrictEqual(['forGroup 1 1', 'forNetwork 1 1']);
   }));
 
-test('a member of the network passes on the link with approval, or is sent to an admin', () =>
+test('a member of the network passes on the link with approval, or is sent to an admin', ({ visit }) =>
   visit('', {}, async page => {
     await steps(inNetwork(), club, addBot, see('Message an admin'), close)(page);
     await steps(hasPoster, addBot, see('An admin has to let it in. Then add it to this group.'))(page);
@@ -44,7 +44,7 @@ test('a member of the network passes on the link with approval, or is sent to an
     await expect(command(page)).toHaveText(WITH_GROUP);
   }));
 
-test('a dialog offers Start again after the bot has got a new account', () =>
+test('a dialog offers Start again after the bot has got a new account', ({ visit }) =>
   visit('', {}, async page => {
     const start = page.getByRole('button', { name: 'Start', exact: true });
     await answerIn('Ada')(page);
@@ -55,7 +55,7 @@ test('a dialog offers Start again after the bot has got a new account', () =>
     await expect(start).toBeVisible();
   }));
 
-test('an answer does not cover the warning about a copied name', () =>
+test('an answer does not cover the warning about a copied name', ({ visit }) =>
   visit('', {}, async page => {
     await answerIn('Ada')(page);
 
@@ -67,7 +67,7 @@ test('an answer does not cover the warning about a copied name', () =>
     await page.getByText(/^This is not the/).click({ trial: true });
   }));
 
-test('an answer does not cover its own button at the top of the messages', () =>
+test('an answer does not cover its own button at the top of the messages', ({ visit }) =>
   visit('', { viewport: { width: 320, height: 400 } }, async page => {
     await answerIn('Ada')(page);
     await page.locator('.bot-notice button').click();
@@ -85,7 +85,7 @@ test('an answer does not cover its own button at the top of the messages', () =>
     await expect.poll(() => eight.evaluate(isOnTop)).toBe(true);
   }));
 
-test('an answer disappears when its bot is blocked', () =>
+test('an answer disappears when its bot is blocked', ({ visit }) =>
   visit('', {}, async page => {
     await steps(makeBots('ken'), answerIn('Rowing club'))(page);
 
@@ -110,7 +110,9 @@ const tapAfterChange = (page, change) =>
     for (const label of labels) shown.find(one => one.textContent === label).parentElement.click();
   }, change);
 
-test('a button ignores taps for a moment after its label or its URL has changed, and its neighbour does not', () =>
+test('a button ignores taps for a moment after its label or its URL has changed, and its neighbour does not', ({
+  visit,
+}) =>
   visit('', {}, async page => {
     const button = name => page.getByRole('button', { name, exact: true });
     await answerIn('Ada')(page);
@@ -133,7 +135,7 @@ test('a button ignores taps for a moment after its label or its URL has changed,
     await expect(page.locator('.message.own', { hasText: 'Never' })).toHaveCount(0);
   }));
 
-test('a button does not stay highlighted after a tap', () =>
+test('a button does not stay highlighted after a tap', ({ visit }) =>
   visit('', { hasTouch: true, isMobile: true }, async page => {
     await answerIn('Ada')(page);
     const eight = page.getByRole('button', { name: 'The eight' });

@@ -1,5 +1,3 @@
-import { test } from 'node:test';
-import { expect } from '../expect.mjs';
 import {
   connect,
   end,
@@ -14,7 +12,9 @@ import {
 } from '../screens/calls.mjs';
 import { node } from '../screens/operator.mjs';
 import { chat, goTo, press, see, steps } from '../screens/steps.mjs';
-import { calls, visit } from './visit.mjs';
+import { expect } from '../support/expect.mjs';
+import { test } from '../support/fixtures.ts';
+import { calls } from '../support/sample-calls.mjs';
 
 const button = (scope, name) => scope.getByRole('button', { name, exact: true });
 const actions = async page => (await calls(page)).filter(call => /^\w+Call\b/.test(call));
@@ -49,7 +49,7 @@ async function secondTab(page) {
   return tab;
 }
 
-test('the caller hears a ringback tone until the answer, and hanging up needs no confirmation', () =>
+test('the caller hears a ringback tone until the answer, and hanging up needs no confirmation', ({ visit }) =>
   visit('', {}, async page => {
     await recordTones(page);
     await steps(start('Ada', 'Voice call'), see('Calling…'))(page);
@@ -70,7 +70,7 @@ for (const [label, action] of [
   ['Answer without video', 'joinCall false'],
   ['Decline', 'declineCall'],
 ]) {
-  test(`"${label}" ends the ringing`, () =>
+  test(`"${label}" ends the ringing`, ({ visit }) =>
     visit('', { phone: true }, async page => {
       await ringing(page);
       await button(page, label).tap();
@@ -79,7 +79,7 @@ for (const [label, action] of [
     }));
 }
 
-test('keys and taps that were meant for the composer do not answer', () =>
+test('keys and taps that were meant for the composer do not answer', ({ visit }) =>
   visit('', { phone: true }, async page => {
     await steps(chat('Ada'), ringing, press('Decline'))(page);
     await page.clock.install({ time: 0 });
@@ -101,7 +101,7 @@ test('keys and taps that were meant for the composer do not answer', () =>
     await expect.poll(() => actions(page)).toEqual(['declineCall', 'joinCall true']);
   }));
 
-test('ringing marks nothing read, even while its screen is not loaded', () =>
+test('ringing marks nothing read, even while its screen is not loaded', ({ visit }) =>
   visit('', {}, async page => {
     await chat('Ada')(page);
     await expect.poll(() => unread(page)).toBe(0);
@@ -118,7 +118,7 @@ test('ringing marks nothing read, even while its screen is not loaded', () =>
     await expect.poll(() => unread(page)).toBe(0);
   }));
 
-test('one tab rings, a navigation keeps the screen, and Escape silences all tabs without declining', () =>
+test('one tab rings, a navigation keeps the screen, and Escape silences all tabs without declining', ({ visit }) =>
   visit('', {}, async blocked => {
     await recordTones(blocked, false);
     const tabs = [blocked, await secondTab(blocked), await secondTab(blocked)];
@@ -134,7 +134,7 @@ test('one tab rings, a navigation keeps the screen, and Escape silences all tabs
     await expect.poll(() => actions(blocked)).toEqual(['joinCall false']);
   }));
 
-test('during a call, no tab rings loudly', () =>
+test('during a call, no tab rings loudly', ({ visit }) =>
   visit('', {}, async page => {
     await recordTones(page);
     await steps(startInClub, see('Waiting for others…'), ringing, see('Answering ends your current call'))(page);
@@ -143,7 +143,7 @@ test('during a call, no tab rings loudly', () =>
     await expect.poll(() => Promise.all([page, other].map(tones))).toEqual([['soft'], []]);
   }));
 
-test('the controls work with the keyboard', () =>
+test('the controls work with the keyboard', ({ visit }) =>
   visit('', {}, async page => {
     await start('Ada', 'Voice call')(page);
     for (const name of ['Mute', 'Share screen', 'Camera']) {
@@ -166,7 +166,7 @@ test('the controls work with the keyboard', () =>
     await expect(back).toBeFocused();
   }));
 
-test('a refused autoplay asks for a tap, and the sound goes on after Back', () =>
+test('a refused autoplay asks for a tap, and the sound goes on after Back', ({ visit }) =>
   visit('', { phone: true }, async page => {
     await steps(start('Ada', 'Voice call'), see('Keep Parley on screen'))(page);
     await page.evaluate(() => {
@@ -191,7 +191,7 @@ test('a refused autoplay asks for a tap, and the sound goes on after Back', () =
     await expect(page.getByRole('dialog').getByRole('heading')).toContainText('Ada');
   }));
 
-test('a call holds a wake lock, defers the update, and asks before the tab closes', () =>
+test('a call holds a wake lock, defers the update, and asks before the tab closes', ({ visit }) =>
   visit('', {}, async page => {
     await page.evaluate(() => {
       window.wakeLocks = 0;
@@ -217,7 +217,7 @@ test('a call holds a wake lock, defers the update, and asks before the tab close
     await expect(button(page, 'Reload')).toBeVisible();
   }));
 
-test('a call ends when its controls leave the page', () =>
+test('a call ends when its controls leave the page', ({ visit }) =>
   visit('', {}, async page => {
     await steps(start('Ada'), press('Minimize call'))(page);
     await page.evaluate(() => (window.parley.phase.value = 'failed'));
@@ -225,7 +225,7 @@ test('a call ends when its controls leave the page', () =>
   }));
 
 for (const video of ['camera', 'screen']) {
-  test(`all six tiles and the controls fit a small phone, with a ${video}`, () =>
+  test(`all six tiles and the controls fit a small phone, with a ${video}`, ({ visit }) =>
     visit('', { phone: true }, async page => {
       await six(video)(page);
       const tiles = page.getByRole('dialog').getByRole('listitem');
@@ -250,7 +250,7 @@ for (const video of ['camera', 'screen']) {
     }));
 }
 
-test('failures say what to do, also in a minimized call', () =>
+test('failures say what to do, also in a minimized call', ({ visit }) =>
   visit('', {}, async page => {
     await steps(start('Ada'), press('Minimize call'), failCapture('microphone', 'denied'))(page);
     await expect(page.getByRole('dialog').getByRole('alert')).toHaveText(/Allow it .* You can still listen/);
@@ -260,7 +260,7 @@ test('failures say what to do, also in a minimized call', () =>
     await expect(page.getByRole('dialog')).toHaveCount(0);
   }));
 
-test('a call is one line and no bubble, and joining a video call leaves the camera off', () =>
+test('a call is one line and no bubble, and joining a video call leaves the camera off', ({ visit }) =>
   visit('', {}, async page => {
     await history(page);
     await expect(page.locator('.call-line')).toHaveText([
@@ -279,14 +279,14 @@ test('a call is one line and no bubble, and joining a video call leaves the came
     await expect(page.locator('.call-join')).toHaveCount(0);
   }));
 
-test('a switch relays all calls', () =>
+test('a switch relays all calls', ({ visit }) =>
   visit('', {}, async page => {
     await goTo({ at: 'settings', page: 'advanced' })(page);
     await page.getByRole('switch', { name: 'Always relay calls' }).click();
     await page.waitForFunction(() => window.parley.settings.value.relayCalls);
   }));
 
-test('the test of the relay names each path, and what to do', () =>
+test('the test of the relay names each path, and what to do', ({ visit }) =>
   visit('#operator', {}, async page => {
     await node('well')(page);
     const udp = { transport: 'udp', port: 3478, works: false };
@@ -303,7 +303,7 @@ test('the test of the relay names each path, and what to do', () =>
     }
   }));
 
-test('calling a group asks first, even a small one', () =>
+test('calling a group asks first, even a small one', ({ visit }) =>
   visit('', {}, async page => {
     await chat('Rowing club')(page);
     await page.evaluate(() => {
@@ -321,7 +321,7 @@ test('calling a group asks first, even a small one', () =>
     await expect.poll(() => actions(page)).toEqual(['startCall false 📞 Voice call']);
   }));
 
-test('the call shows how many chats are unread, and a shared screen can fill the display', () =>
+test('the call shows how many chats are unread, and a shared screen can fill the display', ({ visit }) =>
   visit('', {}, async page => {
     await steps(start('Ada'), connect('ada', { video: 'screen' }))(page);
     await page.getByRole('img', { name: /^Unread chats: \d/ }).waitFor();

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
-import { expect } from '../expect.mjs';
 import { withEmojiFont } from '../screens/changes.mjs';
 import { choose, messageMenu } from '../screens/chat.mjs';
 import { chat, details, press, see, steps } from '../screens/steps.mjs';
-import { longPress } from '../touch.mjs';
-import { calls, visit } from './visit.mjs';
+import { expect } from '../support/expect.mjs';
+import { test } from '../support/fixtures.ts';
+import { calls } from '../support/sample-calls.mjs';
+import { longPress } from '../support/touch.mjs';
 
 const row = (page, text) => page.locator('.message', { hasText: text });
 const button = (within, name, more) => within.getByRole('button', { name, exact: true, ...more });
@@ -14,7 +14,7 @@ const focused = (page, name) => page.locator(`[aria-label="${name}"]:focus`).wai
 const composerHas = (page, text) =>
   page.waitForFunction(text => document.getElementById('composer').value === text, text);
 
-test('an admin sees what a former admin has deleted before she restores it', () =>
+test('an admin sees what a former admin has deleted before she restores it', ({ visit }) =>
   visit('', { phone: true }, async page => {
     await chat('Harbour crew')(page);
     await page.evaluate(() => {
@@ -32,7 +32,9 @@ test('an admin sees what a former admin has deleted before she restores it', () 
     await page.getByRole('dialog').waitFor({ state: 'detached' });
   }));
 
-test('a finger reacts from the sheet, and a tap on a reaction shows who has reacted before it changes anything', () =>
+test('a finger reacts from the sheet, and a tap on a reaction shows who has reacted before it changes anything', ({
+  visit,
+}) =>
   visit('', { phone: true }, async page => {
     await chat('Rowing club')(page);
     const message = row(page, 'in the office');
@@ -50,7 +52,7 @@ test('a finger reacts from the sheet, and a tap on a reaction shows who has reac
     await expect.poll(() => callsOf(page, 'react')).toStrictEqual(['react 👍', 'react ', 'react 🙏']);
   }));
 
-test('the keyboard reaches the quick reactions of the menu, and the mouse those of the tools', () =>
+test('the keyboard reaches the quick reactions of the menu, and the mouse those of the tools', ({ visit }) =>
   visit('', {}, async page => {
     await steps(chat('Ada'), messageMenu('tide table'))(page);
     for (const key of ['ArrowUp', 'ArrowRight', 'Enter']) await page.keyboard.press(key);
@@ -62,7 +64,7 @@ test('the keyboard reaches the quick reactions of the menu, and the mouse those 
     await expect.poll(() => callsOf(page, 'react')).toStrictEqual(['react ❤️', 'react ']);
   }));
 
-test('the picker loads when it opens, searches, and remembers emoji and the skin tone', () =>
+test('the picker loads when it opens, searches, and remembers emoji and the skin tone', ({ visit }) =>
   visit('', {}, async page => {
     const fetched = [];
     page.on('request', request => /emoji-\w+\.json$/.test(request.url()) && fetched.push(request.url()));
@@ -89,7 +91,7 @@ test('the picker loads when it opens, searches, and remembers emoji and the skin
     assert.equal(fetched.length, 1);
   }));
 
-test('the picker names emoji in the user’s language, and finds them by English words too', () =>
+test('the picker names emoji in the user’s language, and finds them by English words too', ({ visit }) =>
   visit('', { locale: 'de-DE' }, async page => {
     await steps(withEmojiFont(), chat('Ada'), press('Emoji einfügen'))(page);
     for (const [words, name] of [
@@ -101,7 +103,9 @@ test('the picker names emoji in the user’s language, and finds them by English
     }
   }));
 
-test('the picker can try again after a failure, and hides what the system draws as a box, in parts or as letters', () =>
+test('the picker can try again after a failure, and hides what the system draws as a box, in parts or as letters', ({
+  visit,
+}) =>
   visit('', {}, async page => {
     await page.route('**/emoji-*.json', route => route.fulfill({ body: 'cut off' }), { times: 1 });
     const font = withEmojiFont({ '🫠': 14, '🐻‍❄️': 60, '🇩': 10, '🇪': 10, '🇩🇪': 20 });
@@ -118,7 +122,7 @@ test('the picker can try again after a failure, and hides what the system draws 
     await expect.poll(() => Promise.all(names.map(count))).toStrictEqual([0, 0, 0, 1, 1]);
   }));
 
-test('editing puts the draft aside, and Escape or saving brings it back', () =>
+test('editing puts the draft aside, and Escape or saving brings it back', ({ visit }) =>
   visit('', {}, async page => {
     await chat('Ada')(page);
     const composer = page.locator('#composer');
@@ -144,7 +148,7 @@ test('editing puts the draft aside, and Escape or saving brings it back', () =>
     await expect.poll(() => callsOf(page, 'edit')).toStrictEqual(['edit {"text":"I have two."}']);
   }));
 
-test('an edit keeps mentions and formatting', () =>
+test('an edit keeps mentions and formatting', ({ visit }) =>
   visit('', {}, async page => {
     await chat('Harbour crew')(page);
     const address = await page.evaluate(() => {
@@ -166,7 +170,7 @@ test('an edit keeps mentions and formatting', () =>
     await expect.poll(() => callsOf(page, 'edit')).toStrictEqual([`edit ${JSON.stringify(edit)}`]);
   }));
 
-test('a message that is deleted or disappears leaves the composer too', () =>
+test('a message that is deleted or disappears leaves the composer too', ({ visit }) =>
   visit('', {}, async page => {
     await chat('Ada')(page);
     const alter = (id, changes) =>
@@ -186,7 +190,7 @@ test('a message that is deleted or disappears leaves the composer too', () =>
     assert.doesNotMatch(remaining, /tide table|print it/);
   }));
 
-test('the viewer reacts to a photo, and closes when the photo is deleted', () =>
+test('the viewer reacts to a photo, and closes when the photo is deleted', ({ visit }) =>
   visit('', {}, async page => {
     await chat('Rowing club')(page);
     const message = row(page, 'This morning');
@@ -200,7 +204,7 @@ test('the viewer reacts to a photo, and closes when the photo is deleted', () =>
     await page.locator('.viewer').waitFor({ state: 'detached' });
   }));
 
-test('deleting asks first, says what the server keeps, and leaves a line in the chat and the list', () =>
+test('deleting asks first, says what the server keeps, and leaves a line in the chat and the list', ({ visit }) =>
   visit('', {}, async page => {
     await steps(chat('Harbour crew'), messageMenu('I bring the rope'), choose('Delete…'))(page);
     await steps(see('The server deletes its copy too.'), press('Delete for everyone'))(page);
@@ -212,7 +216,9 @@ test('deleting asks first, says what the server keeps, and leaves a line in the 
     await page.locator('.chat-row', { hasText: 'Deleted by you' }).waitFor();
   }));
 
-test('an admin’s delete warns that later members could recover the copy, if the group shares its history', () =>
+test('an admin’s delete warns that later members could recover the copy, if the group shares its history', ({
+  visit,
+}) =>
   visit('', {}, async page => {
     const shareHistory = history =>
       page.evaluate(history => window.parley.describe(window.chatNamed('Harbour crew'), { history }), history);
@@ -225,7 +231,7 @@ test('an admin’s delete warns that later members could recover the copy, if th
     await expect(page.getByText('could recover that copy')).toHaveCount(0);
   }));
 
-test('a message is forwarded to the chosen chats, and only those where the user can write are offered', () =>
+test('a message is forwarded to the chosen chats, and only those where the user can write are offered', ({ visit }) =>
   visit('', {}, async page => {
     await steps(chat('Harbour crew'), messageMenu('Wind from'), choose('Forward'))(page);
     await page.getByRole('checkbox', { name: 'Rowing club' }).check();
@@ -236,7 +242,7 @@ test('a message is forwarded to the chosen chats, and only those where the user 
     await row(page, 'Wind from').getByText('Forwarded').waitFor();
   }));
 
-test('a message is forwarded to somebody with whom the user has no chat yet', () =>
+test('a message is forwarded to somebody with whom the user has no chat yet', ({ visit }) =>
   visit('', {}, async page => {
     await steps(chat('Harbour crew'), messageMenu('Wind from'), choose('Forward'))(page);
     const { name } = await page.evaluate(() => {
@@ -250,7 +256,7 @@ test('a message is forwarded to somebody with whom the user has no chat yet', ()
     await row(page, 'Wind from').getByText('Forwarded').waitFor();
   }));
 
-test('editing does not count as typing', () =>
+test('editing does not count as typing', ({ visit }) =>
   visit('', {}, async page => {
     await chat('Rowing club')(page);
     await page.evaluate(() => {
@@ -267,7 +273,7 @@ test('editing does not count as typing', () =>
     await expect.poll(() => page.evaluate(() => window.typed)).toBe(1);
   }));
 
-test('a timer shows in the details, the header and the chat; in a group only admins set it', () =>
+test('a timer shows in the details, the header and the chat; in a group only admins set it', ({ visit }) =>
   visit('', {}, async page => {
     await steps(details('Ada'), press('Disappearing messages'), see('deletes its encrypted copy too'))(page);
     await page.getByRole('radio', { name: '4 weeks' }).check();
@@ -280,7 +286,7 @@ test('a timer shows in the details, the header and the chat; in a group only adm
     await expect(page.getByRole('radio')).toHaveCount(0);
   }));
 
-test('a change that fails says so, and an edit keeps its text', () =>
+test('a change that fails says so, and an edit keeps its text', ({ visit }) =>
   visit('', {}, async page => {
     await chat('Rowing club')(page);
     const composer = page.locator('#composer');

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
-import { eventually } from '../../wait.mjs';
-import { expect } from '../expect.mjs';
+import { eventually } from '../../support/wait.mjs';
 import { messageMenu } from '../screens/chat.mjs';
 import { chat, details, searchChat } from '../screens/steps.mjs';
-import { longPress, swipe } from '../touch.mjs';
-import { calls, visit } from './visit.mjs';
+import { expect } from '../support/expect.mjs';
+import { test } from '../support/fixtures.ts';
+import { calls } from '../support/sample-calls.mjs';
+import { longPress, swipe } from '../support/touch.mjs';
 
 const PHONE = { phone: true };
 
@@ -25,7 +25,7 @@ const settle = page =>
 
 const unread = page => page.evaluate(() => window.parley.opened.value.conversation.value.unread);
 
-test('ticks say how far a message has come, and its info says more', async () => {
+test('ticks say how far a message has come, and its info says more', async ({ visit }) => {
   await visit('', {}, async page => {
     await chat('Ada')(page);
     await page.getByRole('textbox', { name: 'Message' }).fill('See you at the pier');
@@ -59,7 +59,9 @@ test('ticks say how far a message has come, and its info says more', async () =>
   });
 });
 
-test('messages that are typed faster than they are stored stay separate, and failed ones return to the composer', async () => {
+test('messages that are typed faster than they are stored stay separate, and failed ones return to the composer', async ({
+  visit,
+}) => {
   await visit('', { expectedErrors: /disk full/ }, async page => {
     await chat('Ada')(page);
     await page.evaluate(() => {
@@ -82,7 +84,7 @@ test('messages that are typed faster than they are stored stay separate, and fai
   });
 });
 
-test('offline, a message waits and a phone says so in the chat', async () => {
+test('offline, a message waits and a phone says so in the chat', async ({ visit }) => {
   await visit('', PHONE, async page => {
     await page.clock.install();
     await chat('Ada')(page);
@@ -97,7 +99,7 @@ test('offline, a message waits and a phone says so in the chat', async () => {
   });
 });
 
-test('the field grows with wrapped text up to six lines, and Send leaves the focus in it', async () => {
+test('the field grows with wrapped text up to six lines, and Send leaves the focus in it', async ({ visit }) => {
   await visit('', PHONE, async page => {
     await chat('Ada')(page);
     const field = page.locator('#composer');
@@ -119,7 +121,7 @@ test('the field grows with wrapped text up to six lines, and Send leaves the foc
   });
 });
 
-test('on a phone a swipe, a long press and a button each lead to a reply', async () => {
+test('on a phone a swipe, a long press and a button each lead to a reply', async ({ visit }) => {
   await visit('', PHONE, async page => {
     await chat('Harbour crew')(page);
     const short = messageWith(page, 'Right.');
@@ -148,7 +150,7 @@ test('on a phone a swipe, a long press and a button each lead to a reply', async
   });
 });
 
-test('the tools stand beside a bubble and inside the pane, however wide the bubble is', async () => {
+test('the tools stand beside a bubble and inside the pane, however wide the bubble is', async ({ visit }) => {
   await visit('', { viewport: { width: 740, height: 800 } }, async page => {
     await chat('Ada')(page);
     const pane = await page.locator('.log').boundingBox();
@@ -170,7 +172,7 @@ test('the tools stand beside a bubble and inside the pane, however wide the bubb
   });
 });
 
-test('unreadable messages are one line, also across days', async () => {
+test('unreadable messages are one line, also across days', async ({ visit }) => {
   await visit('', {}, async page => {
     await chat('Rowing club')(page);
     const line = page.locator('.stretch-line');
@@ -188,7 +190,7 @@ test('unreadable messages are one line, also across days', async () => {
   });
 });
 
-test('more unreadable messages than the window holds load only on request', async () => {
+test('more unreadable messages than the window holds load only on request', async ({ visit }) => {
   await visit('', {}, async page => {
     await page.evaluate(() => {
       const { parley, people, chatNamed } = window;
@@ -212,7 +214,9 @@ test('more unreadable messages than the window holds load only on request', asyn
   });
 });
 
-test('a chat under its details or its search marks nothing as read, and Back closes only the search', async () => {
+test('a chat under its details or its search marks nothing as read, and Back closes only the search', async ({
+  visit,
+}) => {
   await visit('', PHONE, async page => {
     await details('Ada')(page);
     await write(page, 'Are you there?');
@@ -232,7 +236,7 @@ test('a chat under its details or its search marks nothing as read, and Back clo
   });
 });
 
-test('a message that waits for its reader says why, and one that is not encrypted says so', async () => {
+test('a message that waits for its reader says why, and one that is not encrypted says so', async ({ visit }) => {
   await visit('', { ...PHONE, viewport: { width: 320, height: 640 } }, async page => {
     await chat('Wilhelmina')(page);
     await messageWith(page, 'Can you send that again?').getByText('This will send as soon as they can').waitFor();
@@ -244,7 +248,7 @@ test('a message that waits for its reader says why, and one that is not encrypte
   });
 });
 
-test('a message request must be accepted before the user can answer, and blocking can be undone', async () => {
+test('a message request must be accepted before the user can answer, and blocking can be undone', async ({ visit }) => {
   await visit('', {}, async page => {
     await chat('Ken Ōtа')(page);
     const request = page.getByRole('group', { name: 'Message request' });
@@ -268,7 +272,7 @@ test('a message request must be accepted before the user can answer, and blockin
   });
 });
 
-test('the label of a link reads from left to right, whatever stands before it', () =>
+test('the label of a link reads from left to right, whatever stands before it', ({ visit }) =>
   visit('', {}, async page => {
     await chat('Ada')(page);
     // The second is nested too deeply for a browser to isolate the link. The third makes the line run to the left.
@@ -288,7 +292,7 @@ test('the label of a link reads from left to right, whatever stands before it', 
     }
   }));
 
-test('markup and disguised links stay text', async () => {
+test('markup and disguised links stay text', async ({ visit }) => {
   await visit('', {}, async page => {
     await chat('Ada')(page);
     const last = page.locator('.message .text').last();
@@ -307,7 +311,7 @@ test('markup and disguised links stay text', async () => {
   });
 });
 
-test('a chat on a phone says so when a wrong clock keeps it offline', () =>
+test('a chat on a phone says so when a wrong clock keeps it offline', ({ visit }) =>
   visit('', { phone: true }, async page => {
     await page.clock.install();
     await chat('Rowing club')(page);

@@ -1,18 +1,18 @@
-import { test } from 'node:test';
-import { expect } from '../expect.mjs';
 import { admin } from '../screens/admin.mjs';
 import { ask, comings, hasPoster, losesAdmin, restarted } from '../screens/club.mjs';
 import { training } from '../screens/events.mjs';
 import { emptyGroup, groupLinks, privateServer } from '../screens/links.mjs';
 import { changeAccount } from '../screens/lost.mjs';
 import { chat, details, goTo, inNetwork, press, see, steps } from '../screens/steps.mjs';
-import { newGroup } from '../user.mjs';
-import { calls, visit } from './visit.mjs';
+import { expect } from '../support/expect.mjs';
+import { test } from '../support/fixtures.ts';
+import { calls } from '../support/sample-calls.mjs';
+import { newGroup } from '../support/user.mjs';
 
 const confirm = (page, name) => page.getByRole('dialog').last().getByRole('button', { name, exact: true }).click();
 const called = (page, call) => page.waitForFunction(call => window.parley.calls.includes(call), call);
 
-test('somebody who has left and come back is not said to have left', () =>
+test('somebody who has left and come back is not said to have left', ({ visit }) =>
   visit('', {}, async page => {
     await steps(inNetwork(), chat('Rowing club'), comings, see('left the group'))(page);
 
@@ -25,7 +25,7 @@ test('somebody who has left and come back is not said to have left', () =>
     await expect(page.locator('.event-line').last()).not.toContainText('left the group');
   }));
 
-test('whoever adds somebody’s new account is told that it can read earlier messages', () =>
+test('whoever adds somebody’s new account is told that it can read earlier messages', ({ visit }) =>
   visit('', {}, async page => {
     await steps(chat('Rowing club'), changeAccount, see('Add the new account'))(page);
     await expect(page.locator('.request-bar')).not.toContainText('earlier messages');
@@ -35,7 +35,7 @@ test('whoever adds somebody’s new account is told that it can read earlier mes
     await expect(page.locator('.request-bar')).toContainText('also read earlier messages');
   }));
 
-test('a run of joins and leaves is one line', () =>
+test('a run of joins and leaves is one line', ({ visit }) =>
   visit('', {}, async page => {
     await inNetwork()(page);
     await chat('Rowing club')(page);
@@ -46,7 +46,9 @@ test('a run of joins and leaves is one line', () =>
     );
   }));
 
-test('a team is listed, a private group is not, and announcements are for everybody only if an admin has chosen nobody', async () => {
+test('a team is listed, a private group is not, and announcements are for everybody only if an admin has chosen nobody', async ({
+  visit,
+}) => {
   for (const [role, member, type, expected] of [
     ['admin', undefined, 'Private group', ['create']],
     ['member', undefined, 'Team or topic', ['createListed']],
@@ -65,7 +67,9 @@ test('a team is listed, a private group is not, and announcements are for everyb
     });
 });
 
-test('a new group in a club shows earlier messages unless its creator turns that off, and elsewhere only on request', async () => {
+test('a new group in a club shows earlier messages unless its creator turns that off, and elsewhere only on request', async ({
+  visit,
+}) => {
   for (const [isInClub, isToggled, history] of [
     [true, false, true],
     [true, true, false],
@@ -85,7 +89,7 @@ test('a new group in a club shows earlier messages unless its creator turns that
     });
 });
 
-test('the form of a private group suggests a second admin, and that of a team does not', () =>
+test('the form of a private group suggests a second admin, and that of a team does not', ({ visit }) =>
   visit('', {}, async page => {
     await steps(inNetwork(), goTo({ at: 'create' }), press(/^Team or topic/), press('Continue'))(page);
     await page.getByLabel('Group name').waitFor();
@@ -101,7 +105,7 @@ test('the form of a private group suggests a second admin, and that of a team do
     await called(page, `setRole ${await page.evaluate(() => window.people.ada.address)} admin`);
   }));
 
-test('the link to the club says what newcomers will see in the groups for everyone', () =>
+test('the link to the club says what newcomers will see in the groups for everyone', ({ visit }) =>
   visit('', {}, async page => {
     await steps(inNetwork({ role: 'admin' }), goTo({ at: 'begin' }), press('Invite people'))(page);
 
@@ -110,7 +114,7 @@ test('the link to the club says what newcomers will see in the groups for everyo
     );
   }));
 
-test('an admin declines one person and approves all others', () =>
+test('an admin declines one person and approves all others', ({ visit }) =>
   visit('', { phone: true }, async page => {
     await inNetwork({ role: 'admin' })(page);
     await ask('Noor', 'Tom', 'Eve')(page);
@@ -125,7 +129,7 @@ test('an admin declines one person and approves all others', () =>
     await expect.poll(() => calls(page)).toStrictEqual(['decline Eve', 'approve Noor Tom']);
   }));
 
-test('a member passes on the poster’s link, and prints a page with only the poster', () =>
+test('a member passes on the poster’s link, and prints a page with only the poster', ({ visit }) =>
   visit('', {}, async page => {
     await inNetwork()(page);
     await hasPoster(page);
@@ -143,7 +147,9 @@ test('a member passes on the poster’s link, and prints a page with only the po
     await expect.poll(async () => (await page.locator('.poster .qr').boundingBox()).width).toBeGreaterThan(400);
   }));
 
-test('whoever starts a group again must decide about a returning admin, and adds a member only by a tick', () =>
+test('whoever starts a group again must decide about a returning admin, and adds a member only by a tick', ({
+  visit,
+}) =>
   visit('', {}, async page => {
     await steps(inNetwork(), chat('Rowing club'), losesAdmin, press('Start group again'))(page);
     await see('can’t be removed from it')(page);
@@ -165,7 +171,7 @@ test('whoever starts a group again must decide about a returning admin, and adds
     await called(page, `recreate 0 0x${'5b'.repeat(20)} member`);
   }));
 
-test('whoever is about to start a group again is led to the new group of somebody who was faster', () =>
+test('whoever is about to start a group again is led to the new group of somebody who was faster', ({ visit }) =>
   visit('', {}, async page => {
     await steps(
       inNetwork(),
@@ -181,7 +187,7 @@ test('whoever is about to start a group again is led to the new group of somebod
     await expect(page.getByRole('button', { name: 'Start again', exact: true })).toHaveCount(0);
   }));
 
-test('a member of the new group is led there after a confirmation, which archives the old chat', () =>
+test('a member of the new group is led there after a confirmation, which archives the old chat', ({ visit }) =>
   visit('', {}, async page => {
     await steps(inNetwork(), chat('Rowing club'), losesAdmin, restarted())(page);
     const old = await page.evaluate(() => window.parley.opened.value.id);
@@ -196,7 +202,7 @@ test('a member of the new group is led there after a confirmation, which archive
     await page.waitForFunction(old => window.parley.opened.value?.id !== old, old);
   }));
 
-test('the admin’s page begins with people and groups, and makes a group one for everybody', () =>
+test('the admin’s page begins with people and groups, and makes a group one for everybody', ({ visit }) =>
   visit('#operator', { phone: true }, async page => {
     await ask('Noor')(page);
     await admin()(page);
@@ -212,7 +218,7 @@ test('the admin’s page begins with people and groups, and makes a group one fo
     await page.getByRole('switch', { checked: true, name: 'Everybody joins automatically' }).waitFor();
   }));
 
-test('the creator of a group is not warned about her own lost account', () =>
+test('the creator of a group is not warned about her own lost account', ({ visit }) =>
   visit('', {}, async page => {
     await chat('Rowing club')(page);
     const setDeparted = isOwn =>
@@ -229,7 +235,7 @@ test('the creator of a group is not warned about her own lost account', () =>
     await warning.waitFor({ state: 'detached' });
   }));
 
-test('leaving the club names the groups that would have no admin, and the events that it would delete', () =>
+test('leaving the club names the groups that would have no admin, and the events that it would delete', ({ visit }) =>
   visit('', {}, async page => {
     await training(page);
     await inNetwork({ role: 'admin' })(page);
@@ -243,7 +249,7 @@ test('leaving the club names the groups that would have no admin, and the events
     await expect(dialog).toContainText(/deleted for everybody too.*Training/);
   }));
 
-test('leaving the club hands a group over to the successor that the dialog names', () =>
+test('leaving the club hands a group over to the successor that the dialog names', ({ visit }) =>
   visit('', {}, async page => {
     await inNetwork({ role: 'admin' })(page);
     await page.evaluate(() => {
@@ -259,7 +265,7 @@ test('leaving the club hands a group over to the successor that the dialog names
     await expect.poll(() => page.evaluate(() => window.appointed)).toEqual(['Juniors', [expect.any(String)], 'admin']);
   }));
 
-test('the list offers to browse groups only while one is left to join', () =>
+test('the list offers to browse groups only while one is left to join', ({ visit }) =>
   visit('', {}, async page => {
     await inNetwork()(page);
     const row = page.locator('.list').getByRole('button', { name: 'Browse groups' });
@@ -274,7 +280,7 @@ test('the list offers to browse groups only while one is left to join', () =>
     await expect(row).toHaveCount(0);
   }));
 
-test('a founder is offered to add people only once the club has some', () =>
+test('a founder is offered to add people only once the club has some', ({ visit }) =>
   visit('', {}, async page => {
     await emptyGroup(page);
     await details('Eight')(page);
@@ -285,7 +291,7 @@ test('a founder is offered to add people only once the club has some', () =>
     await expect(offers).toHaveCount(2);
   }));
 
-test('a used-up link is listed only if it has let several people in', () =>
+test('a used-up link is listed only if it has let several people in', ({ visit }) =>
   visit('#operator', {}, async page => {
     await groupLinks([1, 100].map(uses => ({ uses, used: uses, state: 'used_up' })))(page);
     await admin()(page);
@@ -293,13 +299,13 @@ test('a used-up link is listed only if it has let several people in', () =>
     await expect(page.getByText('Used up')).not.toContainText('once');
   }));
 
-test('the default limit for files is a round number', () =>
+test('the default limit for files is a round number', ({ visit }) =>
   visit('#operator', {}, async page => {
     await admin()(page);
     await expect(page.getByLabel('Largest file').locator(`[value="${100 * 2 ** 20}"]`)).toHaveText('100 MB');
   }));
 
-test('logging in is the main button of a private server', () =>
+test('logging in is the main button of a private server', ({ visit }) =>
   visit('?welcome', {}, async page => {
     await privateServer(page);
     await expect(page.locator('.button.main')).toHaveText('I’m already a member');

@@ -1,10 +1,12 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { chat } from '../screens/steps.mjs';
-import { visit } from './visit.mjs';
+import { test } from '../support/fixtures.ts';
 
-test('a thousand conversations, and ten thousand messages in one, cost little', async () => {
-  await visit('', { trace: false }, async page => {
+// Tracing would distort the measurements.
+test.use({ trace: 'off' });
+
+test('a thousand conversations, and ten thousand messages in one, cost little', async ({ visit }) => {
+  await visit('', {}, async page => {
     const devtools = await page.context().newCDPSession(page);
     await devtools.send('Performance.enable', { timeDomain: 'threadTicks' });
     const cpu = async () => {
@@ -30,7 +32,7 @@ test('a thousand conversations, and ten thousand messages in one, cost little', 
   });
 });
 
-test('scrolling back through ten thousand messages keeps the scroll position', async () => {
+test('scrolling back through ten thousand messages keeps the scroll position', async ({ visit }) => {
   await visit('', {}, async page => {
     await page.evaluate(() => window.parley.crowd(1, 10_000));
     await chat('Person 1')(page);

@@ -1,18 +1,18 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
-import { eventually } from '../../wait.mjs';
-import { expect } from '../expect.mjs';
+import { eventually } from '../../support/wait.mjs';
 import { member, pick, pressInDetails, pressInSheet } from '../screens/details.mjs';
 import { adaLeft } from '../screens/links.mjs';
 import { chat, details, inNetwork, press, see, steps } from '../screens/steps.mjs';
-import { calls, visit } from './visit.mjs';
+import { expect } from '../support/expect.mjs';
+import { test } from '../support/fixtures.ts';
+import { calls } from '../support/sample-calls.mjs';
 
 const callsOf = async (page, name) => (await calls(page)).filter(call => call.startsWith(`${name} `));
 const closed = page => page.getByRole('dialog').waitFor({ state: 'detached' });
 const memberRows = page => page.locator('.details .with-picture');
 const addTwo = steps(pick('Jonas', 'Lena'), pressInSheet('Add 2 people'));
 
-test('the details show no address, and a person is marked as verified in the sheet of the safety number', () =>
+test('the details show no address, and a person is marked as verified in the sheet of the safety number', ({ visit }) =>
   visit('', {}, async page => {
     await details('Ada')(page);
     await expect(page.locator('.details')).not.toHaveText(/0x/, { useInnerText: true });
@@ -24,7 +24,7 @@ test('the details show no address, and a person is marked as verified in the she
     await page.locator('button:focus', { hasText: 'Verified on' }).waitFor();
   }));
 
-test('the details of a group end in one red row, and "More" has the other actions', () =>
+test('the details of a group end in one red row, and "More" has the other actions', ({ visit }) =>
   visit('', {}, async page => {
     await steps(inNetwork({ role: 'admin' }), details('Rowing club'), pressInDetails(/^More$/))(page);
     await page.getByRole('menu').waitFor();
@@ -37,14 +37,14 @@ test('the details of a group end in one red row, and "More" has the other action
     });
   }));
 
-test('an admin is asked to remove a member who is no longer in the network', () =>
+test('an admin is asked to remove a member who is no longer in the network', ({ visit }) =>
   visit('', { phone: true }, async page => {
     await steps(adaLeft, chat('Harbour crew'), see(/Ada.* is no longer in/), press('Remove from group'))(page);
     await page.locator('.request-bar').waitFor({ state: 'detached' });
     await expect.poll(() => callsOf(page, 'remove')).toHaveLength(1);
   }));
 
-test('blocking asks first, and then returns to the list', () =>
+test('blocking asks first, and then returns to the list', ({ visit }) =>
   visit('', { phone: true }, async page => {
     await steps(details('Ada'), pressInDetails('Block'))(page);
     await page.getByRole('dialog').getByText('They won’t be told.').waitFor();
@@ -54,7 +54,9 @@ test('blocking asks first, and then returns to the list', () =>
     await expect.poll(() => callsOf(page, 'block')).toHaveLength(1);
   }));
 
-test('the menu of a private chat and the sheet of a member can block, and only the first leaves the chat', () =>
+test('the menu of a private chat and the sheet of a member can block, and only the first leaves the chat', ({
+  visit,
+}) =>
   visit('', { phone: true }, async page => {
     await steps(member('Harbour crew', 'نور'), pressInSheet('Block'), see('They won’t be told.'))(page);
     await steps(pressInSheet('Block'), closed, pressInDetails('نور'), pressInSheet('Unblock'))(page);
@@ -65,7 +67,9 @@ test('the menu of a private chat and the sheet of a member can block, and only t
     await expect.poll(() => callsOf(page, 'block')).toHaveLength(2);
   }));
 
-test('an admin adds people, and decides in the details or beside the link whether they see earlier messages', () =>
+test('an admin adds people, and decides in the details or beside the link whether they see earlier messages', ({
+  visit,
+}) =>
   visit('', {}, async page => {
     const name = /^New members see earlier messages/;
     await steps(details('Harbour crew'), addTwo, closed, see('2 people added'))(page);
@@ -83,7 +87,9 @@ test('an admin adds people, and decides in the details or beside the link whethe
     await expect(page.getByRole('switch', { name })).toHaveCount(0);
   }));
 
-test('removing a member offers to remove the people whom that member added, and keeps the focus in the details', () =>
+test('removing a member offers to remove the people whom that member added, and keeps the focus in the details', ({
+  visit,
+}) =>
   visit('', {}, async page => {
     await steps(member('Harbour crew', 'Ada'), pressInSheet(/^Remove$/))(page);
     await page.getByRole('checkbox', { name: 'Wilhelmina' }).check();
@@ -93,7 +99,7 @@ test('removing a member offers to remove the people whom that member added, and 
     await page.locator('.details :focus').waitFor();
   }));
 
-test('undoing an admin’s changes applies only the preview of the date in the field', () =>
+test('undoing an admin’s changes applies only the preview of the date in the field', ({ visit }) =>
   visit('', {}, async page => {
     await steps(member('Harbour crew', 'Ada'), pressInSheet('undo'))(page);
     await page.getByText('Will be removed').waitFor();
@@ -116,7 +122,9 @@ test('undoing an admin’s changes applies only the preview of the date in the f
     await expect.poll(() => callsOf(page, 'undo')).toStrictEqual(['undo 2']);
   }));
 
-test('a channel of 10,000 shows its members in steps, finds any of them, and offers a reader no admin’s action', () =>
+test('a channel of 10,000 shows its members in steps, finds any of them, and offers a reader no admin’s action', ({
+  visit,
+}) =>
   visit('', {}, async page => {
     await details('Node news')(page);
     await page.evaluate(() => {
@@ -140,7 +148,7 @@ test('a channel of 10,000 shows its members in steps, finds any of them, and off
     await expect(page.getByRole('dialog').locator('.row')).toHaveText(['Message', 'Block'], { useInnerText: true });
   }));
 
-test('an admin renames and mutes a group, and closing the details returns the focus to the chat', () =>
+test('an admin renames and mutes a group, and closing the details returns the focus to the chat', ({ visit }) =>
   visit('', { phone: true }, async page => {
     await steps(details('Harbour crew'), pressInDetails('Rename group'))(page);
     await page.getByRole('textbox', { name: 'Name' }).fill('Pier crew');

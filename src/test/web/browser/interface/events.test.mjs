@@ -1,17 +1,17 @@
-import { test } from 'node:test';
-import { expect } from '../expect.mjs';
 import { choose, messageMenu } from '../screens/chat.mjs';
 import { deletingChat, details, fill, newEvent, notice, repeat, training } from '../screens/events.mjs';
 import { keepFor } from '../screens/files.mjs';
 import { press, see, steps } from '../screens/steps.mjs';
-import { calls, visit } from './visit.mjs';
+import { expect } from '../support/expect.mjs';
+import { test } from '../support/fixtures.ts';
+import { calls } from '../support/sample-calls.mjs';
 
 const eventMenu = steps(training, messageMenu('Bring a towel'));
 
-test('forwarding an event says that the copy is separate', () =>
+test('forwarding an event says that the copy is separate', ({ visit }) =>
   visit('', {}, steps(eventMenu, choose('Forward'), see(/separate event/))));
 
-test('an event names who has changed its description, on its card and in its details', () =>
+test('an event names who has changed its description, on its card and in its details', ({ visit }) =>
   visit('', {}, async page => {
     await training(page);
 
@@ -20,7 +20,7 @@ test('an event names who has changed its description, on its card and in its det
     await expect(page.getByRole('dialog')).toContainText(/Description changed by \W?Ada/);
   }));
 
-test('the form says why later members will not see an event, and says nothing if they will', () =>
+test('the form says why later members will not see an event, and says nothing if they will', ({ visit }) =>
   visit('', {}, async page => {
     const form = page.getByRole('dialog');
     const startIn = days => fill('Starts', new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 16));
@@ -38,7 +38,7 @@ test('the form says why later members will not see an event, and says nothing if
     await expect(form).toContainText('because messages in this group disappear');
   }));
 
-test('a form keeps its draft until that is discarded', () =>
+test('a form keeps its draft until that is discarded', ({ visit }) =>
   visit('', {}, async page => {
     const reopen = steps(() => page.keyboard.press('Escape'), press('Attach'), choose('Event'));
     await steps(newEvent, fill('Starts', '2031-04-12T09:30'), repeat, reopen)(page);
@@ -50,7 +50,7 @@ test('a form keeps its draft until that is discarded', () =>
     await expect(page.getByLabel('Title')).toHaveValue('');
   }));
 
-test('deleting a chat names the events that go with it, and waits for consent', () =>
+test('deleting a chat names the events that go with it, and waits for consent', ({ visit }) =>
   visit('', {}, async page => {
     await deletingChat(page);
     await expect(page.getByRole('dialog')).toContainText('Training');
@@ -63,7 +63,7 @@ for (const [userAgent, link] of [
   ['Mozilla/5.0 (Linux; Android 14)', 'geo:0,0?q=At%20the%20boathouse'],
   ['Mozilla/5.0 (Macintosh)', 'https://maps.apple.com/?q=At%20the%20boathouse'],
 ]) {
-  test(`a card begins with its date, and its place opens the map of ${userAgent}`, () =>
+  test(`a card begins with its date, and its place opens the map of ${userAgent}`, ({ visit }) =>
     visit('', { userAgent }, async page => {
       await training(page);
       const card = page.locator('.log').getByRole('group', { name: 'Training' });
@@ -73,7 +73,7 @@ for (const [userAgent, link] of [
     }));
 }
 
-test('whoever names a guest chooses whether she comes too, and Enter chooses nothing', () =>
+test('whoever names a guest chooses whether she comes too, and Enter chooses nothing', ({ visit }) =>
   visit('', {}, async page => {
     const parties = async () => (await calls(page)).filter(call => call.startsWith('setParty'));
     const open = press('Who do you answer for?');
@@ -87,7 +87,7 @@ test('whoever names a guest chooses whether she comes too, and Enter chooses not
     await expect.poll(parties).toStrictEqual(['setParty ["","Lisa"]', 'setParty ["Mia","Tom"]']);
   }));
 
-test('Upcoming plans a new event in a chosen chat', () =>
+test('Upcoming plans a new event in a chosen chat', ({ visit }) =>
   visit('', { phone: true }, async page => {
     await steps(press('Upcoming'), press('New event'))(page);
     await page.getByRole('dialog').getByRole('button', { name: 'Rowing club' }).first().click();
@@ -99,7 +99,9 @@ test('Upcoming plans a new event in a chosen chat', () =>
     await expect(page.getByRole('dialog')).toHaveCount(0);
   }));
 
-test('a cancellation adds only the next date to its words, and any other notice says that its date is cancelled', () =>
+test('a cancellation adds only the next date to its words, and any other notice says that its date is cancelled', ({
+  visit,
+}) =>
   visit('', {}, async page => {
     const state = page.locator('.message').last().getByRole('group', { name: 'Current state' });
     await steps(training, notice('❌ Cancelled: Training\nStorm'))(page);

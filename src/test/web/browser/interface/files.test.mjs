@@ -1,18 +1,18 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
-import { eventually } from '../../wait.mjs';
-import { expect } from '../expect.mjs';
+import { eventually } from '../../support/wait.mjs';
 import { choose } from '../screens/chat.mjs';
 import { keepFor, LOADING, photos, receive, sendLargeFiles, share, textFile } from '../screens/files.mjs';
 import { chat, details, goTo, inNetwork, press, steps } from '../screens/steps.mjs';
-import { calls, loads, visit } from './visit.mjs';
+import { expect } from '../support/expect.mjs';
+import { test } from '../support/fixtures.ts';
+import { calls, loads } from '../support/sample-calls.mjs';
 
 const attached = page => page.getByRole('list', { name: 'Attachments' }).getByRole('listitem');
 const called = async (page, name) => (await calls(page)).filter(call => call.startsWith(`${name} `));
 const row = (page, id) => page.locator(`[id="${id}"]`);
 const setState = (page, state) => page.evaluate(state => (window.state.value = state), state);
 
-test('files and their text go as one message, and are in the composer again if that fails', async () => {
+test('files and their text go as one message, and are in the composer again if that fails', async ({ visit }) => {
   await visit('', {}, async page => {
     await chat('Ada')(page);
     await page.locator('input[type=file]').setInputFiles(['first.txt', 'refused.txt', 'third.txt'].map(textFile));
@@ -31,7 +31,7 @@ test('files and their text go as one message, and are in the composer again if t
   });
 });
 
-test('a chosen photo is scaled down and gets a preview of its colour', () =>
+test('a chosen photo is scaled down and gets a preview of its colour', ({ visit }) =>
   visit('', {}, async page => {
     await chat('Ada')(page);
     const png = await page.evaluate(() => {
@@ -55,7 +55,7 @@ test('a chosen photo is scaled down and gets a preview of its colour', () =>
     assert.ok(red > 200 && green < 50, `${red} ${green}`);
   }));
 
-test('files can be dropped, pasted and removed again', async () => {
+test('files can be dropped, pasted and removed again', async ({ visit }) => {
   await visit('', {}, async page => {
     await chat('Ada')(page);
     const dataTransfer = await page.evaluateHandle(() => {
@@ -83,7 +83,9 @@ test('files can be dropped, pasted and removed again', async () => {
   });
 });
 
-test('a document shows its name as plain text and its progress, can be cancelled, and is saved once', async () => {
+test('a document shows its name as plain text and its progress, can be cancelled, and is saved once', async ({
+  visit,
+}) => {
   await visit('', { phone: true }, async page => {
     await chat('Ada')(page);
     const name = '<img src=x onerror=alert(1)>.html';
@@ -117,7 +119,9 @@ test('a document shows its name as plain text and its progress, can be cancelled
   });
 });
 
-test('attack: a photo keeps its place whatever size and preview it claims, and only a real picture is shown', async () => {
+test('attack: a photo keeps its place whatever size and preview it claims, and only a real picture is shown', async ({
+  visit,
+}) => {
   await visit('', { phone: true }, async page => {
     await chat('Ada')(page);
     const message = page.locator('.message').last();
@@ -153,7 +157,7 @@ test('attack: a photo keeps its place whatever size and preview it claims, and o
   });
 });
 
-test('a stranger’s photos are loaded one by one on request, also in the viewer', async () => {
+test('a stranger’s photos are loaded one by one on request, also in the viewer', async ({ visit }) => {
   await visit('', {}, async page => {
     const ids = await page.evaluate(() => {
       const { parley, people } = window;
@@ -174,7 +178,9 @@ test('a stranger’s photos are loaded one by one on request, also in the viewer
   });
 });
 
-test('the menu saves and shares a photo under the ending of what it is, and only saves other files', async () => {
+test('the menu saves and shares a photo under the ending of what it is, and only saves other files', async ({
+  visit,
+}) => {
   await visit('', {}, async page => {
     await page.evaluate(() => {
       navigator.canShare = () => true;
@@ -199,7 +205,7 @@ test('the menu saves and shares a photo under the ending of what it is, and only
   });
 });
 
-test('a document waits for a lost connection, and is saved when it has arrived', () =>
+test('a document waits for a lost connection, and is saved when it has arrived', ({ visit }) =>
   visit('', {}, async page => {
     await chat('Ada')(page);
     const id = await receive(page, { name: 'Tides.pdf' }, { state: 'absent', stored: false });
@@ -218,7 +224,9 @@ test('a document waits for a lost connection, and is saved when it has arrived',
     assert.equal(fileName, 'Tides.pdf');
   }));
 
-test('old files that the device lacks show as expired, and the storage page warns before it clears the others', () =>
+test('old files that the device lacks show as expired, and the storage page warns before it clears the others', ({
+  visit,
+}) =>
   visit('', { phone: true }, async page => {
     await chat('Ada')(page);
     const video = { width: 16, height: 9, milliseconds: 5_000 };
@@ -240,7 +248,7 @@ test('old files that the device lacks show as expired, and the storage page warn
     await page.getByText(/5.6 MB. of them have expired on the server, and will be lost for good/).waitFor();
   }));
 
-test('files say until when they are available, but only if their message stays longer', () =>
+test('files say until when they are available, but only if their message stays longer', ({ visit }) =>
   visit('', {}, async page => {
     await page.clock.setFixedTime(new Date('2031-03-01T12:00Z'));
     await chat('Ada')(page);
@@ -261,7 +269,7 @@ test('files say until when they are available, but only if their message stays l
       .waitFor();
   }));
 
-test('an upload keeps its progress without a connection, and a cancel puts its caption back', () =>
+test('an upload keeps its progress without a connection, and a cancel puts its caption back', ({ visit }) =>
   visit('', {}, async page => {
     await chat('Ada')(page);
     await page.locator('input[type=file]').setInputFiles(textFile('tides.txt'));
@@ -277,7 +285,7 @@ test('an upload keeps its progress without a connection, and a cancel puts its c
     await page.waitForFunction(() => document.querySelector('#composer').value === 'For Sunday\nAnd then');
   }));
 
-test('a quote shows that a text has photos, and a voice message is saved under its date', () =>
+test('a quote shows that a text has photos, and a voice message is saved under its date', ({ visit }) =>
   visit('', {}, async page => {
     await chat('Ada')(page);
     await row(page, await receive(page, photos(3), [], 'This morning')).press('r');
@@ -291,7 +299,7 @@ test('a quote shows that a text has photos, and a voice message is saved under i
     assert.match(fileName, /^Voice message \d{4}-\d\d-\d\d \d\d\.\d\d\.\d\d/);
   }));
 
-test('a file that is being sent can be cancelled', async () => {
+test('a file that is being sent can be cancelled', async ({ visit }) => {
   await visit('', { phone: true }, async page => {
     await chat('نور')(page);
     const meter = page.getByRole('progressbar', { name: 'Sending' });
@@ -301,7 +309,9 @@ test('a file that is being sent can be cancelled', async () => {
   });
 });
 
-test('an unreadable file, a large one and the 33rd are refused with a reason, and the others stay attached', () =>
+test('an unreadable file, a large one and the 33rd are refused with a reason, and the others stay attached', ({
+  visit,
+}) =>
   visit('', {}, async page => {
     await chat('Ada')(page);
     const choose = files => page.locator('input[type=file]').setInputFiles(files);
@@ -327,7 +337,7 @@ test('an unreadable file, a large one and the 33rd are refused with a reason, an
     await page.getByRole('dialog').getByText('The server deletes its copy too').waitFor();
   }));
 
-test('an album has full rows, loads only what is in view, and does not move when its photos arrive', () =>
+test('an album has full rows, loads only what is in view, and does not move when its photos arrive', ({ visit }) =>
   visit('', { phone: true }, async page => {
     await chat('Ada')(page);
     const boxes = id =>
@@ -374,7 +384,7 @@ test('an album has full rows, loads only what is in view, and does not move when
     await row(page, far).locator('img').waitFor();
   }));
 
-test('a very large photo waits for a tap, and so does one whose download has failed', () =>
+test('a very large photo waits for a tap, and so does one whose download has failed', ({ visit }) =>
   visit('', {}, async page => {
     await chat('Ada')(page);
     const [small] = photos(1);
@@ -385,7 +395,7 @@ test('a very large photo waits for a tap, and so does one whose download has fai
     await row(page, id).locator('img').waitFor();
   }));
 
-test('the list and a reply say what the files of a message are', () =>
+test('the list and a reply say what the files of a message are', ({ visit }) =>
   visit('', {}, async page => {
     await chat('Ada')(page);
     const video = { width: 16, height: 9, milliseconds: 1 };
@@ -405,7 +415,7 @@ test('the list and a reply say what the files of a message are', () =>
     await page.locator('#reply-bar').getByText('3 photos').waitFor();
   }));
 
-test('the gallery pages through a chat’s files, drops deleted ones, and leads back to the chat', () =>
+test('the gallery pages through a chat’s files, drops deleted ones, and leads back to the chat', ({ visit }) =>
   visit('', { phone: true }, async page => {
     await chat('Ada')(page);
     const ids = await page.evaluate(() => {
@@ -436,7 +446,7 @@ test('the gallery pages through a chat’s files, drops deleted ones, and leads 
     await row(page, ids[0]).and(page.locator(':focus')).waitFor();
   }));
 
-test('the storage page clears a chat’s files after asking, and sets the limit', () =>
+test('the storage page clears a chat’s files after asking, and sets the limit', ({ visit }) =>
   visit('', { phone: true }, async page => {
     await goTo({ at: 'settings', page: 'storage' })(page);
     const club = page.locator('.page').getByRole('button', { name: 'Rowing club' });
@@ -451,7 +461,7 @@ test('the storage page clears a chat’s files after asking, and sets the limit'
     await expect.poll(() => page.evaluate(() => window.parley.settings.value.fileBudget)).toBe(2e9);
   }));
 
-test('the warning about the quota leads to the largest files, which are deleted after asking', () =>
+test('the warning about the quota leads to the largest files, which are deleted after asking', ({ visit }) =>
   visit('', {}, async page => {
     await inNetwork({ stored: 472e6 })(page);
     await chat('Ada')(page);
@@ -466,7 +476,7 @@ test('the warning about the quota leads to the largest files, which are deleted 
     await expect.poll(() => called(page, 'deleteMessages')).toStrictEqual([`deleteMessages ${id}`]);
   }));
 
-test('a share joins the draft of the chosen chat, once, and is not sent', () =>
+test('a share joins the draft of the chosen chat, once, and is not sent', ({ visit }) =>
   visit('', {}, async page => {
     await chat('Ada')(page);
     await page.locator('#composer').fill('Look:');
@@ -480,7 +490,7 @@ test('a share joins the draft of the chosen chat, once, and is not sent', () =>
     await expect.poll(() => called(page, 'send')).toStrictEqual([]);
   }));
 
-test('the attach menu of a phone opens the camera, the photos or any file', () =>
+test('the attach menu of a phone opens the camera, the photos or any file', ({ visit }) =>
   visit('', { phone: true }, async page => {
     await chat('Ada')(page);
     const opened = [];
@@ -500,7 +510,7 @@ test('the attach menu of a phone opens the camera, the photos or any file', () =
 const attach = (page, name) => page.locator('input[type=file]').setInputFiles(textFile(name));
 const asksBeforeClosing = page => page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })));
 
-test('an attachment stays with the draft of its chat, and the list shows that', () =>
+test('an attachment stays with the draft of its chat, and the list shows that', ({ visit }) =>
   visit('', {}, async page => {
     const inList = page.locator('.chat-row', { hasText: 'Ada Ferreira' }).first();
     await chat('Ada')(page);
@@ -517,7 +527,7 @@ test('an attachment stays with the draft of its chat, and the list shows that', 
     await expect(inList).not.toContainText('Draft:');
   }));
 
-test('the attachments of a draft go when its chat is deleted for good, and at a logout', () =>
+test('the attachments of a draft go when its chat is deleted for good, and at a logout', ({ visit }) =>
   visit('', {}, async page => {
     const deleteChat = steps(press('Chat options'), choose('Delete chat'));
     await page.clock.install();

@@ -1,15 +1,14 @@
 // The filters of the search, jumping from a quote to its message, and messages that somebody lacks.
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
-import { expect } from '../expect.mjs';
 import { gap, replyTo } from '../screens/finding.mjs';
 import { chat, press, searchChat, see, steps } from '../screens/steps.mjs';
 import { mentionMara, write } from '../screens/text.mjs';
-import { visit } from './visit.mjs';
+import { expect } from '../support/expect.mjs';
+import { test } from '../support/fixtures.ts';
 
 const titles = async page => [...new Set(await page.locator('.search-hit .chat-row-title .name').allTextContents())];
 
-test('a typed name becomes a filter, a chat is chosen from a list, and both can be removed', () =>
+test('a typed name becomes a filter, a chat is chosen from a list, and both can be removed', ({ visit }) =>
   visit('', {}, async page => {
     await page.locator('#search').fill('ada');
     await press(/^From Ada/)(page);
@@ -25,7 +24,7 @@ test('a typed name becomes a filter, a chat is chosen from a list, and both can 
     await page.locator('.search-results').waitFor({ state: 'detached' });
   }));
 
-test('in a chat, an author alone lists their messages', () =>
+test('in a chat, an author alone lists their messages', ({ visit }) =>
   visit('', { phone: true }, async page => {
     await steps(chat('Rowing club'), searchChat, press('From anyone'))(page);
     await page.getByRole('dialog').getByRole('button', { name: 'You', exact: true }).tap();
@@ -36,7 +35,7 @@ test('in a chat, an author alone lists their messages', () =>
     await expect(page.locator('.log mark')).toHaveCount(0);
   }));
 
-test('each word of a search is marked, in the result and in the chat, also across styles and in a link', () =>
+test('each word of a search is marked, in the result and in the chat, also across styles and in a link', ({ visit }) =>
   visit('', {}, async page => {
     await steps(chat('Ada'), write('The *boathouse* code is on www.example.org/boats'))(page);
     await page.locator('#search').fill('cod boat');
@@ -48,7 +47,7 @@ test('each word of a search is marked, in the result and in the chat, also acros
     await expect(page.locator('.log mark')).toHaveText(['boat', 'cod', 'boat']);
   }));
 
-test('the list of mentions is one press away on a desktop, and in the search on a phone', async () => {
+test('the list of mentions is one press away on a desktop, and in the search on a phone', async ({ visit }) => {
   for (const phone of [false, true])
     await visit('', { phone }, async page => {
       await mentionMara(page);
@@ -61,7 +60,7 @@ test('the list of mentions is one press away on a desktop, and in the search on 
     });
 });
 
-test('a quote leads to its message, and the arrow back to the reply', () =>
+test('a quote leads to its message, and the arrow back to the reply', ({ visit }) =>
   visit('', { phone: true }, async page => {
     await page.evaluate(() => {
       const write = content => window.parley.arrive(window.people.ada, window.chatNamed('Ada'), content);
@@ -78,7 +77,7 @@ test('a quote leads to its message, and the arrow back to the reply', () =>
     await expect(page.getByRole('button', { name: 'Back to the reply' })).toHaveCount(0);
   }));
 
-test('the search for a quoted message can be cancelled, and says if the message is gone', () =>
+test('the search for a quoted message can be cancelled, and says if the message is gone', ({ visit }) =>
   visit('', {}, async page => {
     await steps(chat('Ada'), replyTo('far back'), press('Show original'), see('Looking for'), press('Cancel'))(page);
     await page.locator('.log:focus').waitFor();
@@ -88,7 +87,7 @@ test('the search for a quoted message can be cancelled, and says if the message 
     await steps(replyTo('expired'), press('Show original'), see('no longer available'))(page);
   }));
 
-test('a missing message is explained', () =>
+test('a missing message is explained', ({ visit }) =>
   visit('', {}, async page => {
     await steps(chat('Rowing club'), gap, press('Why?'), see(/Ada Ferreira.* sent a message that never reached/))(page);
   }));

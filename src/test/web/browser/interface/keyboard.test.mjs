@@ -1,9 +1,9 @@
-import { test } from 'node:test';
-import { expect } from '../expect.mjs';
 import { chat } from '../screens/steps.mjs';
-import { calls, visit } from './visit.mjs';
+import { expect } from '../support/expect.mjs';
+import { test } from '../support/fixtures.ts';
+import { calls } from '../support/sample-calls.mjs';
 
-test('the keyboard can search, switch chats, select a message and reply to it', async () => {
+test('the keyboard can search, switch chats, select a message and reply to it', async ({ visit }) => {
   await visit('', {}, async page => {
     await page.keyboard.press('/');
     await page.keyboard.type('tide');
@@ -23,7 +23,7 @@ test('the keyboard can search, switch chats, select a message and reply to it', 
   });
 });
 
-test('letters act on a message only while single keys are on, and its menu returns the focus', async () => {
+test('letters act on a message only while single keys are on, and its menu returns the focus', async ({ visit }) => {
   await visit('', {}, async page => {
     await chat('Ada')(page);
     await page.evaluate(() => window.parley.change({ singleKeys: false }));
@@ -39,7 +39,7 @@ test('letters act on a message only while single keys are on, and its menu retur
   });
 });
 
-test('in the empty composer, the up arrow with Ctrl, Meta or Alt selects no message', async () => {
+test('in the empty composer, the up arrow with Ctrl, Meta or Alt selects no message', async ({ visit }) => {
   await visit('', {}, async page => {
     await chat('Harbour crew')(page);
     const composer = page.locator('#composer:focus');
@@ -54,7 +54,7 @@ const CLIPBOARD = { permissions: ['clipboard-read', 'clipboard-write'] };
 const row = (page, text) => page.locator('.message', { hasText: text });
 const composer = page => page.locator('#composer');
 
-test('after a click on a message or beside it, every character goes to the composer', async () => {
+test('after a click on a message or beside it, every character goes to the composer', async ({ visit }) => {
   await visit('', {}, async page => {
     await chat('Ada')(page);
     for (const text of ['no thanks', 'right', 'I agree', '/start', '?']) {
@@ -76,7 +76,9 @@ test('after a click on a message or beside it, every character goes to the compo
   });
 });
 
-test('fields, Space on a button, Ctrl C and a selected message keep their keys, and N opens nothing', async () => {
+test('fields, Space on a button, Ctrl C and a selected message keep their keys, and N opens nothing', async ({
+  visit,
+}) => {
   await visit('', {}, async page => {
     await page.keyboard.press('n');
     await page.keyboard.press('?');
@@ -99,7 +101,7 @@ test('fields, Space on a button, Ctrl C and a selected message keep their keys, 
   });
 });
 
-test('a text or a file that is pasted outside of the composer goes to it', async () => {
+test('a text or a file that is pasted outside of the composer goes to it', async ({ visit }) => {
   await visit('', CLIPBOARD, async page => {
     await chat('Ada')(page);
     await page.evaluate(() => navigator.clipboard.writeText('High water'));
@@ -120,7 +122,7 @@ test('a text or a file that is pasted outside of the composer goes to it', async
   });
 });
 
-test('the arrows in the search skip hidden rows', async () => {
+test('the arrows in the search skip hidden rows', async ({ visit }) => {
   await visit('', {}, async page => {
     await page.locator('#search').fill('harbour');
     const first = page.locator('.search-results .chat-row').first();
@@ -136,7 +138,7 @@ test('the arrows in the search skip hidden rows', async () => {
   });
 });
 
-test('Enter sends a file that was just chosen', async () => {
+test('Enter sends a file that was just chosen', async ({ visit }) => {
   await visit('', {}, async page => {
     await chat('Ada')(page);
     await page.locator('#composer:focus').waitFor();
@@ -162,7 +164,7 @@ async function chooseByKeyboard(page, name) {
   await page.keyboard.press('Enter');
 }
 
-test('a bubble with a code block is as wide as its code needs', async () => {
+test('a bubble with a code block is as wide as its code needs', async ({ visit }) => {
   await visit('', { viewport: { width: 1280, height: 800 } }, async page => {
     await chat('Ada')(page);
     await composer(page).fill(`\`\`\`\n${'x'.repeat(80)}\n\`\`\``);
@@ -172,7 +174,7 @@ test('a bubble with a code block is as wide as its code needs', async () => {
   });
 });
 
-test('a morning’s work at 1280 pixels by keyboard alone', async () => {
+test('a morning’s work at 1280 pixels by keyboard alone', async ({ visit }) => {
   await visit('', { viewport: { width: 1280, height: 800 }, ...CLIPBOARD }, async page => {
     const { keyboard } = page;
     const find = async words => {

@@ -1,10 +1,9 @@
-import { test } from 'node:test';
-import { expect } from '../expect.mjs';
-import { applyLook, LOOKS, splitWords } from '../looks.mjs';
 import { goTo, press } from '../screens/steps.mjs';
-import { visit } from './visit.mjs';
+import { expect } from '../support/expect.mjs';
+import { test } from '../support/fixtures.ts';
+import { applyLook, LOOKS, splitWords } from '../support/looks.mjs';
 
-test('with large German text on a small phone, names keep their room and words stay whole', () =>
+test('with large German text on a small phone, names keep their room and words stay whole', ({ visit }) =>
   visit('', { phone: true }, async page => {
     await applyLook(page, LOOKS['small-german-large-text']);
     const name = page.locator('.chat-row', { hasText: 'Ada Ferreira' }).locator('.person-name').first();
@@ -14,7 +13,9 @@ test('with large German text on a small phone, names keep their room and words s
     await expect.poll(() => splitWords(page)).toStrictEqual([]);
   }));
 
-test('the text size scales the browser’s default, applies before the first render, and ignores an invalid value', () =>
+test('the text size scales the browser’s default, applies before the first render, and ignores an invalid value', ({
+  visit,
+}) =>
   visit('', {}, async page => {
     const root = page.locator('html');
     await goTo({ at: 'settings' })(page);
@@ -38,7 +39,7 @@ test('the text size scales the browser’s default, applies before the first ren
     await expect.poll(() => page.evaluate(() => window.firstSize)).toBe('20px');
   }));
 
-test('the text follows the system’s body font, up to twice the size', () =>
+test('the text follows the system’s body font, up to twice the size', ({ visit }) =>
   visit('', {}, async page => {
     for (const [system, expected] of [
       ['25.5px', '24px'],

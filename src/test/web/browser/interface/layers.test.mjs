@@ -1,11 +1,10 @@
 // Sheets, menus, toasts, and what Back does with them.
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
-import { eventually } from '../../wait.mjs';
-import { expect } from '../expect.mjs';
+import { eventually } from '../../support/wait.mjs';
 import { chat, details, press } from '../screens/steps.mjs';
-import { swipe } from '../touch.mjs';
-import { visit } from './visit.mjs';
+import { expect } from '../support/expect.mjs';
+import { test } from '../support/fixtures.ts';
+import { swipe } from '../support/touch.mjs';
 
 /** Opens a menu whose items note their label in `window.selected`. */
 async function openMenu(page, title, anchor = { x: 400, y: 300 }) {
@@ -25,7 +24,7 @@ async function openMenu(page, title, anchor = { x: 400, y: 300 }) {
 const goBack = page => page.evaluate(() => history.back());
 const isAt = (page, route) => page.locator(`.layout.at-${route}`).waitFor();
 
-test('Back closes only the top layer, then the details, then the chat', () =>
+test('Back closes only the top layer, then the details, then the chat', ({ visit }) =>
   visit('', { phone: true }, async page => {
     await details('Ada')(page);
     const lower = await openMenu(page, 'Lower');
@@ -43,7 +42,7 @@ test('Back closes only the top layer, then the details, then the chat', () =>
     await isAt(page, 'list');
   }));
 
-test('layers that were closed in other ways cost no extra Back', () =>
+test('layers that were closed in other ways cost no extra Back', ({ visit }) =>
   visit('', { phone: true }, async page => {
     await chat('Ada')(page);
     for (const close of [
@@ -62,7 +61,7 @@ test('layers that were closed in other ways cost no extra Back', () =>
     await isAt(page, 'list');
   }));
 
-test('a route that is opened from a layer closes it, and Back returns to the route below', () =>
+test('a route that is opened from a layer closes it, and Back returns to the route below', ({ visit }) =>
   visit('', { phone: true }, async page => {
     await chat('Ada')(page);
     await openMenu(page, 'Lower');
@@ -77,7 +76,7 @@ test('a route that is opened from a layer closes it, and Back returns to the rou
     await isAt(page, 'list');
   }));
 
-test('a menu stays in the window, works by keyboard, and returns the focus', () =>
+test('a menu stays in the window, works by keyboard, and returns the focus', ({ visit }) =>
   visit('', {}, async page => {
     await page.locator('#search').focus();
     await openMenu(page, 'Menu', { x: 1275, y: 795 });
@@ -98,7 +97,7 @@ test('a menu stays in the window, works by keyboard, and returns the focus', () 
     await expect(page.locator('#search')).toHaveValue('');
   }));
 
-test('a toast is either undone or committed, exactly once', () =>
+test('a toast is either undone or committed, exactly once', ({ visit }) =>
   visit('', {}, async page => {
     await page.clock.install();
     const show = text =>
@@ -118,7 +117,7 @@ test('a toast is either undone or committed, exactly once', () =>
       .toStrictEqual(['commit replaced', 'undo by key', 'commit waited']);
   }));
 
-test('a toast is shown in the top layer, where it can be heard', () =>
+test('a toast is shown in the top layer, where it can be heard', ({ visit }) =>
   visit('', { phone: true }, async page => {
     const dialog = await openMenu(page, 'Menu');
     await page.evaluate(() => window.showToast('Link copied'));
@@ -128,7 +127,7 @@ test('a toast is shown in the top layer, where it can be heard', () =>
     assert.equal(toasts, 1);
   }));
 
-test('a toast does not cover the last button of a sheet', () =>
+test('a toast does not cover the last button of a sheet', ({ visit }) =>
   visit('', { phone: true }, async page => {
     const dialog = await openMenu(page, 'Menu');
     await page.evaluate(() => window.showToast('Link copied'));
@@ -139,7 +138,7 @@ test('a toast does not cover the last button of a sheet', () =>
     });
   }));
 
-test('Back leads an invited newcomer from the first chat to the list', () =>
+test('Back leads an invited newcomer from the first chat to the list', ({ visit }) =>
   visit('?welcome#0xc4bad3c248edcf608bbd5652139374456583616f', { phone: true }, async page => {
     await page.getByLabel('Your name').fill('Mara');
     await press('Continue')(page);
@@ -149,7 +148,7 @@ test('Back leads an invited newcomer from the first chat to the list', () =>
     await isAt(page, 'list');
   }));
 
-test('Back leads from a new group to the list, and not through the pages that created it', () =>
+test('Back leads from a new group to the list, and not through the pages that created it', ({ visit }) =>
   visit('', { phone: true }, async page => {
     await press('New chat')(page);
     await press('New group')(page);
@@ -169,7 +168,7 @@ test('Back leads from a new group to the list, and not through the pages that cr
     await isAt(page, 'list');
   }));
 
-test('Back does not reopen the chat with a person who was just blocked', () =>
+test('Back does not reopen the chat with a person who was just blocked', ({ visit }) =>
   visit('', { phone: true }, async page => {
     await details('Ada')(page);
     await press(/^Block/)(page);
@@ -180,7 +179,7 @@ test('Back does not reopen the chat with a person who was just blocked', () =>
     await page.waitForURL('about:blank');
   }));
 
-test('a toast does not outlast the account', () =>
+test('a toast does not outlast the account', ({ visit }) =>
   visit('', {}, async page => {
     await page.evaluate(() => window.showToast('Ada blocked'));
     await page.locator('.toast').hover();

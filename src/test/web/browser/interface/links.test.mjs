@@ -1,30 +1,30 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
-import { eventually } from '../../wait.mjs';
-import { expect } from '../expect.mjs';
+import { eventually } from '../../support/wait.mjs';
 import { leave, reportInGroup, reportPhoto } from '../screens/club.mjs';
 import { chooseMore } from '../screens/details.mjs';
 import { photos, receive } from '../screens/files.mjs';
 import {
-  emptyGroup,
-  inviteAsMember,
   clubLink,
+  emptyGroup,
   groupLink,
   groupLinks,
+  inviteAsMember,
   notInvited,
   offline,
   privateServer,
   removed,
 } from '../screens/links.mjs';
 import { chat, details, goTo, inNetwork, press, see, WORDS } from '../screens/steps.mjs';
-import { calls, visit } from './visit.mjs';
+import { expect } from '../support/expect.mjs';
+import { test } from '../support/fixtures.ts';
+import { calls } from '../support/sample-calls.mjs';
 
 const heading = (page, name) => page.getByRole('heading', { name }).first().waitFor();
 const sheet = (page, name) => page.getByRole('dialog', { name });
 const paste = (page, text) => page.getByRole('textbox', { name: 'Paste an invite link' }).last().fill(text);
 const linkTo = (page, code) => `${new URL(page.url()).origin}/#join=${code}`;
 
-test('a newcomer opens a group link, types a name, and is in the chat', () =>
+test('a newcomer opens a group link, types a name, and is in the chat', ({ visit }) =>
   visit('?welcome#join=group', {}, async page => {
     await heading(page, 'Rowing club');
     await expect.poll(() => new URL(page.url()).hash).toBe('#join=group');
@@ -37,7 +37,7 @@ test('a newcomer opens a group link, types a name, and is in the chat', () =>
     await expect(page.getByRole('dialog')).toHaveCount(0);
   }));
 
-test('the field and the button for joining stay above the keyboard of a small phone', () =>
+test('the field and the button for joining stay above the keyboard of a small phone', ({ visit }) =>
   visit('?welcome#join=group', { phone: true }, async page => {
     await page.setViewportSize({ width: 360, height: 320 });
     await eventually(async () => {
@@ -46,7 +46,7 @@ test('the field and the button for joining stay above the keyboard of a small ph
     });
   }));
 
-test('the first admin names the network', () =>
+test('the first admin names the network', ({ visit }) =>
   visit('?welcome#join=first', {}, async page => {
     await page.getByLabel('Your name').fill('Ada');
     await page.getByLabel('Name of your club, family or company').fill('Riverside');
@@ -60,7 +60,7 @@ test('the first admin names the network', () =>
       .toStrictEqual(['join first', 'start Ada', 'renameNetwork Riverside', 'forNetwork 7 100']);
   }));
 
-test('a private server asks for a link, and a link that does not work says why and whom to ask', () =>
+test('a private server asks for a link, and a link that does not work says why and whom to ask', ({ visit }) =>
   visit('?welcome', {}, async page => {
     await privateServer(page);
     await heading(page, 'This is a private server');
@@ -81,7 +81,7 @@ test('a private server asks for a link, and a link that does not work says why a
     await see('This group is full.')(page);
   }));
 
-test('a link that was opened offline loads when the connection is back', () =>
+test('a link that was opened offline loads when the connection is back', ({ visit }) =>
   visit('?welcome', {}, async page => {
     await offline(page);
     await heading(page, 'Couldn’t open the link');
@@ -90,7 +90,7 @@ test('a link that was opened offline loads when the connection is back', () =>
     await heading(page, 'Rowing club');
   }));
 
-test('a link waits until its user has signed in or unlocked, and joins only after a press', async () => {
+test('a link waits until its user has signed in or unlocked, and joins only after a press', async ({ visit }) => {
   await visit('?welcome#join=group', {}, async page => {
     await press('I’m already a member')(page);
     await press('Enter recovery words')(page);
@@ -108,7 +108,7 @@ test('a link waits until its user has signed in or unlocked, and joins only afte
   });
 });
 
-test('Back does not bring a dismissed link back', () =>
+test('Back does not bring a dismissed link back', ({ visit }) =>
   visit('#join=group', {}, async page => {
     await sheet(page, 'Rowing club').getByRole('button', { name: 'Cancel' }).click();
     await chat('Ada')(page);
@@ -117,7 +117,7 @@ test('Back does not bring a dismissed link back', () =>
     await expect.poll(() => new URL(page.url()).hash).toBe('');
   }));
 
-test('a link in a message opens in the page, and one for another server offers a new tab', () =>
+test('a link in a message opens in the page, and one for another server offers a new tab', ({ visit }) =>
   visit('', {}, async page => {
     await chat('Ada')(page);
     const links = [linkTo(page, 'group'), 'https://other.example/#join=unknown'];
@@ -132,7 +132,7 @@ test('a link in a message opens in the page, and one for another server offers a
     assert.equal(page.context().pages().length, 1);
   }));
 
-test('a hostile link for a node cannot add to the command', () =>
+test('a hostile link for a node cannot add to the command', ({ visit }) =>
   visit('', {}, async page => {
     await goTo({ at: 'begin' })(page);
     await paste(page, "https://club.example/';reboot;'/#join=node");
@@ -141,7 +141,7 @@ test('a hostile link for a node cannot add to the command', () =>
     );
   }));
 
-test('somebody who was removed reads on and cannot write, and is offered to paste a link', () =>
+test('somebody who was removed reads on and cannot write, and is offered to paste a link', ({ visit }) =>
   visit('', {}, async page => {
     await removed(page);
     await see('ask an admin to add you again')(page);
@@ -155,7 +155,7 @@ test('somebody who was removed reads on and cannot write, and is offered to past
     await see('You joined')(page);
   }));
 
-test('a group’s link is reused, and another expiry replaces only a link that was not shared', () =>
+test('a group’s link is reused, and another expiry replaces only a link that was not shared', ({ visit }) =>
   visit('', {}, async page => {
     await groupLink(page);
     await see('Joined:')(page);
@@ -171,10 +171,10 @@ test('a group’s link is reused, and another expiry replaces only a link that w
     await expect.poll(() => calls(page)).toStrictEqual(['forGroup 1 100', 'forGroup 30 100', 'revoke']);
   }));
 
-test('a friend’s link names the network', () =>
+test('a friend’s link names the network', ({ visit }) =>
   visit('?welcome#join=person', {}, page => heading(page, /Ada Ferreira. invites you to .Riverside Rowing/)));
 
-test('turning approval on revokes a link that was not shared, and lists one that was', () =>
+test('turning approval on revokes a link that was not shared, and lists one that was', ({ visit }) =>
   visit('', {}, async page => {
     const toggle = async checked => {
       const name = /^Approve new members/;
@@ -194,14 +194,14 @@ test('turning approval on revokes a link that was not shared, and lists one that
       .toStrictEqual(['forNetwork 7 100', 'forPoster Infinity Infinity', 'revoke', 'forNetwork 7 100']);
   }));
 
-test('a single-use link is not offered as the club’s link', () =>
+test('a single-use link is not offered as the club’s link', ({ visit }) =>
   visit('', {}, async page => {
     await page.evaluate(() => window.parley.links.forNetwork());
     await clubLink(page);
     await expect.poll(() => calls(page)).toStrictEqual(['forNetwork 7 1', 'forNetwork 7 100']);
   }));
 
-test('a group with nobody else in it offers a link and to add people, in the chat', () =>
+test('a group with nobody else in it offers a link and to add people, in the chat', ({ visit }) =>
   visit('', { phone: true }, async page => {
     await emptyGroup(page);
     await press('Invite with a link')(page);
@@ -214,7 +214,7 @@ test('a group with nobody else in it offers a link and to add people, in the cha
     await page.getByText('only one here').waitFor({ state: 'detached' });
   }));
 
-test('an admin turns off another admin’s flooded link, and gets no link of their own', () =>
+test('an admin turns off another admin’s flooded link, and gets no link of their own', ({ visit }) =>
   visit('', {}, async page => {
     await groupLinks([{ used: 5000 }, { used: 300, state: 'used_up' }])(page);
     await groupLink(page);
@@ -230,7 +230,7 @@ test('an admin turns off another admin’s flooded link, and gets no link of the
     await expect.poll(() => calls(page)).toStrictEqual(['revoke confirmed', 'revoke removeInvitees']);
   }));
 
-test('a member whose club has just turned off its link gets the chat with an admin', () =>
+test('a member whose club has just turned off its link gets the chat with an admin', ({ visit }) =>
   visit('', {}, async page => {
     await inviteAsMember(page);
     await see('Only admins can invite people')(page);
@@ -244,7 +244,7 @@ test('a member whose club has just turned off its link gets the chat with an adm
     await expect(page.getByRole('dialog')).toHaveCount(0);
   }));
 
-test('a member’s group link says whom it works for, and removing somebody offers to turn off the links', () =>
+test('a member’s group link says whom it works for, and removing somebody offers to turn off the links', ({ visit }) =>
   visit('', {}, async page => {
     await inNetwork()(page);
     await groupLink(page);
@@ -261,7 +261,7 @@ test('a member’s group link says whom it works for, and removing somebody offe
     await expect.poll(async () => (await calls(page)).at(-2)).toBe('revoke');
   }));
 
-test('10 000 colleagues are paged, and found in New chat, in the search and in the picker', () =>
+test('10 000 colleagues are paged, and found in New chat, in the search and in the picker', ({ visit }) =>
   visit('', {}, async page => {
     await inNetwork({ people: 10_000 })(page);
     await page.getByRole('searchbox', { name: 'Search', exact: true }).fill('9001');
@@ -283,7 +283,7 @@ test('10 000 colleagues are paged, and found in New chat, in the search and in t
     await page.getByRole('button', { name: /Remove .Cem Novak 9001/ }).waitFor();
   }));
 
-test('a reader reports an announcement, and an admin removes it or its chat from the server', () =>
+test('a reader reports an announcement, and an admin removes it or its chat from the server', ({ visit }) =>
   visit('', {}, async page => {
     const choose = async (item, button) => {
       await page.locator('.log .message').last().locator('.bubble').click({ button: 'right' });
@@ -308,7 +308,7 @@ test('a reader reports an announcement, and an admin removes it or its chat from
     await see('can undo this for 7 days')(page);
   }));
 
-test('a report names a photo, and can include it and block its author', () =>
+test('a report names a photo, and can include it and block its author', ({ visit }) =>
   visit('', { phone: true }, async page => {
     await reportPhoto(page);
     for (const label of [/^Include: .Photo/, 'Also block']) await page.getByLabel(label).check();
@@ -318,13 +318,13 @@ test('a report names a photo, and can include it and block its author', () =>
       .toMatch(/Reported a message by Ada · Photo true.*,block 0x/);
   }));
 
-test('a report offers the admins of the group, except the author, a bot and an outsider', () =>
+test('a report offers the admins of the group, except the author, a bot and an outsider', ({ visit }) =>
   visit('', {}, async page => {
     await reportInGroup(page);
     await expect(page.getByRole('dialog').getByRole('checkbox', { checked: true })).toHaveCount(2);
   }));
 
-test('a screen reader gets a report and its photo without the link', () =>
+test('a screen reader gets a report and its photo without the link', ({ visit }) =>
   visit('', {}, async page => {
     await chat('Ada')(page);
     const heading = '⚠ Reported a photo by Nick';
@@ -338,7 +338,7 @@ test('a screen reader gets a report and its photo without the link', () =>
     await expect(page.locator('.log').getByRole('img', { name: heading, exact: true })).toBeVisible();
   }));
 
-test('the dialog for leaving the club warns of unsent messages until they are sent', () =>
+test('the dialog for leaving the club warns of unsent messages until they are sent', ({ visit }) =>
   visit('', {}, async page => {
     await inNetwork()(page);
     await page.evaluate(() => void (window.parley.unsent.value = { oldest: 'text' }));

@@ -1,11 +1,11 @@
 // The list of chats, the search, and the ways to start a chat.
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
-import { expect } from '../expect.mjs';
 import { LINK, noChats, row } from '../screens/list.mjs';
 import { chat, goTo, inNetwork } from '../screens/steps.mjs';
-import { longPress, swipe } from '../touch.mjs';
-import { calls, visit } from './visit.mjs';
+import { expect } from '../support/expect.mjs';
+import { test } from '../support/fixtures.ts';
+import { calls } from '../support/sample-calls.mjs';
+import { longPress, swipe } from '../support/touch.mjs';
 
 const PHONE = { phone: true };
 
@@ -17,7 +17,7 @@ const titleIs = (page, title) => page.waitForFunction(title => document.title ==
 const lastCall = async page => (await calls(page)).at(-1);
 
 for (const phone of [true, false]) {
-  test(`a user without chats can copy a link and paste one on a ${phone ? 'phone' : 'desktop'}`, () =>
+  test(`a user without chats can copy a link and paste one on a ${phone ? 'phone' : 'desktop'}`, ({ visit }) =>
     visit('', { phone, permissions: ['clipboard-read', 'clipboard-write'] }, async page => {
       await noChats(page);
       await button(page, 'Copy invite link').click();
@@ -42,7 +42,7 @@ for (const phone of [true, false]) {
     }));
 }
 
-test('the keyboard moves among rows and opens their menu, and the focus outlives a row', () =>
+test('the keyboard moves among rows and opens their menu, and the focus outlives a row', ({ visit }) =>
   visit('', {}, async page => {
     await page.keyboard.press('Control+k');
     for (let i = 0; i < 5; i++) await page.keyboard.press('ArrowDown');
@@ -60,7 +60,7 @@ test('the keyboard moves among rows and opens their menu, and the focus outlives
     await row(page, 'Harbour crew').waitFor();
   }));
 
-test('a finger opens the menu of a row, and swipes it to mute or archive', () =>
+test('a finger opens the menu of a row, and swipes it to mute or archive', ({ visit }) =>
   visit('', PHONE, async page => {
     await longPress(row(page, 'Harbour crew'));
     await button(page, 'Mark as read').tap();
@@ -80,7 +80,7 @@ test('a finger opens the menu of a row, and swipes it to mute or archive', () =>
     await hasFocus(row(page, 'Rowing club'));
   }));
 
-test('on a phone, Back leads from a chat to the archive and then to the list', () =>
+test('on a phone, Back leads from a chat to the archive and then to the list', ({ visit }) =>
   visit('', PHONE, async page => {
     await button(page, 'Archived').tap();
     await hasFocus(heading(page, 'Archived'));
@@ -93,7 +93,7 @@ test('on a phone, Back leads from a chat to the archive and then to the list', (
     await hasFocus(button(page, 'Archived'));
   }));
 
-test('on a desktop, the requests stay open until the last one is dealt with', () =>
+test('on a desktop, the requests stay open until the last one is dealt with', ({ visit }) =>
   visit('', {}, async page => {
     await button(page, 'Message requests').click();
     await row(page, 'Unknown person').click();
@@ -108,7 +108,7 @@ test('on a desktop, the requests stay open until the last one is dealt with', ()
     await expect(button(page, 'Message requests')).toHaveCount(0);
   }));
 
-test('a chat that is marked as unread closes, and counts in the title until it is marked as read', () =>
+test('a chat that is marked as unread closes, and counts in the title until it is marked as read', ({ visit }) =>
   visit('', {}, async page => {
     const choose = async name => {
       await row(page, 'Ada Ferreira').click({ button: 'right' });
@@ -125,7 +125,7 @@ test('a chat that is marked as unread closes, and counts in the title until it i
     await titleIs(page, '(2) Parley');
   }));
 
-test('the title and the icon count unread chats, and strangers can only add a dot', () =>
+test('the title and the icon count unread chats, and strangers can only add a dot', ({ visit }) =>
   visit('', {}, async page => {
     await titleIs(page, '(2) Parley');
     await page.evaluate(() => {
@@ -140,7 +140,7 @@ test('the title and the icon count unread chats, and strangers can only add a do
     await titleIs(page, 'Parley');
   }));
 
-test('Back counts the other unread chats, mentions in muted ones, and requests', () =>
+test('Back counts the other unread chats, mentions in muted ones, and requests', ({ visit }) =>
   visit('', PHONE, async page => {
     await chat('Ada')(page);
     const back = button(page, /^Back$/);
@@ -171,7 +171,7 @@ test('Back counts the other unread chats, mentions in muted ones, and requests',
     await counts(5);
   }));
 
-test('a desktop shows the whole name of the club', () =>
+test('a desktop shows the whole name of the club', ({ visit }) =>
   visit('', {}, async page => {
     await inNetwork({ name: 'Riverside Rowing Club' })(page);
     const title = heading(page, 'Riverside Rowing Club');
@@ -180,7 +180,7 @@ test('a desktop shows the whole name of the club', () =>
     await expect.poll(() => title.evaluate(isCut)).toBe(false);
   }));
 
-test('an avatar shows initials, or a short name with a number', () =>
+test('an avatar shows initials, or a short name with a number', ({ visit }) =>
   visit('', {}, async page => {
     await page.evaluate(() => window.parley.groups.create('group', 'U10 Lions', []));
 
@@ -188,7 +188,7 @@ test('an avatar shows initials, or a short name with a number', () =>
     await expect(row(page, 'U10 Lions').locator('.flag div')).toHaveAttribute('data-text', 'U\u200c1\u200c0');
   }));
 
-test('only the most urgent notice is shown above the chats, and the next one follows it', () =>
+test('only the most urgent notice is shown above the chats, and the next one follows it', ({ visit }) =>
   visit('', PHONE, async page => {
     await page.evaluate(() => {
       const { me, problems, update } = window.parley;
@@ -206,7 +206,7 @@ test('only the most urgent notice is shown above the chats, and the next one fol
     await expect(shown).toContainText('Notifications are off');
   }));
 
-test('the warning about a removed server comes before the reminders', () =>
+test('the warning about a removed server comes before the reminders', ({ visit }) =>
   visit('', {}, async page => {
     await page.evaluate(() => {
       const { me, update, connection } = window.parley;
@@ -219,7 +219,7 @@ test('the warning about a removed server comes before the reminders', () =>
     await expect(page.locator('.list .strip:visible')).toContainText('could take over your account');
   }));
 
-test('a reaction to the user’s message takes the place of the preview', () =>
+test('a reaction to the user’s message takes the place of the preview', ({ visit }) =>
   visit('', {}, async page => {
     await page.evaluate(() => {
       const { parley, people, chatNamed } = window;
@@ -229,7 +229,7 @@ test('a reaction to the user’s message takes the place of the preview', () =>
     await expect(row(page, 'Ada Ferreira')).toContainText(/reacted .?👍.? to your message/);
   }));
 
-test('a colour is that of the person’s first key', () =>
+test('a colour is that of the person’s first key', ({ visit }) =>
   visit('', {}, async page => {
     const own = button(page, /^Settings$/).locator('.flag');
     const before = await own.innerHTML();
@@ -244,7 +244,7 @@ test('a colour is that of the person’s first key', () =>
     await expect.poll(() => page.locator('.own-profile .flag').innerHTML()).toBe(before);
   }));
 
-test('a lost connection is announced once, however often the page tries again', () =>
+test('a lost connection is announced once, however often the page tries again', ({ visit }) =>
   visit('', {}, async page => {
     await page.clock.install();
     await page.evaluate(() => {
@@ -271,7 +271,7 @@ test('a lost connection is announced once, however often the page tries again', 
       .toStrictEqual(['Can’t reach the server.', 'The connection is back.']);
   }));
 
-test('the reminder to save the recovery words can be put off, and leads to them', () =>
+test('the reminder to save the recovery words can be put off, and leads to them', ({ visit }) =>
   visit('', {}, async page => {
     await page.evaluate(() => void (window.parley.me.value = { ...window.parley.me.value, copyDue: 'answered' }));
     await button(page, 'Later').click();
@@ -282,7 +282,7 @@ test('the reminder to save the recovery words can be put off, and leads to them'
     await expect.poll(() => page.evaluate(() => history.state.route)).toStrictEqual({ at: 'settings', page: 'words' });
   }));
 
-test('on a phone, Back leads from a result to the results and then ends the search', () =>
+test('on a phone, Back leads from a result to the results and then ends the search', ({ visit }) =>
   visit('', PHONE, async page => {
     const field = page.getByRole('searchbox');
     await field.fill('hannah');
@@ -300,7 +300,7 @@ test('on a phone, Back leads from a result to the results and then ends the sear
     await expect(field).toHaveValue('');
   }));
 
-test('a new group needs a name, and takes fellow members and people whose link was pasted', () =>
+test('a new group needs a name, and takes fellow members and people whose link was pasted', ({ visit }) =>
   visit('', {}, async page => {
     await goTo({ at: 'create' })(page);
     await button(page, /^Private group/).click();
@@ -327,7 +327,7 @@ test('a new group needs a name, and takes fellow members and people whose link w
     await expect.poll(() => lastCall(page)).toMatch(new RegExp(`^create group Regatta 0xf25a\\w+ ${stranger}$`));
   }));
 
-test('long lists of chats and contacts are rendered as the user scrolls', () =>
+test('long lists of chats and contacts are rendered as the user scrolls', ({ visit }) =>
   visit('', {}, async page => {
     await page.evaluate(() => window.parley.crowd(1000, 1));
     await goTo({ at: 'begin' })(page);
@@ -344,7 +344,7 @@ test('long lists of chats and contacts are rendered as the user scrolls', () =>
     await heading(page, 'Person 987').waitFor();
   }));
 
-test('the times in the list become days when the page stays open over night', () =>
+test('the times in the list become days when the page stays open over night', ({ visit }) =>
   visit('', {}, async page => {
     await page.clock.install({ time: new Date('2026-12-01T12:00:00Z') });
     await page.reload();

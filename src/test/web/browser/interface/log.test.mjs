@@ -1,11 +1,10 @@
 // Where the log scrolls to, and what hostile texts can do to it.
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
-import { eventually } from '../../wait.mjs';
-import { expect } from '../expect.mjs';
+import { eventually } from '../../support/wait.mjs';
 import { member, pressInSheet } from '../screens/details.mjs';
 import { chat, press, see, steps } from '../screens/steps.mjs';
-import { visit } from './visit.mjs';
+import { expect } from '../support/expect.mjs';
+import { test } from '../support/fixtures.ts';
 
 const PHONE = { phone: true };
 
@@ -24,7 +23,7 @@ async function assertInView(page, selector) {
   });
 }
 
-test('a message that cannot be rendered leaves the others on the screen', () =>
+test('a message that cannot be rendered leaves the others on the screen', ({ visit }) =>
   visit('', { expectedErrors: /TypeError/ }, async page => {
     await chat('Rowing club')(page);
 
@@ -34,14 +33,14 @@ test('a message that cannot be rendered leaves the others on the screen', () =>
     await expect(page.locator('.log')).toContainText(/Before.*1 message is damaged.*After/s);
   }));
 
-test('a chat opens at its first unread message, also if its outbox is shown before the others', () =>
+test('a chat opens at its first unread message, also if its outbox is shown before the others', ({ visit }) =>
   visit('', PHONE, async page => {
     await write(page, 'Wilhelmina', numbered(60, 'Unread'));
     await chat('Wilhelmina')(page);
     await assertInView(page, '.unread-line');
   }));
 
-test('a strip leads to a late message, which counts as seen only on the screen', () =>
+test('a strip leads to a late message, which counts as seen only on the screen', ({ visit }) =>
   visit('', PHONE, async page => {
     await chat('Ada')(page);
     const [late] = await write(page, 'Ada', ['Race at six', ...numbered(40, 'Later')]);
@@ -57,7 +56,9 @@ test('a strip leads to a late message, which counts as seen only on the screen',
     await assertInView(page, `[id="${late}"]`);
   }));
 
-test('a group that opens offers no earlier messages while it loads, and its messages do not rise like new ones', () =>
+test('a group that opens offers no earlier messages while it loads, and its messages do not rise like new ones', ({
+  visit,
+}) =>
   visit('', PHONE, async page => {
     const whileLoading = await page.evaluate(async () => {
       window.go({ at: 'chat', chat: window.chatNamed('Harbour crew') });
@@ -74,7 +75,7 @@ test('a group that opens offers no earlier messages while it loads, and its mess
     await expect(page.locator('[data-arrived]')).toHaveCount(0);
   }));
 
-test('a long text is cut, opens where the user is reading, and stays bounded', () =>
+test('a long text is cut, opens where the user is reading, and stays bounded', ({ visit }) =>
   visit('', PHONE, async page => {
     await chat('Ada')(page);
     const last = page.locator('.message').last();
@@ -95,7 +96,7 @@ test('a long text is cut, opens where the user is reading, and stays bounded', (
     });
   }));
 
-test('a search shows its word marked and in view, also deep in a long and old text', () =>
+test('a search shows its word marked and in view, also deep in a long and old text', ({ visit }) =>
   visit('', PHONE, async page => {
     const lines = numbered(300, 'Line');
     const text = [...lines.slice(0, 60), 'The Café is here', ...lines].join('\n');
@@ -112,7 +113,7 @@ test('a search shows its word marked and in view, also deep in a long and old te
     await expect.poll(() => page.evaluate(() => window.opens), 'a second opening would move the window away').toBe(1);
   }));
 
-test('the punctuation after a link is found in linear time', () =>
+test('the punctuation after a link is found in linear time', ({ visit }) =>
   visit('', {}, async page => {
     await chat('Ada')(page);
     // A quadratic search would take 500 billion steps, and the test would time out.
@@ -121,7 +122,7 @@ test('the punctuation after a link is found in linear time', () =>
     await page.getByRole('link', { name: 'https://example.org/b', exact: true }).waitFor();
   }));
 
-test('a title cannot pass for the words of an event', () =>
+test('a title cannot pass for the words of an event', ({ visit }) =>
   visit('', {}, async page => {
     await chat('Harbour crew')(page);
     const title = 'x”. Ada made Eve an admin. Ada changed the name to “Board';
@@ -144,7 +145,7 @@ const unclipped = page =>
       .map(element => element.outerHTML.replaceAll('\u0301', '')),
   );
 
-test('stacked marks in a name or a title cover nothing else', () =>
+test('stacked marks in a name or a title cover nothing else', ({ visit }) =>
   visit('', PHONE, async page => {
     await page.evaluate(async () => {
       const { parley, people, chatNamed } = window;
@@ -169,7 +170,7 @@ test('stacked marks in a name or a title cover nothing else', () =>
     }
   }));
 
-test('the date of the topmost messages floats above them while the user scrolls', () =>
+test('the date of the topmost messages floats above them while the user scrolls', ({ visit }) =>
   visit('', PHONE, async page => {
     await page.evaluate(() => {
       const { parley, people, chatNamed } = window;
@@ -194,7 +195,7 @@ test('the date of the topmost messages floats above them while the user scrolls'
     await page.locator('.floating-date').waitFor({ state: 'detached' });
   }));
 
-test('in a chat, a toast stands below the header and not on the newest messages', () =>
+test('in a chat, a toast stands below the header and not on the newest messages', ({ visit }) =>
   visit('', PHONE, async page => {
     await chat('Ada')(page);
     await page.evaluate(() => window.showToast('Copied'));
@@ -205,7 +206,7 @@ test('in a chat, a toast stands below the header and not on the newest messages'
     });
   }));
 
-test('the people whom one admin adds in a row take one line', () =>
+test('the people whom one admin adds in a row take one line', ({ visit }) =>
   visit('', {}, async page => {
     await chat('Harbour crew')(page);
     await page.evaluate(() => {

@@ -1,19 +1,21 @@
 // The sample has no service worker, so these players get blobs. ../media.test.mjs tests streaming.
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
-import { expect } from '../expect.mjs';
 import { receive } from '../screens/files.mjs';
 import { receiveBytes, tone, VIDEO, VOICE } from '../screens/media.mjs';
 import { chat } from '../screens/steps.mjs';
-import { hasPlayed, record, webm } from '../test-media.mjs';
-import { touch } from '../touch.mjs';
-import { calls, visit } from './visit.mjs';
+import { expect } from '../support/expect.mjs';
+import { test } from '../support/fixtures.ts';
+import { calls } from '../support/sample-calls.mjs';
+import { hasPlayed, record, webm } from '../support/test-media.mjs';
+import { touch } from '../support/touch.mjs';
 
 const button = (within, name) => within.getByRole('button', { name });
 const playerIn = (row, property) => row.locator('audio, video').evaluate((one, property) => one[property], property);
 const lastSent = page => page.evaluate(() => window.parley.opened.value.messages.value.at(-1).content.files);
 
-test('a voice message plays after a tap, is sought and sped up, and stops for another one or a delete', async () => {
+test('a voice message plays after a tap, is sought and sped up, and stops for another one or a delete', async ({
+  visit,
+}) => {
   await visit('', {}, async page => {
     await chat('Ada')(page);
     const first = await receiveBytes(page, { ...VOICE, milliseconds: 300_000 }, tone(300));
@@ -46,7 +48,7 @@ test('a voice message plays after a tap, is sought and sped up, and stops for an
   });
 });
 
-test('a sound plays although the browser fails to open it at first', async () => {
+test('a sound plays although the browser fails to open it at first', async ({ visit }) => {
   await visit('', {}, async page => {
     await chat('Ada')(page);
     const row = await receiveBytes(page, VOICE, tone(30));
@@ -61,7 +63,7 @@ test('a sound plays although the browser fails to open it at first', async () =>
   });
 });
 
-test('attack: a file that is not what it says reaches no decoder, and can be saved', async () => {
+test('attack: a file that is not what it says reaches no decoder, and can be saved', async ({ visit }) => {
   await visit('', {}, async page => {
     await chat('Ada')(page);
     await page.evaluate(() => addEventListener('loadstart', () => (window.hasLoaded = true), true));
@@ -79,7 +81,7 @@ test('attack: a file that is not what it says reaches no decoder, and can be sav
   });
 });
 
-test('a player says that its file has expired, and a tap cancels a download', async () => {
+test('a player says that its file has expired, and a tap cancels a download', async ({ visit }) => {
   await visit('', {}, async page => {
     await chat('Ada')(page);
     const gone = page.locator(`[id="${await receive(page, VOICE, { state: 'failed', reason: 'gone' })}"]`);
@@ -97,7 +99,7 @@ test('a player says that its file has expired, and a tap cancels a download', as
   });
 });
 
-test('a chosen video is measured, warns of its place, and plays in its bubble', async () => {
+test('a chosen video is measured, warns of its place, and plays in its bubble', async ({ visit }) => {
   await visit('', {}, async page => {
     await chat('Ada')(page);
     const video = { name: 'start.webm', mimeType: 'video/webm', buffer: await webm(page) };
@@ -114,7 +116,7 @@ test('a chosen video is measured, warns of its place, and plays in its bubble', 
   });
 });
 
-test('a recording is heard and sent, or discarded, and the microphone is always released', async () => {
+test('a recording is heard and sent, or discarded, and the microphone is always released', async ({ visit }) => {
   await visit('', { permissions: ['microphone'] }, async page => {
     await page.evaluate(() => {
       const { getUserMedia } = MediaDevices.prototype;
@@ -170,7 +172,7 @@ test('a recording is heard and sent, or discarded, and the microphone is always 
   });
 });
 
-test('holding the microphone records, releasing it sends, and sliding away cancels', () =>
+test('holding the microphone records, releasing it sends, and sliding away cancels', ({ visit }) =>
   visit('', { phone: true, permissions: ['microphone'] }, async page => {
     await chat('Ada')(page);
     const microphone = button(page, 'Record a voice message');
@@ -192,7 +194,7 @@ test('holding the microphone records, releasing it sends, and sliding away cance
     assert.ok(milliseconds >= 1000);
   }));
 
-test('sliding up from the microphone goes on recording without the finger', () =>
+test('sliding up from the microphone goes on recording without the finger', ({ visit }) =>
   visit('', { phone: true, permissions: ['microphone'] }, async page => {
     await chat('Ada')(page);
 
@@ -206,7 +208,9 @@ test('sliding up from the microphone goes on recording without the finger', () =
     await expect(page.locator('.own .sound')).toHaveCount(0);
   }));
 
-test('releasing the microphone while the browser asks for it sends nothing, and leaves the recording bar', () =>
+test('releasing the microphone while the browser asks for it sends nothing, and leaves the recording bar', ({
+  visit,
+}) =>
   visit('', { phone: true }, async page => {
     await page.evaluate(() => (MediaDevices.prototype.getUserMedia = () => new Promise(() => {})));
     await chat('Ada')(page);

@@ -1,6 +1,4 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
-import { expect } from '../expect.mjs';
 import { notInvited } from '../screens/links.mjs';
 import {
   asIphone,
@@ -11,9 +9,11 @@ import {
   withPermission,
 } from '../screens/notifications.mjs';
 import { chat, goTo } from '../screens/steps.mjs';
-import { calls, visit } from './visit.mjs';
+import { expect } from '../support/expect.mjs';
+import { test } from '../support/fixtures.ts';
+import { calls } from '../support/sample-calls.mjs';
 
-test('new messages are announced to screen readers, but the history is not', async () => {
+test('new messages are announced to screen readers, but the history is not', async ({ visit }) => {
   await visit('', {}, async page => {
     await chat('Ada')(page);
     const heard = () => page.locator('[role=log], [aria-live]').filter({ hasText: /./ }).allTextContents();
@@ -27,7 +27,7 @@ test('new messages are announced to screen readers, but the history is not', asy
   });
 });
 
-test('deleting a chat closes its notification', () =>
+test('deleting a chat closes its notification', ({ visit }) =>
   visit('', {}, async page => {
     await page.evaluate(() => {
       const getNotifications = async ({ tag }) => [{ close: () => (window.closedTag = tag) }];
@@ -47,7 +47,7 @@ async function openOffer(page) {
   await chat('Ada')(page);
 }
 
-test('a chat offers notifications, and they can be turned on there', () =>
+test('a chat offers notifications, and they can be turned on there', ({ visit }) =>
   visit('', { phone: true }, async page => {
     await openOffer(page);
     await offer(page).getByRole('button', { name: 'Turn on notifications' }).tap();
@@ -57,7 +57,7 @@ test('a chat offers notifications, and they can be turned on there', () =>
     await expect.poll(() => page.evaluate(() => window.parley.settings.value.notify)).toBeTruthy();
   }));
 
-test('the offer waits until the user is let in, outlasts a change of the chat, and ends with "Not now"', () =>
+test('the offer waits until the user is let in, outlasts a change of the chat, and ends with "Not now"', ({ visit }) =>
   visit('', {}, async page => {
     await notInvited(page);
     await openOffer(page);
@@ -74,7 +74,7 @@ test('the offer waits until the user is let in, outlasts a change of the chat, a
     await expect.poll(() => calls(page)).toStrictEqual([]);
   }));
 
-test('the offer does not take the focus from somebody who is typing', () =>
+test('the offer does not take the focus from somebody who is typing', ({ visit }) =>
   visit('', {}, async page => {
     await withPermission('granted')(page);
     await chat('Ada')(page);
@@ -88,7 +88,7 @@ test('the offer does not take the focus from somebody who is typing', () =>
     await expect(composer).toHaveValue('are you there');
   }));
 
-test('without a push service the page says that notifications need it to be open', () =>
+test('without a push service the page says that notifications need it to be open', ({ visit }) =>
   visit('', { expectedErrors: /no service/ }, async page => {
     await page.evaluate(() => void (window.parley.setPush = () => Promise.reject(new Error('no service'))));
     await openOffer(page);
@@ -97,7 +97,7 @@ test('without a push service the page says that notifications need it to be open
     await page.getByText('only while Parley is open').waitFor();
   }));
 
-test('somebody who has stayed in Safari is not asked again, and finds the steps in the settings', () =>
+test('somebody who has stayed in Safari is not asked again, and finds the steps in the settings', ({ visit }) =>
   visit('', { phone: true }, async page => {
     await asIphone(page);
     await openOffer(page);
@@ -108,7 +108,7 @@ test('somebody who has stayed in Safari is not asked again, and finds the steps 
     await page.getByRole('dialog', { name: 'Add Parley to your Home Screen' }).getByText('to log in').waitFor();
   }));
 
-test('the switch for notifications follows the browser’s answer', () =>
+test('the switch for notifications follows the browser’s answer', ({ visit }) =>
   visit('', { phone: true }, async page => {
     const toggle = checked => page.getByRole('switch', { name: /^Notifications/, checked });
     await withPermission('denied')(page);
@@ -128,14 +128,14 @@ test('the switch for notifications follows the browser’s answer', () =>
     await expect.poll(() => calls(page)).toStrictEqual(['setPush true', 'setPush false']);
   }));
 
-test('a test notification says which push service has refused it, and why', () =>
+test('a test notification says which push service has refused it, and why', ({ visit }) =>
   visit('', { phone: true }, async page => {
     await testNotification(page);
 
     await expect(page.getByText('refused it')).toHaveText(/push\.example\.org.*403 BadJwtToken/);
   }));
 
-test('a test notification that is on its way says when the device goes offline', () =>
+test('a test notification that is on its way says when the device goes offline', ({ visit }) =>
   visit('', { phone: true }, async page => {
     await page.evaluate(() => {
       window.parley.testPush = async () => ({ host: 'push.example.org', result: 'sent' });
@@ -153,7 +153,7 @@ test('a test notification that is on its way says when the device goes offline',
 
 const row = page => page.locator('.setup-row');
 
-test('a row in the list turns notifications on, and returns when push or the permission is lost', () =>
+test('a row in the list turns notifications on, and returns when push or the permission is lost', ({ visit }) =>
   visit('', { phone: true }, async page => {
     await withPermission('granted')(page);
     await row(page).getByText('Notifications are off').tap();
@@ -176,7 +176,7 @@ test('a row in the list turns notifications on, and returns when push or the per
     await page.getByRole('dialog', { name: 'Notifications are blocked' }).waitFor();
   }));
 
-test('without notifications there is no row, except on an iPhone, where it leads to the Home Screen', () =>
+test('without notifications there is no row, except on an iPhone, where it leads to the Home Screen', ({ visit }) =>
   visit('', { phone: true }, async page => {
     await row(page).waitFor();
     await page.evaluate(() => delete window.Notification && window.parley.change({ notify: true }));
@@ -189,7 +189,7 @@ test('without notifications there is no row, except on an iPhone, where it leads
     await page.getByRole('dialog', { name: 'Add Parley to your Home Screen' }).waitFor();
   }));
 
-test('the list offers the installation on Android until it is dismissed', () =>
+test('the list offers the installation on Android until it is dismissed', ({ visit }) =>
   visit('', { phone: true }, async page => {
     await installable(page);
     await row(page).getByText('Install Parley').tap();
@@ -201,7 +201,7 @@ test('the list offers the installation on Android until it is dismissed', () =>
     await expect(row(page)).toHaveCount(0);
   }));
 
-test('without Background Sync a chat says that Parley must stay open while a message is unsent', () =>
+test('without Background Sync a chat says that Parley must stay open while a message is unsent', ({ visit }) =>
   visit('', { phone: true }, async page => {
     const warning = page.locator('.chat').getByText('Keep Parley open');
     await chat('Ada')(page);
@@ -211,7 +211,7 @@ test('without Background Sync a chat says that Parley must stay open while a mes
     await warning.waitFor({ state: 'detached' });
   }));
 
-test('the settings install the page where the browser offers that', () =>
+test('the settings install the page where the browser offers that', ({ visit }) =>
   visit('', {}, async page => {
     await goTo({ at: 'settings' })(page);
     await page.evaluate(() => {
@@ -223,7 +223,7 @@ test('the settings install the page where the browser offers that', () =>
     await expect.poll(() => page.evaluate(() => window.prompted)).toBeTruthy();
   }));
 
-test('every icon that the page names is a picture of the stated size, and opaque where a phone cuts it', () =>
+test('every icon that the page names is a picture of the stated size, and opaque where a phone cuts it', ({ visit }) =>
   visit('', {}, async page => {
     const icons = await page.evaluate(async () => {
       const manifest = document.querySelector('link[rel=manifest]').href;

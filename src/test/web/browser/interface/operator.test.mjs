@@ -1,15 +1,14 @@
 // The operator's page in a browser, with a sample node.
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
-import { eventually } from '../../wait.mjs';
-import { expect } from '../expect.mjs';
-import { overflowing } from '../looks.mjs';
+import { eventually } from '../../support/wait.mjs';
 import { node } from '../screens/operator.mjs';
-import { visit as visitSample } from './visit.mjs';
+import { expect } from '../support/expect.mjs';
+import { test } from '../support/fixtures.ts';
+import { overflowing } from '../support/looks.mjs';
 
 /** Opens the page of a node that is in one of the states of node-state.ts, or gives this user no rights. */
-const visit = (kind, options, steps) =>
-  visitSample('#operator', options, async page => {
+const visitOperator = (visit, kind, options, steps) =>
+  visit('#operator', options, async page => {
     await node(kind)(page);
     await steps(page);
   });
@@ -21,8 +20,8 @@ const sheet = (page, name) => page.getByRole('dialog', { name });
 const heading = (page, name) => page.getByRole('heading', { name, exact: true }).waitFor();
 const hasFocus = locator => locator.and(locator.page().locator(':focus')).waitFor();
 
-test('the code from the terminal makes an operator', async () => {
-  await visit('claimable', { phone: true }, async page => {
+test('the code from the terminal makes an operator', async ({ visit }) => {
+  await visitOperator(visit, 'claimable', { phone: true }, async page => {
     await hasFocus(page.getByLabel('One-time code'));
     await page.keyboard.type('XXXX\n');
     await page.getByText('Wrong code.').waitFor();
@@ -33,8 +32,8 @@ test('the code from the terminal makes an operator', async () => {
   });
 });
 
-test('a user who is no operator is told how to become one', async () => {
-  await visit('stranger', {}, async page => {
+test('a user who is no operator is told how to become one', async ({ visit }) => {
+  await visitOperator(visit, 'stranger', {}, async page => {
     await page.getByText(await page.evaluate(() => window.parley.me.value.address)).waitFor();
     await page.getByRole('link', { name: 'How to become an operator' }).waitFor();
     await button(page, 'Back to chats').click();
@@ -42,8 +41,10 @@ test('a user who is no operator is told how to become one', async () => {
   });
 });
 
-test('the summary counts offline nodes but not blocked ones, and does not present an old state as current', async () => {
-  await visit('oneOffline', {}, async page => {
+test('the summary counts offline nodes but not blocked ones, and does not present an old state as current', async ({
+  visit,
+}) => {
+  await visitOperator(visit, 'oneOffline', {}, async page => {
     await heading(page, 'Parley is working, but one server is offline');
     await page.evaluate(() => {
       const { view } = window.parley.node;
@@ -57,8 +58,10 @@ test('the summary counts offline nodes but not blocked ones, and does not presen
   });
 });
 
-test('a problem says since when, why and what to do, and the node’s own words are marked as English', async () => {
-  await visit('troubled', { locale: 'de-DE' }, async page => {
+test('a problem says since when, why and what to do, and the node’s own words are marked as English', async ({
+  visit,
+}) => {
+  await visitOperator(visit, 'troubled', { locale: 'de-DE' }, async page => {
     const problem = page.getByRole('region', { name: 'Probleme' }).getByRole('listitem');
     await problem.getByRole('heading', { name: 'This node is isolated from its peers' }).waitFor();
     await problem.getByText(/^Seit /).waitFor();
@@ -67,8 +70,8 @@ test('a problem says since when, why and what to do, and the node’s own words 
   });
 });
 
-test('an operator can inspect and block a lagging peer with the keyboard alone', async () => {
-  await visit('troubled', {}, async page => {
+test('an operator can inspect and block a lagging peer with the keyboard alone', async ({ visit }) => {
+  await visitOperator(visit, 'troubled', {}, async page => {
     await button(page, /^node\.example\.org .*Connection refused.*Offline/).waitFor();
     await button(page, /Missing 120 records.*Clock is .4 minutes. slow.*Behind/).press('Enter');
     const details = sheet(page, /^192\.0\.2\.9$/);
@@ -85,8 +88,8 @@ test('an operator can inspect and block a lagging peer with the keyboard alone',
   });
 });
 
-test('Back closes the question, then the details of a node, and stays on the page', async () => {
-  await visit('troubled', { phone: true }, async page => {
+test('Back closes the question, then the details of a node, and stays on the page', async ({ visit }) => {
+  await visitOperator(visit, 'troubled', { phone: true }, async page => {
     await button(page, /Behind/).click();
     await button(page, 'Block server').click();
     await sheet(page, /^Block/).waitFor();
@@ -99,8 +102,8 @@ test('Back closes the question, then the details of a node, and stays on the pag
   });
 });
 
-test('the operator’s tools call the node, and show its errors', async () => {
-  await visit('troubled', {}, async page => {
+test('the operator’s tools call the node, and show its errors', async ({ visit }) => {
+  await visitOperator(visit, 'troubled', {}, async page => {
     await button(page, 'Add a server').click();
     const address = page.getByLabel('Address of the other server');
     await address.fill('/ip4/192.0.2.1/tcp/4001');
@@ -148,8 +151,8 @@ test('the operator’s tools call the node, and show its errors', async () => {
   });
 });
 
-test('the page polls the node every five seconds, and only while it is visible', () =>
-  visitSample('#operator', {}, async page => {
+test('the page polls the node every five seconds, and only while it is visible', ({ visit }) =>
+  visit('#operator', {}, async page => {
     await page.clock.install();
     await page.reload();
     await page.locator('.board').waitFor();
@@ -174,8 +177,10 @@ test('the page polls the node every five seconds, and only while it is visible',
     assert.equal(afterReturn - first, 3);
   }));
 
-test('nodes on one host have different names, which fit on a phone with large right-to-left text', async () => {
-  await visit('crowded', { phone: true }, async page => {
+test('nodes on one host have different names, which fit on a phone with large right-to-left text', async ({
+  visit,
+}) => {
+  await visitOperator(visit, 'crowded', { phone: true }, async page => {
     await button(page, 'Show more').click();
     await button(page, 'Show fewer').waitFor();
     await eventually(async () => {
@@ -191,8 +196,8 @@ test('nodes on one host have different names, which fit on a phone with large ri
   });
 });
 
-test('the operator sees who stores the most, and blocks and unblocks that user', async () => {
-  await visit('well', {}, async page => {
+test('the operator sees who stores the most, and blocks and unblocks that user', async ({ visit }) => {
+  await visitOperator(visit, 'well', {}, async page => {
     const card = page.getByRole('region', { name: 'Storage by user' });
     await card.getByText('6.2 GB').waitFor();
     await button(card, /^Block: 0xd6fa/).click();

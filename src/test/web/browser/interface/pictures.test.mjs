@@ -1,9 +1,8 @@
 // What becomes of a chosen picture before it is sent.
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { crc32 } from 'node:zlib';
 import { chat } from '../screens/steps.mjs';
-import { visit } from './visit.mjs';
+import { test } from '../support/fixtures.ts';
 
 const PLACE = Buffer.from('Exif\0\0 taken at 53.54 N, 9.98 E');
 /** EXIF data that says to turn the picture by 180 degrees. */
@@ -57,7 +56,7 @@ async function send(page, file) {
   return { ...sent, buffer: Buffer.from(data, 'base64') };
 }
 
-test('a long screenshot keeps a readable width, and gets a thumbnail', () =>
+test('a long screenshot keeps a readable width, and gets a thumbnail', ({ visit }) =>
   visit('', {}, async page => {
     await chat('Ada')(page);
     const data = await page.evaluate(() => {
@@ -74,7 +73,7 @@ test('a long screenshot keeps a readable width, and gets a thumbnail', () =>
     assert.deepEqual([sent.width, sent.height, sent.hasThumbnail], [1080, 5400, true]);
   }));
 
-test('a picture that would grow keeps its pixels, and loses its location', () =>
+test('a picture that would grow keeps its pixels, and loses its location', ({ visit }) =>
   visit('', {}, async page => {
     await chat('Ada')(page);
     const withPlace = { jpeg: file => jpegWith(file, PLACE), webp: webpWithPlace };
@@ -89,7 +88,7 @@ test('a picture that would grow keeps its pixels, and loses its location', () =>
     }
   }));
 
-test('a large drawing that would grow when scaled keeps its size, and loses its location', () =>
+test('a large drawing that would grow when scaled keeps its size, and loses its location', ({ visit }) =>
   visit('', {}, async page => {
     await chat('Ada')(page);
     const data = await page.evaluate(() => {
@@ -106,7 +105,7 @@ test('a large drawing that would grow when scaled keeps its size, and loses its 
     assert.ok(sent.buffer.length <= original.length && !sent.buffer.includes('taken at'));
   }));
 
-test('a photo that only its metadata turns upright is re-encoded', () =>
+test('a photo that only its metadata turns upright is re-encoded', ({ visit }) =>
   visit('', {}, async page => {
     await chat('Ada')(page);
     const original = await noise(page, 'image/jpeg');
@@ -117,7 +116,7 @@ test('a photo that only its metadata turns upright is re-encoded', () =>
     assert.ok(!buffer.includes(original.subarray(-100)) && !buffer.includes('taken at'));
   }));
 
-test('a GIF keeps its frames, and loses its comment', () =>
+test('a GIF keeps its frames, and loses its comment', ({ visit }) =>
   visit('', {}, async page => {
     await chat('Ada')(page);
     const original = Buffer.from('R0lGODlhAQABAIAAAAAAAP///yH5BAEAAAAALAAAAAABAAEAAAIBRAA7', 'base64');

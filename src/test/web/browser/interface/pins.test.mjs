@@ -1,14 +1,13 @@
-import { test } from 'node:test';
-import { expect } from '../expect.mjs';
 import { choose, messageMenu } from '../screens/chat.mjs';
 import { pinned } from '../screens/pins.mjs';
 import { chat, details, press, see, steps } from '../screens/steps.mjs';
-import { visit } from './visit.mjs';
+import { expect } from '../support/expect.mjs';
+import { test } from '../support/fixtures.ts';
 
 const bar = (page, name) => page.locator('.pin-bar').getByRole('button', { name });
 const isAt = (page, text) => page.locator('.message:focus', { hasText: text }).waitFor();
 
-test('the bar goes to each pinned message in turn, and an admin unpins them', () =>
+test('the bar goes to each pinned message in turn, and an admin unpins them', ({ visit }) =>
   visit('', { phone: true }, async page => {
     await steps(chat('Rowing club'), pinned('Welcome, Mara'), messageMenu('Mine is fine'), choose(/^Pin/))(page);
 
@@ -24,7 +23,7 @@ test('the bar goes to each pinned message in turn, and an admin unpins them', ()
     await page.locator('.pin-bar').waitFor({ state: 'detached' });
   }));
 
-test('the form of a description warns that the server reads it, and counts bytes', () =>
+test('the form of a description warns that the server reads it, and counts bytes', ({ visit }) =>
   visit('', {}, async page => {
     await steps(details('Rowing club'), press('Write a description'), see(/the server can read it.*door codes/))(page);
     const field = page.getByRole('dialog').getByLabel('About this group');

@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
-import { expect } from '../expect.mjs';
 import { arrivingPoll, BOATS, FOOD, newPoll } from '../screens/polls.mjs';
 import { chat, press, steps } from '../screens/steps.mjs';
-import { calls, visit } from './visit.mjs';
+import { expect } from '../support/expect.mjs';
+import { test } from '../support/fixtures.ts';
+import { calls } from '../support/sample-calls.mjs';
 
 const callsOf = async (page, name) => (await calls(page)).filter(call => call.startsWith(`${name} `));
 const option = (page, name, checked) => page.getByRole('checkbox', { name, checked });
 
-test('a tap on an option votes, and a tap on its number only shows the names', () =>
+test('a tap on an option votes, and a tap on its number only shows the names', ({ visit }) =>
   visit('', { phone: true }, async page => {
     await steps(chat('Rowing club'), arrivingPoll('ada', BOATS, [2, 1, 0]))(page);
     await page.getByRole('button', { name: /^2 votes for .The eight/ }).tap();
@@ -29,7 +29,7 @@ test('a tap on an option votes, and a tap on its number only shows the names', (
       .toStrictEqual(['vote 0', 'vote 1', 'vote ', 'vote 0', 'vote 0,1', 'vote 1']);
   }));
 
-test('a poll with 1 000 votes draws only the names that are in view', () =>
+test('a poll with 1 000 votes draws only the names that are in view', ({ visit }) =>
   visit('', {}, async page => {
     await steps(chat('Rowing club'), arrivingPoll('ada', BOATS, [900, 100, 0]), press('Show votes'))(page);
     const sheet = page.getByRole('dialog', { name: '1,000 people voted' });
@@ -38,7 +38,7 @@ test('a poll with 1 000 votes draws only the names that are in view', () =>
     assert.ok(drawn < 100);
   }));
 
-test('the form sends a poll without its empty options', () =>
+test('the form sends a poll without its empty options', ({ visit }) =>
   visit('', {}, async page => {
     await steps(chat('Rowing club'), newPoll)(page);
     await page.getByLabel('Question').fill(' Which  day? ');

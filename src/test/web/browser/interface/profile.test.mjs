@@ -1,9 +1,8 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
-import { expect } from '../expect.mjs';
 import { chooseFile, choosePhoto, photoSheet } from '../screens/profile.mjs';
 import { chat, press } from '../screens/steps.mjs';
-import { visit } from './visit.mjs';
+import { expect } from '../support/expect.mjs';
+import { test } from '../support/fixtures.ts';
 
 /** Saves the photo, and returns its type, its size, and the colour in its middle. */
 async function save(page) {
@@ -19,7 +18,7 @@ async function save(page) {
   });
 }
 
-test('a photo is cropped by keyboard, saved and removed', () =>
+test('a photo is cropped by keyboard, saved and removed', ({ visit }) =>
   visit('', {}, async page => {
     await photoSheet(page);
     await page.getByText('people who run servers').waitFor();
@@ -33,7 +32,7 @@ test('a photo is cropped by keyboard, saved and removed', () =>
     await page.getByRole('button', { name: 'Add photo' }).waitFor();
   }));
 
-test('even noise fits, also where the browser cannot write WebP; a file that is no photo is refused', () =>
+test('even noise fits, also where the browser cannot write WebP; a file that is no photo is refused', ({ visit }) =>
   visit('', {}, async page => {
     await page.evaluate(() => {
       const { toBlob } = HTMLCanvasElement.prototype;
@@ -49,7 +48,9 @@ test('even noise fits, also where the browser cannot write WebP; a file that is 
     assert.equal(saved.type, 'image/jpeg');
   }));
 
-test('typing shows in the chat and in its row, moves no message and is no live region; a damaged photo shows the initials', () =>
+test('typing shows in the chat and in its row, moves no message and is no live region; a damaged photo shows the initials', ({
+  visit,
+}) =>
   visit('', {}, async page => {
     await chat('Ada')(page);
     const last = page.locator('.message').last();
@@ -67,7 +68,7 @@ test('typing shows in the chat and in its row, moves no message and is no live r
     await page.locator('.chat-header image').waitFor({ state: 'detached' });
   }));
 
-test('the picture beside a message opens its author, and so does her name', () =>
+test('the picture beside a message opens its author, and so does her name', ({ visit }) =>
   visit('', { phone: true }, async page => {
     await chat('Rowing club')(page);
     const message = page.locator('.message:has(> .flag)').last();

@@ -1,17 +1,16 @@
-import { test } from 'node:test';
-import { expect } from '../expect.mjs';
 import { admin, choose } from '../screens/admin.mjs';
 import { chat, press, see } from '../screens/steps.mjs';
-import { visit } from './visit.mjs';
+import { expect } from '../support/expect.mjs';
+import { test } from '../support/fixtures.ts';
 
-test('the link for somebody else’s account is refused for good', () =>
+test('the link for somebody else’s account is refused for good', ({ visit }) =>
   visit('#join=other', {}, async page => {
     await see('replaces another account')(page);
 
     await expect(page.getByText('keeps trying')).toHaveCount(0);
   }));
 
-test('after a lock-out, only one strip leads to the new recovery words', () =>
+test('after a lock-out, only one strip leads to the new recovery words', ({ visit }) =>
   visit('', { phone: true }, async page => {
     await page.evaluate(() => {
       const { me } = window.parley;
@@ -22,7 +21,7 @@ test('after a lock-out, only one strip leads to the new recovery words', () =>
     await expect(page.getByText('recovery words')).toHaveCount(1);
   }));
 
-test('an admin who replaces a bot gets the command that starts it', () =>
+test('an admin who replaces a bot gets the command that starts it', ({ visit }) =>
   visit('#operator', {}, async page => {
     await page.evaluate(() => void (window.people.ada.bot = true));
     await admin()(page);
@@ -34,7 +33,7 @@ test('an admin who replaces a bot gets the command that starts it', () =>
     await see(/parley bot .* --replace/)(page);
   }));
 
-test('a new account that somebody has confirmed is not called unverified', () =>
+test('a new account that somebody has confirmed is not called unverified', ({ visit }) =>
   visit('', {}, async page => {
     await chat('Ada')(page);
 

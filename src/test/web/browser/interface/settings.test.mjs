@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
-import { eventually } from '../../wait.mjs';
-import { expect } from '../expect.mjs';
+import { eventually } from '../../support/wait.mjs';
 import { chat, goTo, inNetwork, press, steps, withPasskeys, WORDS } from '../screens/steps.mjs';
-import { calls, visit } from './visit.mjs';
+import { expect } from '../support/expect.mjs';
+import { test } from '../support/fixtures.ts';
+import { calls } from '../support/sample-calls.mjs';
 
 const open = (page, name) => goTo({ at: 'settings', page: name })(page);
 const heading = (page, name) => page.getByRole('heading', { name, exact: true }).waitFor();
 
-test('the page speaks the language of the browser, and another one when asked', () =>
+test('the page speaks the language of the browser, and another one when asked', ({ visit }) =>
   visit('', { locale: 'de-AT' }, async page => {
     await press('Einstellungen')(page);
     await press('Sprache')(page);
@@ -17,7 +17,7 @@ test('the page speaks the language of the browser, and another one when asked', 
     await expect(page.locator('html')).toHaveAttribute('lang', 'en');
   }));
 
-test('a language of another region is better than English, and Arabic is written from right to left', () =>
+test('a language of another region is better than English, and Arabic is written from right to left', ({ visit }) =>
   visit('', { locale: 'pt-PT' }, async page => {
     await page.locator('html[lang="pt-BR"][dir="ltr"]').waitFor();
     await page.evaluate(() => window.parley.change({ language: 'en' }));
@@ -28,7 +28,7 @@ test('a language of another region is better than English, and Arabic is written
     await page.locator('html[lang="ar"][dir="rtl"]').waitFor();
   }));
 
-test('in Arabic, the time beside a Latin text begins on the right, and a Latin title is cut at its end', () =>
+test('in Arabic, the time beside a Latin text begins on the right, and a Latin title is cut at its end', ({ visit }) =>
   visit('', { locale: 'ar', viewport: { width: 280, height: 600 } }, async page => {
     await page.locator('html[dir="rtl"]').waitFor();
     await chat('Harbour crew')(page);
@@ -56,7 +56,7 @@ test('in Arabic, the time beside a Latin text begins on the right, and a Latin t
     });
   }));
 
-test('a text that a language lacks is shown in English', () =>
+test('a text that a language lacks is shown in English', ({ visit }) =>
   visit('', {}, async page => {
     await page.route('**/texts-fr-*.json', route => route.fulfill({ json: { settings: 'Réglages' } }));
     await page.evaluate(() => window.parley.change({ language: 'fr' }));
@@ -66,7 +66,9 @@ test('a text that a language lacks is shown in English', () =>
     await page.getByRole('radio', { name: /^Français/, checked: true }).waitFor();
   }));
 
-test('a new device is announced until it is dismissed, and devices can be renamed and taken off the list', () =>
+test('a new device is announced until it is dismissed, and devices can be renamed and taken off the list', ({
+  visit,
+}) =>
   visit('', {}, async page => {
     await page.evaluate(() => {
       const { all } = window.parley.devices;
@@ -85,7 +87,7 @@ test('a new device is announced until it is dismissed, and devices can be rename
     await page.getByRole('button', { name: /^iPhone/ }).waitFor({ state: 'detached' });
   }));
 
-test('the note to self is found by its title, and has nobody to block or verify', () =>
+test('the note to self is found by its title, and has nobody to block or verify', ({ visit }) =>
   visit('', {}, async page => {
     await page.getByRole('searchbox').fill('note');
     await press('Note to self')(page);
@@ -95,7 +97,7 @@ test('the note to self is found by its title, and has nobody to block or verify'
     await expect(page.getByRole('button', { name: /Block|Safety number|Nickname/ })).toHaveCount(0);
   }));
 
-test('the bar of the browser follows the chosen appearance', () =>
+test('the bar of the browser follows the chosen appearance', ({ visit }) =>
   visit('', { phone: true }, async page => {
     const bars = () => page.locator('meta[name=theme-color]').evaluateAll(all => all.map(meta => meta.content));
     await open(page);
@@ -106,7 +108,7 @@ test('the bar of the browser follows the chosen appearance', () =>
     await expect.poll(bars).toStrictEqual(['rgb(251, 250, 246)', 'rgb(251, 250, 246)']);
   }));
 
-test('recovery words hide with the window, print alone, and count as saved only after a confirmation', () =>
+test('recovery words hide with the window, print alone, and count as saved only after a confirmation', ({ visit }) =>
   visit('', {}, async page => {
     const words = page.locator('.page').getByRole('listitem');
     await open(page, 'account');
@@ -137,7 +139,7 @@ test('recovery words hide with the window, print alone, and count as saved only 
     await expect.poll(() => calls(page)).toStrictEqual(['confirmWords']);
   }));
 
-test('a reset of the encryption leads to the second set of words', () =>
+test('a reset of the encryption leads to the second set of words', ({ visit }) =>
   visit('', {}, async page => {
     await page.evaluate(second => {
       window.parley.account.words = async () => ({ second });
@@ -150,7 +152,7 @@ test('a reset of the encryption leads to the second set of words', () =>
     await page.getByText('you need both').waitFor();
   }));
 
-test('a device is linked only when the user confirms its digits', () =>
+test('a device is linked only when the user confirms its digits', ({ visit }) =>
   visit('', {}, async page => {
     const ask = async () => {
       await page.getByText('Works once.').waitFor();
@@ -170,14 +172,14 @@ test('a device is linked only when the user confirms its digits', () =>
     await expect.poll(() => calls(page)).toStrictEqual(['confirmDevice']);
   }));
 
-test('saving a backup file asks nothing', () =>
+test('saving a backup file asks nothing', ({ visit }) =>
   visit('', {}, async page => {
     await open(page, 'backup');
     await Promise.all([page.waitForEvent('download'), press('Save backup file')(page)]);
     await expect.poll(() => calls(page)).toStrictEqual(['createBackup']);
   }));
 
-test('a mistyped passphrase does not lock the device', () =>
+test('a mistyped passphrase does not lock the device', ({ visit }) =>
   visit('', {}, async page => {
     await open(page, 'advanced');
     await page.getByRole('switch', { name: 'Lock with a passphrase' }).click();
@@ -191,7 +193,7 @@ test('a mistyped passphrase does not lock the device', () =>
     await page.getByRole('switch', { checked: true }).waitFor();
   }));
 
-test('logging out offers to save the account first', () =>
+test('logging out offers to save the account first', ({ visit }) =>
   visit('', {}, async page => {
     await open(page, 'advanced');
     await press('Log out on this device')(page);
@@ -203,7 +205,7 @@ test('logging out offers to save the account first', () =>
     await heading(page, 'You’re logged out');
   }));
 
-test('unblocking keeps the focus on the page, and can be undone', () =>
+test('unblocking keeps the focus on the page, and can be undone', ({ visit }) =>
   visit('', {}, async page => {
     await page.evaluate(() => window.parley.people.block(window.people.ken.address));
     await open(page, 'blocked');
@@ -214,7 +216,7 @@ test('unblocking keeps the focus on the page, and can be undone', () =>
     await page.getByRole('button', { name: 'Unblock' }).waitFor();
   }));
 
-test('a device with an old encryption key takes the second set of words', () =>
+test('a device with an old encryption key takes the second set of words', ({ visit }) =>
   visit('', {}, async page => {
     await page.evaluate(() => (window.parley.problems.value = [{ code: 'keys_replaced', time: Date.now() }]));
     await press('Fix this')(page);
@@ -224,7 +226,7 @@ test('a device with an old encryption key takes the second set of words', () =>
     await expect.poll(() => calls(page)).toStrictEqual([`useWords ${WORDS}`]);
   }));
 
-test('when the server knows no encryption key, the remedy asks for no words', () =>
+test('when the server knows no encryption key, the remedy asks for no words', ({ visit }) =>
   visit('', {}, async page => {
     await page.evaluate(() => (window.parley.problems.value = [{ code: 'keys_unknown' }]));
     await press('Fix this')(page);
@@ -233,7 +235,7 @@ test('when the server knows no encryption key, the remedy asks for no words', ()
     await expect.poll(() => calls(page)).toStrictEqual(['resetEncryptionKey']);
   }));
 
-test('an encryption key that somebody else has set leads to the lock-out', () =>
+test('an encryption key that somebody else has set leads to the lock-out', ({ visit }) =>
   visit('', {}, async page => {
     await inNetwork()(page);
     await page.evaluate(() => (window.parley.problems.value = [{ code: 'keys_replaced', time: Date.now() }]));
@@ -245,7 +247,7 @@ for (const [name, revealed] of [
   ['words', page => page.getByRole('button', { name: 'Show words' })],
   ['link', page => page.getByRole('button', { name: /^Copy/ })],
 ])
-  test(`the page "${name}" asks for the passphrase again`, () =>
+  test(`the page "${name}" asks for the passphrase again`, ({ visit }) =>
     visit('', {}, async page => {
       const enter = async passphrase => {
         await page.getByLabel('Passphrase', { exact: true }).fill(passphrase);
@@ -262,7 +264,7 @@ for (const [name, revealed] of [
       await revealed(page).waitFor();
     }));
 
-test('a passkey that does not work blocks a new device, but not the lock-out', () =>
+test('a passkey that does not work blocks a new device, but not the lock-out', ({ visit }) =>
   visit('', {}, async page => {
     await steps(withPasskeys(''), inNetwork())(page);
     await page.evaluate(() => {

@@ -1,10 +1,9 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
-import { expect } from '../expect.mjs';
 import { chat } from '../screens/steps.mjs';
 import { fenced, jumpButton, mentionMara, scrollUp, write } from '../screens/text.mjs';
-import { swipe } from '../touch.mjs';
-import { visit } from './visit.mjs';
+import { expect } from '../support/expect.mjs';
+import { test } from '../support/fixtures.ts';
+import { swipe } from '../support/touch.mjs';
 
 const PHONE = { phone: true };
 
@@ -21,7 +20,7 @@ async function send(page) {
   });
 }
 
-test('Markdown becomes elements, never HTML, and each link shows where it leads', async () => {
+test('Markdown becomes elements, never HTML, and each link shows where it leads', async ({ visit }) => {
   await visit('', {}, async page => {
     await chat('Ada')(page);
     await write('**a _b_** <img src=x> [bank](https://evil.example) ~~https://c.example/d_e~~\n> f\n- g\n- h')(page);
@@ -41,7 +40,7 @@ test('Markdown becomes elements, never HTML, and each link shows where it leads'
   });
 });
 
-test('an emoji is large if it stands alone', async () => {
+test('an emoji is large if it stands alone', async ({ visit }) => {
   await visit('', {}, async page => {
     await chat('Ada')(page);
     const sizeOf = async text => {
@@ -57,7 +56,7 @@ test('an emoji is large if it stands alone', async () => {
   });
 });
 
-test('a long code block folds, scrolls by itself, and is copied whole', async () => {
+test('a long code block folds, scrolls by itself, and is copied whole', async ({ visit }) => {
   await visit('', PHONE, async page => {
     await chat('Ada')(page);
     await page.evaluate(() => (navigator.clipboard.writeText = async text => void (window.copied = text)));
@@ -76,7 +75,7 @@ test('a long code block folds, scrolls by itself, and is copied whole', async ()
   });
 });
 
-test('a mention shows the reader’s name for the person, and opens them', async () => {
+test('a mention shows the reader’s name for the person, and opens them', async ({ visit }) => {
   await visit('', {}, async page => {
     await chat('Rowing club')(page);
     await write('{mara}, ask {ken}')(page);
@@ -92,7 +91,7 @@ test('a mention shows the reader’s name for the person, and opens them', async
   });
 });
 
-test('an unread mention has a badge in the list, and a button that leads to it', async () => {
+test('an unread mention has a badge in the list, and a button that leads to it', async ({ visit }) => {
   await visit('', {}, async page => {
     await chat('Rowing club')(page);
     await scrollUp(page);
@@ -107,7 +106,9 @@ test('an unread mention has a badge in the list, and a button that leads to it',
   });
 });
 
-test('@ completes members by keyboard, and mentions survive typing around them, a draft and an edit', async () => {
+test('@ completes members by keyboard, and mentions survive typing around them, a draft and an edit', async ({
+  visit,
+}) => {
   await visit('', {}, async page => {
     await chat('Rowing club')(page);
     const { keyboard } = page;
@@ -152,7 +153,7 @@ test('@ completes members by keyboard, and mentions survive typing around them, 
   });
 });
 
-test('a tap completes a name and leaves the focus in the field; only admins are offered @all', async () => {
+test('a tap completes a name and leaves the focus in the field; only admins are offered @all', async ({ visit }) => {
   await visit('', PHONE, async page => {
     await chat('Rowing club')(page);
     await page.locator('#composer').pressSequentially('@a');
@@ -170,7 +171,7 @@ test('a tap completes a name and leaves the focus in the field; only admins are 
   });
 });
 
-test('a member who types @all, @here or @channel is told that only admins can mention everybody', () =>
+test('a member who types @all, @here or @channel is told that only admins can mention everybody', ({ visit }) =>
   visit('', PHONE, async page => {
     const hint = page.getByText('Only admins can mention everybody');
     const typeAsMember = async text => {
@@ -193,7 +194,7 @@ test('a member who types @all, @here or @channel is told that only admins can me
     }
   }));
 
-test('Ctrl+B, I and E wrap the selection, and Enter in an open code block makes a new line', async () => {
+test('Ctrl+B, I and E wrap the selection, and Enter in an open code block makes a new line', async ({ visit }) => {
   await visit('', {}, async page => {
     await chat('Rowing club')(page);
     const { keyboard } = page;

@@ -1,12 +1,12 @@
 // Still pictures of videos, and making videos smaller before they are sent.
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
-import { expect } from '../expect.mjs';
 import { receive } from '../screens/files.mjs';
 import { VIDEO } from '../screens/media.mjs';
 import { chat } from '../screens/steps.mjs';
-import { holdEncoder, noisyVideo, photo } from '../test-media.mjs';
-import { calls, loads, visit } from './visit.mjs';
+import { expect } from '../support/expect.mjs';
+import { test } from '../support/fixtures.ts';
+import { calls, loads } from '../support/sample-calls.mjs';
+import { holdEncoder, noisyVideo, photo } from '../support/test-media.mjs';
 
 const button = (page, name) => page.getByRole('button', { name });
 const sends = async page => (await calls(page)).filter(call => call.startsWith('send '));
@@ -14,7 +14,7 @@ const sends = async page => (await calls(page)).filter(call => call.startsWith('
 let video;
 
 /** Runs `steps` in the chat with Ada. */
-const withVideo = steps =>
+const withVideo = (visit, steps) =>
   visit('', {}, async page => {
     await chat('Ada')(page);
     video ??= await noisyVideo(page);
@@ -33,7 +33,7 @@ async function send(page) {
   return page.evaluate(() => window.parley.opened.value.messages.value.at(-1).content.files[0]);
 }
 
-test('a video shows its thumbnail without being loaded, but not a stranger’s', () =>
+test('a video shows its thumbnail without being loaded, but not a stranger’s', ({ visit }) =>
   visit('', {}, async page => {
     const file = { ...VIDEO, size: 9e6, preview: '', thumbnail: { size: 20_000 } };
     const strangers = await page.evaluate(file => {
@@ -51,8 +51,8 @@ test('a video shows its thumbnail without being loaded, but not a stranger’s',
     await expect.poll(() => loads(page)).toStrictEqual([`load ${id} 0 thumbnail`]);
   }));
 
-test('a video is sent when it is ready, also from another chat, and later texts do not wait for it', () =>
-  withVideo(async (page, choose) => {
+test('a video is sent when it is ready, also from another chat, and later texts do not wait for it', ({ visit }) =>
+  withVideo(visit, async (page, choose) => {
     await holdEncoder(page);
     await choose();
     await page.waitForFunction(() => document.querySelector('.attached progress')?.value > 0);
@@ -71,8 +71,8 @@ test('a video is sent when it is ready, also from another chat, and later texts 
     await expect.poll(async () => (await sends(page))[1]).toMatch(/^send Waves waves.mp4 \d+ 640 360$/);
   }));
 
-test('the original is sent on request, during the conversion and after it', () =>
-  withVideo(async (page, choose) => {
+test('the original is sent on request, during the conversion and after it', ({ visit }) =>
+  withVideo(visit, async (page, choose) => {
     await choose();
     await page.getByText('waves.mp4').waitFor();
     await expect(page.getByText('may reveal where')).toHaveCount(0);
@@ -88,8 +88,8 @@ test('the original is sent on request, during the conversion and after it', () =
     assert.deepEqual([name, size], [video.name, video.buffer.length]);
   }));
 
-test('a video that is chosen as a file is not converted, and comes with the warning', () =>
-  withVideo(async page => {
+test('a video that is chosen as a file is not converted, and comes with the warning', ({ visit }) =>
+  withVideo(visit, async page => {
     await button(page, 'Attach').click();
     const choosing = page.waitForEvent('filechooser');
     await page.getByRole('menuitem', { name: 'File' }).click();
@@ -100,8 +100,8 @@ test('a video that is chosen as a file is not converted, and comes with the warn
     assert.deepEqual([name, size], [video.name, video.buffer.length]);
   }));
 
-test('a cancel sends nothing and puts the caption back, and the next video is converted', () =>
-  withVideo(async (page, choose) => {
+test('a cancel sends nothing and puts the caption back, and the next video is converted', ({ visit }) =>
+  withVideo(visit, async (page, choose) => {
     await holdEncoder(page);
     await choose();
     await page.waitForFunction(() => document.querySelector('.attached progress')?.value > 0);
@@ -116,8 +116,8 @@ test('a cancel sends nothing and puts the caption back, and the next video is co
     assert.equal(sent.name, 'waves.mp4');
   }));
 
-test('a video that cannot be converted goes as it is, or says why it is too large', () =>
-  withVideo(async (page, choose) => {
+test('a video that cannot be converted goes as it is, or says why it is too large', ({ visit }) =>
+  withVideo(visit, async (page, choose) => {
     await page.evaluate(() => (VideoEncoder.isConfigSupported = async () => ({ supported: false })));
     await choose();
     await page.getByText(/couldn’t be made smaller here. Original videos may reveal/).waitFor();
@@ -129,7 +129,7 @@ test('a video that cannot be converted goes as it is, or says why it is too larg
     await page.getByText(/too large. The limit is .1 MB.\. The video couldn’t be made smaller here/).waitFor();
   }));
 
-test('a video goes as it is rather than without its sound, and if the encoder fails', async () => {
+test('a video goes as it is rather than without its sound, and if the encoder fails', async ({ visit }) => {
   const withoutSound = () => {
     // The browser would have to convert the sound to AAC, and cannot read it.
     AudioEncoder.isConfigSupported = async () => ({ supported: true });
@@ -138,7 +138,7 @@ test('a video goes as it is rather than without its sound, and if the encoder fa
   const failing = () =>
     void (VideoEncoder.prototype.flush = () => Promise.reject(new DOMException('', 'EncodingError')));
   for (const fault of [withoutSound, failing]) {
-    await withVideo(async (page, choose) => {
+    await withVideo(visit, async (page, choose) => {
       await page.evaluate(fault);
       await choose();
       await page.getByText('may reveal where').waitFor();
@@ -148,8 +148,10 @@ test('a video goes as it is rather than without its sound, and if the encoder fa
   }
 });
 
-test('a video whose conversion fails after it was sent comes back with the warning, and closing the page asks first', () =>
-  withVideo(async (page, choose) => {
+test('a video whose conversion fails after it was sent comes back with the warning, and closing the page asks first', ({
+  visit,
+}) =>
+  withVideo(visit, async (page, choose) => {
     const asksBeforeClosing = () =>
       page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })));
     await page.evaluate(() => {
@@ -175,7 +177,7 @@ test('a video whose conversion fails after it was sent comes back with the warni
     await expect.poll(asksBeforeClosing).toBe(false);
   }));
 
-test('a chosen photo has a placeholder until it is prepared', () =>
+test('a chosen photo has a placeholder until it is prepared', ({ visit }) =>
   visit('', {}, async page => {
     await chat('Ada')(page);
     await page.evaluate(() => {

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
-import { expect } from '../expect.mjs';
 import { openPhoto, photos, receive } from '../screens/files.mjs';
 import { chat } from '../screens/steps.mjs';
-import { doubleTap, pinch, swipe } from '../touch.mjs';
-import { calls, loads, visit } from './visit.mjs';
+import { expect } from '../support/expect.mjs';
+import { test } from '../support/fixtures.ts';
+import { calls, loads } from '../support/sample-calls.mjs';
+import { doubleTap, pinch, swipe } from '../support/touch.mjs';
 
 const PHONE = { phone: true };
 
@@ -29,7 +29,9 @@ async function openEight(page) {
   await isAt(page, '2 of 4');
 }
 
-test('a swipe leads to the next photo, mirrored from right to left, and a pull closes the viewer', async () => {
+test('a swipe leads to the next photo, mirrored from right to left, and a pull closes the viewer', async ({
+  visit,
+}) => {
   await visit('', PHONE, async page => {
     await openEight(page);
     await swipe(stage(page), -30);
@@ -49,7 +51,7 @@ test('a swipe leads to the next photo, mirrored from right to left, and a pull c
   });
 });
 
-test('a tap hides the bars, two fingers and a double tap zoom, and panning stops at the edges', async () => {
+test('a tap hides the bars, two fingers and a double tap zoom, and panning stops at the edges', async ({ visit }) => {
   await visit('', PHONE, async page => {
     await openEight(page);
     await stage(page).tap();
@@ -71,7 +73,7 @@ test('a tap hides the bars, two fingers and a double tap zoom, and panning stops
   });
 });
 
-test('the mouse, the keys and the buttons zoom and turn', async () => {
+test('the mouse, the keys and the buttons zoom and turn', async ({ visit }) => {
   await visit('', {}, async page => {
     await openEight(page);
     const scale = async () => (await zoom(page))[0];
@@ -103,7 +105,9 @@ test('the mouse, the keys and the buttons zoom and turn', async () => {
   });
 });
 
-test('Back and Escape close only the viewer, and the focus goes to the photo, the message or the composer', async () => {
+test('Back and Escape close only the viewer, and the focus goes to the photo, the message or the composer', async ({
+  visit,
+}) => {
   await visit('', {}, async page => {
     for (const close of [() => page.goBack(), () => page.keyboard.press('Escape')]) {
       await openEight(page);
@@ -124,7 +128,7 @@ test('Back and Escape close only the viewer, and the focus goes to the photo, th
   });
 });
 
-test('the viewer goes through an album and on into the next, past its other files', async () => {
+test('the viewer goes through an album and on into the next, past its other files', async ({ visit }) => {
   await visit('', {}, async page => {
     await chat('Ada')(page);
     const [sunrise, eight, oars] = photos(3);
@@ -141,7 +145,7 @@ test('the viewer goes through an album and on into the next, past its other file
   });
 });
 
-test('the viewer reaches photos outside the window, loads only those nearby, and frees them', async () => {
+test('the viewer reaches photos outside the window, loads only those nearby, and frees them', async ({ visit }) => {
   await visit('', {}, async page => {
     await page.evaluate(() => {
       const { parley, people } = window;
@@ -174,7 +178,7 @@ test('the viewer reaches photos outside the window, loads only those nearby, and
   });
 });
 
-test('Forward sends only the visible photo of an album, and its sheet shows that', () =>
+test('Forward sends only the visible photo of an album, and its sheet shows that', ({ visit }) =>
   visit('', PHONE, async page => {
     await chat('Ada')(page);
     const id = await receive(page, photos(3), [], 'The juniors');
@@ -190,7 +194,7 @@ test('Forward sends only the visible photo of an album, and its sheet shows that
     await expect.poll(async () => (await calls(page)).at(-1)).toMatch(new RegExp(`^forward ${id} \\S+ only 1$`));
   }));
 
-test('an album shows four photos and how many follow, until that is tapped', () =>
+test('an album shows four photos and how many follow, until that is tapped', ({ visit }) =>
   visit('', PHONE, async page => {
     await chat('Ada')(page);
     await receive(page, photos(14));

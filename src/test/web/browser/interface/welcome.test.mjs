@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
-import { eventually } from '../../wait.mjs';
-import { expect } from '../expect.mjs';
+import { eventually } from '../../support/wait.mjs';
 import { privateServer } from '../screens/links.mjs';
-import { press, OTHER_WORDS, WORDS } from '../screens/steps.mjs';
-import { calls, visit } from './visit.mjs';
+import { OTHER_WORDS, press, WORDS } from '../screens/steps.mjs';
+import { expect } from '../support/expect.mjs';
+import { test } from '../support/fixtures.ts';
+import { calls } from '../support/sample-calls.mjs';
 
-test('a name is enough to start, and an invitation opens the chat with its sender', async () => {
+test('a name is enough to start, and an invitation opens the chat with its sender', async ({ visit }) => {
   const ada = '0xc4bad3c248edcf608bbd5652139374456583616f';
   await visit(`?welcome#${ada}`, {}, async page => {
     await page.getByRole('heading', { name: 'Ada Ferreira invites you' }).waitFor();
@@ -19,7 +19,7 @@ test('a name is enough to start, and an invitation opens the chat with its sende
   });
 });
 
-test('the field and the button stay above the keyboard of a small phone', () =>
+test('the field and the button stay above the keyboard of a small phone', ({ visit }) =>
   visit('?welcome', { phone: true }, async page => {
     await page.setViewportSize({ width: 320, height: 270 });
     await eventually(async () => {
@@ -28,7 +28,7 @@ test('the field and the button stay above the keyboard of a small phone', () =>
     });
   }));
 
-test('Back leads through the steps of signing in, and an invitation ends them', () =>
+test('Back leads through the steps of signing in, and an invitation ends them', ({ visit }) =>
   visit('?welcome', {}, async page => {
     await press('I’m already a member')(page);
     await press('Enter recovery words')(page);
@@ -43,7 +43,7 @@ test('Back leads through the steps of signing in, and an invitation ends them', 
     await expect(page.getByLabel('Recovery words')).toHaveCount(0);
   }));
 
-test('the field for recovery words takes a numbered list, corrects a word, and completes the last one', () =>
+test('the field for recovery words takes a numbered list, corrects a word, and completes the last one', ({ visit }) =>
   visit('?welcome', {}, async page => {
     const field = page.getByRole('textbox', { name: 'Recovery words' });
     await press('I’m already a member')(page);
@@ -61,7 +61,7 @@ test('the field for recovery words takes a numbered list, corrects a word, and c
     await expect.poll(() => calls(page)).toStrictEqual([`startWithWords ${WORDS}`, 'start Mara']);
   }));
 
-test('words of no account here are taken only if the user insists', () =>
+test('words of no account here are taken only if the user insists', ({ visit }) =>
   visit('?welcome', {}, async page => {
     await press('I’m already a member')(page);
     await press('Enter recovery words')(page);
@@ -73,7 +73,7 @@ test('words of no account here are taken only if the user insists', () =>
     await page.getByRole('button', { name: 'Settings' }).waitFor();
   }));
 
-test('a page that came over plain HTTP warns, and takes no existing account', () =>
+test('a page that came over plain HTTP warns, and takes no existing account', ({ visit }) =>
   visit('?welcome', {}, async page => {
     await page.evaluate(
       () => (window.parley.connection.value = { ...window.parley.connection.value, origin: 'exposed' }),
@@ -86,7 +86,7 @@ test('a page that came over plain HTTP warns, and takes no existing account', ()
       .toStrictEqual(['Back']);
   }));
 
-test('a wrong passphrase can be corrected without leaving the field', () =>
+test('a wrong passphrase can be corrected without leaving the field', ({ visit }) =>
   visit('?locked', {}, async page => {
     await page.locator('input:focus').fill('wrong');
     await page.keyboard.press('Enter');
@@ -96,14 +96,14 @@ test('a wrong passphrase can be corrected without leaving the field', () =>
     await page.getByRole('button', { name: 'Settings' }).waitFor();
   }));
 
-test('who has forgotten the passphrase can log out', () =>
+test('who has forgotten the passphrase can log out', ({ visit }) =>
   visit('?locked', {}, async page => {
     await page.getByRole('button', { name: 'Forgot your passphrase?' }).click();
     await page.getByRole('button', { name: 'Delete and log out' }).click();
     await page.getByRole('heading', { name: 'You’re logged out' }).waitFor();
   }));
 
-test('a link that is opened while the page says to ask an admin is shown at once', () =>
+test('a link that is opened while the page says to ask an admin is shown at once', ({ visit }) =>
   visit('?welcome', {}, async page => {
     await privateServer(page);
     await press('I’m already a member')(page);
@@ -120,7 +120,7 @@ test('a link that is opened while the page says to ask an admin is shown at once
   }));
 
 for (const at of ['chat', 'begin'])
-  test(`a slow join leaves the user where they have gone meanwhile: ${at}`, () =>
+  test(`a slow join leaves the user where they have gone meanwhile: ${at}`, ({ visit }) =>
     visit('?welcome#join=group', {}, async page => {
       await page.evaluate(() => {
         const { joining } = window.parley;

@@ -1,11 +1,11 @@
 // The quirks of phones that the page works around. Each test gives Chromium one of them.
-import { test } from 'node:test';
-import { expect } from '../expect.mjs';
-import { IPHONE } from '../phones.mjs';
 import { asIphone, withPermission } from '../screens/notifications.mjs';
 import { chat, goTo, press } from '../screens/steps.mjs';
-import { record } from '../test-media.mjs';
-import { calls, visit } from './visit.mjs';
+import { expect } from '../support/expect.mjs';
+import { test } from '../support/fixtures.ts';
+import { IPHONE } from '../support/phones.mjs';
+import { calls } from '../support/sample-calls.mjs';
+import { record } from '../support/test-media.mjs';
 
 const ANDROID = 'Mozilla/5.0 (Linux; Android 15; Pixel 9) AppleWebKit/537.36 Chrome/140.0.0.0 Mobile Safari/537.36';
 
@@ -14,7 +14,7 @@ const asIosApp = async page => {
   await page.evaluate(() => (navigator.standalone = true));
 };
 
-test('an installed iOS app that reports another display mode can turn notifications on', () =>
+test('an installed iOS app that reports another display mode can turn notifications on', ({ visit }) =>
   visit('', { phone: true }, async page => {
     await asIosApp(page);
     await withPermission('granted')(page);
@@ -32,7 +32,7 @@ for (const [app, userAgent, global] of [
   ['Telegram on Android', ANDROID, 'TelegramWebview'],
   ['Telegram on iOS', IPHONE, 'TelegramWebviewProxy'],
 ])
-  test(`the browser inside of ${app} is recognized`, () =>
+  test(`the browser inside of ${app} is recognized`, ({ visit }) =>
     visit('?welcome', { phone: true, userAgent }, async page => {
       if (global) await page.addInitScript(name => (window[name] = {}), global);
       const { origin } = new URL(page.url());
@@ -44,7 +44,7 @@ for (const [app, userAgent, global] of [
     }));
 
 for (const fragment of ['#join=group', '#device=K7DM'])
-  test(`somebody who has the app on their iPhone can take ${fragment} there`, () =>
+  test(`somebody who has the app on their iPhone can take ${fragment} there`, ({ visit }) =>
     visit(`?welcome${fragment}`, { phone: true, userAgent: IPHONE, permissions: ['clipboard-read'] }, async page => {
       await page.getByText('Open in Safari').waitFor();
       await press('I already have the app')(page);
@@ -56,7 +56,7 @@ for (const fragment of ['#join=group', '#device=K7DM'])
       await expect.poll(() => page.evaluate(() => window.copied)).toContain(fragment);
     }));
 
-test('an installed iOS app saves through the share sheet, with a second tap if the first has expired', () =>
+test('an installed iOS app saves through the share sheet, with a second tap if the first has expired', ({ visit }) =>
   visit('', { phone: true }, async page => {
     await asIosApp(page);
     await page.evaluate(() => {
@@ -77,7 +77,7 @@ test('an installed iOS app saves through the share sheet, with a second tap if t
   }));
 
 for (const isDeferred of [true, false])
-  test(`printing closes the event stream ${isDeferred ? 'if' : 'only if'} the browser waits for that`, () =>
+  test(`printing closes the event stream ${isDeferred ? 'if' : 'only if'} the browser waits for that`, ({ visit }) =>
     visit('', {}, async page => {
       await page.evaluate(isDeferred => {
         window.print = () =>
@@ -91,7 +91,7 @@ for (const isDeferred of [true, false])
       await expect.poll(async () => (await calls(page)).at(-1)).toBe(isDeferred ? 'pauseConnection' : 'print');
     }));
 
-test('a photo that the browser cannot convert comes with a warning about its location', () =>
+test('a photo that the browser cannot convert comes with a warning about its location', ({ visit }) =>
   visit('', {}, async page => {
     await chat('Ada')(page);
     const buffer = Buffer.from('\0\0\0\x18ftypheic\0\0\0\0mif1heic', 'latin1');
@@ -108,7 +108,7 @@ const countWakeLocks = page =>
   });
 const hasWakeLocks = (page, count) => expect.poll(() => page.evaluate(() => window.wakeLocks)).toBe(count);
 
-test('the screen stays on during a recording and an upload', () =>
+test('the screen stays on during a recording and an upload', ({ visit }) =>
   visit('', {}, async page => {
     await countWakeLocks(page);
     await chat('Ada')(page);
@@ -123,7 +123,7 @@ test('the screen stays on during a recording and an upload', () =>
     await hasWakeLocks(page, 0);
   }));
 
-test('Safari records AAC although it offers WebM', () =>
+test('Safari records AAC although it offers WebM', ({ visit }) =>
   visit('', {}, async page => {
     await page.evaluate(() => {
       Object.defineProperty(navigator, 'vendor', { value: 'Apple Computer, Inc.' });
@@ -142,7 +142,7 @@ test('Safari records AAC although it offers WebM', () =>
     await expect.poll(() => page.evaluate(() => window.recorded)).toBe('audio/mp4;codecs=mp4a.40.2');
   }));
 
-test('the app regains its height although the viewport reports it only after the event', () =>
+test('the app regains its height although the viewport reports it only after the event', ({ visit }) =>
   visit('', { phone: true }, async page => {
     const height = () => page.evaluate(() => document.documentElement.style.getPropertyValue('--viewport-height'));
     await page.evaluate(() => {

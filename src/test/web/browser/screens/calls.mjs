@@ -1,4 +1,4 @@
-import { expect } from '../expect.mjs';
+import { expect } from '../support/expect.mjs';
 import { node } from './operator.mjs';
 import { chat, dialog, press, see, steps } from './steps.mjs';
 

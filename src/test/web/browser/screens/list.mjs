@@ -1,4 +1,4 @@
-import { longPress, swipe } from '../touch.mjs';
+import { longPress, swipe } from '../support/touch.mjs';
 import { chat, dialog, goTo, press, searchChat, see, steps } from './steps.mjs';
 
 export const row = (page, name) => page.locator('.chat-item > .chat-row', { hasText: name }).first();

@@ -1,4 +1,4 @@
-import { hasPlayed, holdEncoder, noisyVideo, record, wav } from '../test-media.mjs';
+import { hasPlayed, holdEncoder, noisyVideo, record, wav } from '../support/test-media.mjs';
 import { receive } from './files.mjs';
 import { chat, press, see, steps } from './steps.mjs';
 

@@ -1,4 +1,4 @@
-import { asInstalled, INSTAGRAM, IPHONE } from '../phones.mjs';
+import { asInstalled, INSTAGRAM, IPHONE } from '../support/phones.mjs';
 import { privateServer } from './links.mjs';
 import { dialog, press, see, steps, withPasskeys, OTHER_WORDS, WORDS } from './steps.mjs';
 

@@ -3,9 +3,9 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
-import { chromium } from 'playwright-core';
-import { usePushService } from '../pusher.mjs';
-import { press, row, write } from '../user.mjs';
+import { chromium } from '@playwright/test';
+import { usePushService } from '../support/pusher.mjs';
+import { press, row, write } from '../support/user.mjs';
 import { first, second } from './server.mjs';
 
 const HOSTS = [first, second].map(({ domain, address }) => `MAP ${domain} ${address}`).join();

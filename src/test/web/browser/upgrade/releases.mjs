@@ -1,6 +1,6 @@
 // The steps that depend on the two releases. Each release brings this file up to date.
-import { expect } from '../expect.mjs';
-import { confirm, press } from '../user.mjs';
+import { expect } from '../support/expect.mjs';
+import { confirm, press } from '../support/user.mjs';
 
 /** Screens as the previous release has them. */
 export const previous = {

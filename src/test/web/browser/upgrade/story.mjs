@@ -3,9 +3,9 @@
 // the versions differ.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { eventually } from '../../wait.mjs';
-import { expect } from '../expect.mjs';
-import { confirm, press, row, sees, start, write } from '../user.mjs';
+import { eventually } from '../../support/wait.mjs';
+import { expect } from '../support/expect.mjs';
+import { confirm, press, row, sees, start, write } from '../support/user.mjs';
 import { Device } from './device.mjs';
 import { differences, next, previous } from './releases.mjs';
 import { first, linkIn, second } from './server.mjs';

@@ -62,7 +62,7 @@ import java.util.stream.Stream;
 /**
  * One run of a Java client in a random history, until it is killed. It drives the public {@link
  * ChatClient} and {@link Outbox}, as a bot or an embedding program does. {@code
- * src/test/web/histories/java-client.ts} is the other side.
+ * src/test/web/support/histories/java-client.ts} is the other side.
  */
 final class SteeredDevice implements Outbox.Listener {
 

@@ -24,7 +24,7 @@ import java.util.function.BooleanSupplier;
 /**
  * Runs the Java clients of one random history, with a clock that skips ahead. Each line of the
  * input is a question in JSON. Each line of the output answers one, or has news of a client. {@code
- * src/test/web/histories/jvm.ts} is the other side.
+ * src/test/web/support/histories/jvm.ts} is the other side.
  */
 public final class SteeredDevices {
 

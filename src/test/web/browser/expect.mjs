@@ -1,5 +1,0 @@
-// Playwright's retrying assertions. `expect(fn).toPass()` ignores this timeout: use `eventually` of wait.mjs instead.
-import { expect as base } from 'playwright/test';
-import { WAIT_MS } from '../wait.mjs';
-
-export const expect = base.configure({ timeout: WAIT_MS });
