@@ -318,6 +318,18 @@
         </configuration>
       </plugin>
       <plugin>
+        <!-- .ci/coverage runs it. -->
+        <groupId>org.jacoco</groupId>
+        <artifactId>jacoco-maven-plugin</artifactId>
+        <version>0.8.16</version>
+        <configuration>
+          <includes><include>dev/parley/**</include></includes>
+          <destFile>${project.build.directory}/coverage/java.exec</destFile>
+          <dataFile>${project.build.directory}/coverage/java.exec</dataFile>
+          <outputDirectory>${project.build.directory}/coverage/java</outputDirectory>
+        </configuration>
+      </plugin>
+      <plugin>
         <!-- `mvn versions:display-dependency-updates versions:display-plugin-updates` lists newer releases. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>versions-maven-plugin</artifactId>

@@ -27,6 +27,8 @@ export async function bundle(options) {
     format: 'esm',
     target: 'node26',
     sourcemap: true,
+    // c8 would count code that is not in the bundle as covered.
+    treeShaking: !process.env.NODE_V8_COVERAGE,
     nodePaths: [join(CLIENT, 'node_modules')],
     // The paths of tsconfig.json are for the compiler: they lead to another copy of some packages.
     tsconfigRaw: '{}',
