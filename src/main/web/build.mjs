@@ -1,4 +1,4 @@
-// Builds the web client: node build.mjs DIRECTORY. Does nothing if the output is newer than all sources.
+// Builds the web client: node build.mjs [DIRECTORY]. Does nothing if the output is newer than all sources.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import {
@@ -11,7 +11,7 @@ import {
   statSync,
   writeFileSync,
 } from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
+import { basename, dirname, join, resolve, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { lowerCss, TARGET } from './baseline.mjs';
 import { emojiList } from './emoji.mjs';
@@ -20,6 +20,8 @@ import { languageFiles } from './languages.mjs';
 import { bundleLazyModules } from './lazy-bundle.mjs';
 
 const home = dirname(fileURLToPath(import.meta.url));
+
+const MAVEN_TARGET = resolve(home, '../../../target');
 
 const FAVICON = '../resources/web/favicon.svg';
 
@@ -97,7 +99,7 @@ const isMap = name => name.endsWith('.map');
 
 /** Source maps are for reading a user's diagnostics. They stay out of the jar. */
 function moveSourceMaps(directory) {
-  const maps = join(home, '../../../target/source-maps');
+  const maps = join(MAVEN_TARGET, 'source-maps');
   mkdirSync(maps, { recursive: true });
   for (const name of readdirSync(directory).filter(isMap)) {
     copyFileSync(join(directory, name), join(maps, name));
@@ -232,5 +234,11 @@ async function build(directory) {
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1]).href) {
-  await build(resolve(process.argv[2]));
+  const directory = resolve(process.argv[2] ?? join(MAVEN_TARGET, 'web-client'));
+  if (!directory.startsWith(MAVEN_TARGET + sep)) {
+    console.error(`The build empties its directory, so that must be below ${MAVEN_TARGET}, unlike ${directory}.`);
+    process.exit(2);
+  }
+  await build(directory);
+  console.log(`The web client is in ${directory}`);
 }

@@ -15,5 +15,5 @@ const { status } = spawnSync(process.execPath, [prettier, ...mode, FILES], {
   cwd: pathOf('../../..'),
   stdio: 'inherit',
 });
-if (status === 1) console.error('To format them, run: node src/main/web/format.mjs');
+if (status === 1) console.error('To format them, run `npm run format` in src/main/web.');
 process.exitCode = status ?? 1;

@@ -5,6 +5,7 @@ const GATE = [
   'browser/e2e/first-screen',
   'browser/e2e/smoke',
   'build/compatibility',
+  'build/directory',
   'build/languages',
   'build/words',
   'engine/features/calls/call-rules',
