@@ -1,9 +1,10 @@
 # One pull request a week for each group.
-# src/test/js/stack2 and src/test/js/demos are left out: they stand for other people's programs, in fixed old versions.
+# In src/test/interoperability/js, stack2 and demos are left out: they stand for other people's programs, in fixed old
+# versions.
 version: 2
 updates:
   - package-ecosystem: maven
-    directories: [/, /src/test/embedding]
+    directories: [/, /src/test/embedding/example]
     schedule: { interval: weekly }
     groups:
       java: { patterns: ["*"] }
@@ -21,7 +22,7 @@ updates:
       - { dependency-name: "@types/node", update-types: ["version-update:semver-major"] }
 
   - package-ecosystem: npm
-    directories: [/src/test/js/api, /src/test/js/direct, /src/test/web/browser]
+    directories: [/src/test/interoperability/js/api, /src/test/interoperability/js/direct, /src/test/web/browser]
     schedule: { interval: weekly }
     groups:
       test-tools: { patterns: ["*"] }
@@ -31,7 +32,7 @@ updates:
       - { dependency-name: "typescript", update-types: ["version-update:semver-major"] }
 
   - package-ecosystem: npm
-    directories: [/src/test/js/stack3]
+    directories: [/src/test/interoperability/js/stack3]
     schedule: { interval: weekly }
     groups:
       js-libp2p: { patterns: ["*"] }
@@ -40,19 +41,19 @@ updates:
       - { dependency-name: "*", update-types: ["version-update:semver-major"] }
 
   - package-ecosystem: gomod
-    directories: [/src/test/go]
+    directories: [/src/test/interoperability/go]
     schedule: { interval: weekly }
     groups:
       go: { patterns: ["*"] }
 
   - package-ecosystem: cargo
-    directories: [/src/test/rust]
+    directories: [/src/test/interoperability/rust]
     schedule: { interval: weekly }
     groups:
       rust: { patterns: ["*"] }
 
   - package-ecosystem: pip
-    directories: [/src/test/bots, /src/test/python]
+    directories: [/src/test/interoperability/bots, /src/test/guides]
     schedule: { interval: weekly }
     groups:
       python: { patterns: ["*"] }

@@ -1,7 +1,7 @@
 # docker build -f conf/Dockerfile -t parley .
 # docker run -p 80:80 -p 443:443 -v parley-data:/data -e PARLEY_DOMAIN=chat.example.org parley
 # The node gets a certificate and prints a link for its first admin: see src/main/resources/docs/run/docker.md.
-# src/test/docker/run builds and runs the last stage with Podman.
+# src/test/deployment/docker/run builds and runs the last stage with Podman.
 
 FROM debian:trixie-slim AS build
 SHELL ["bash", "-c"]

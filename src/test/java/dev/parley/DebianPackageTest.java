@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The real dpkg and debconf install the package into a directory. The program is a dummy, and so
- * are the commands that need root. {@code src/test/debian/run} tests the real ones.
+ * are the commands that need root. {@code src/test/deployment/debian/run} tests the real ones.
  */
 @Tag("release")
 class DebianPackageTest {

@@ -214,7 +214,9 @@ class DocsTest {
     String page = Files.readString(DOCS.resolve("build/libp2p.md"));
     String example = page.split("```" + language + "\n")[1].split("```")[0];
 
-    assertThat(Files.readString(Path.of("src/test", file)).replaceAll("(?m)^\\s+", ""))
+    assertThat(
+            Files.readString(Path.of("src/test/interoperability", file))
+                .replaceAll("(?m)^\\s+", ""))
         .contains(example.replaceAll("(?m)^\\s+", ""));
   }
 

@@ -13,7 +13,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The part of the chart's check that needs no Helm. {@code src/test/helm/run} does the rest. */
+/**
+ * The part of the chart's check that needs no Helm. {@code src/test/deployment/helm/run} does the
+ * rest.
+ */
 class HelmChartTest {
 
   private static final Pattern VARIABLE = Pattern.compile("PARLEY_[A-Z0-9_]+(?=\"|\\R)");

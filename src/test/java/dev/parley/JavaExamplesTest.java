@@ -382,7 +382,7 @@ public class JavaExamplesTest {
 
   @Test
   void the_dependencies_in_the_documentation_are_those_of_the_example_project() throws IOException {
-    Path project = Path.of("src/test/embedding");
+    Path project = Path.of("src/test/embedding/example");
     String poms =
         Files.readString(project.resolve("app/pom.xml"))
             + Files.readString(project.resolve("bot/pom.xml"));

@@ -24,7 +24,7 @@ test.beforeAll(async () => {
 });
 
 const serveBot = script =>
-  serve(python, [fileURLToPath(new URL(`../../../bots/${script}`, import.meta.url))], { variables });
+  serve(python, [fileURLToPath(new URL(`../../../interoperability/bots/${script}`, import.meta.url))], { variables });
 
 test('the command of "Add a bot" brings a bot into a closed group', async ({ browser, nodes }) => {
   ada = await firstAdmin(browser, nodes);

@@ -1,5 +1,5 @@
-// Ada at home and Ben in a cafe, for src/test/debian/calls. Each browser runs in the network namespace $NAMESPACES-PLACE,
-// and keeps its profile in $HOME.
+// Ada at home and Ben in a cafe, for src/test/deployment/debian/calls. Each browser runs in the network
+// namespace $NAMESPACES-PLACE, and keeps its profile in $HOME.
 //   node call.mjs meet LINK       Ada becomes the first admin, and Ben joins and writes to her
 //   node call.mjs call udp|tcp    they make a video call, which must reach the relay by this transport
 import { writeFile } from 'node:fs/promises';

@@ -1,4 +1,4 @@
-// Ada's phone in src/test/debian/run. It keeps its profile from one call to the next.
+// Ada's phone in src/test/deployment/debian/run. It keeps its profile from one call to the next.
 //   node phone.mjs PROFILE found LINK          becomes the first admin, makes a group, and prints its link
 //   node phone.mjs PROFILE answer SEEN TEXT    waits for a message in that group, and answers
 //   node phone.mjs PROFILE move OLD NEW        moves from the server's former URL to its new one

@@ -1,4 +1,4 @@
-// A Debian machine that src/test/debian/upgrade has booted, and the programs on it.
+// A Debian machine that src/test/deployment/debian/upgrade has booted, and the programs on it.
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 

@@ -1,6 +1,6 @@
-// A club lives through an upgrade, on the machines of src/test/debian/upgrade. Ada's page is open, Ben's is closed and
-// gets pushes, and Cem's is offline with unsent messages. Dan uses the terminal, Eve was removed, and Fay joins while
-// the versions differ.
+// A club lives through an upgrade, on the machines of src/test/deployment/debian/upgrade. Ada's page is open, Ben's
+// is closed and gets pushes, and Cem's is offline with unsent messages. Dan uses the terminal, Eve was removed, and Fay
+// joins while the versions differ.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { eventually } from '../../support/wait.mjs';

@@ -13,10 +13,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** The programs for Node.js under {@code src/test/js}, with packages from npm by lock file. */
+/**
+ * The programs for Node.js under {@code src/test/interoperability/js}, with packages from npm by
+ * lock file.
+ */
 public final class NodePrograms {
 
-  private static final Path SOURCES = Path.of("src", "test", "js");
+  private static final Path SOURCES = Path.of("src/test/interoperability/js");
   private static final Path PROGRAMS = Path.of("target", "js");
   private static final int OLDEST_NODE = 20;
   private static final long INSTALL_SECONDS = 300;

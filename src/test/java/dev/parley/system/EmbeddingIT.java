@@ -45,8 +45,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Maven builds the project in {@code src/test/embedding} against the library and its pom, and its
- * two programs run with exactly the jars that Maven has chosen.
+ * Maven builds the project in {@code src/test/embedding/example} against the library and its pom,
+ * and its two programs run with exactly the jars that Maven has chosen.
  */
 @Tag("slow")
 @Order(2)
@@ -113,7 +113,7 @@ class EmbeddingIT {
   @BeforeAll
   static void buildAndStart() throws Exception {
     vertx = Vertx.vertx();
-    project = new HostProject(Path.of("src/test/embedding"), directory);
+    project = new HostProject(Path.of("src/test/embedding/example"), directory);
     project.maven("package");
     portal = Portal.start(directory.resolve("data"));
   }

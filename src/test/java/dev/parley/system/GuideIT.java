@@ -39,11 +39,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 class GuideIT {
 
   private static final Path PAGE = Path.of("src/main/resources/docs/build/client.md");
-  private static final Path EXAMPLES = Path.of("src/test/guide");
+  private static final Path EXAMPLES = Path.of("src/test/guides");
   private static final Pattern BLOCK =
       Pattern.compile("^```([a-z ]+)\n(.*?)^```$", Pattern.MULTILINE | Pattern.DOTALL);
   private static final Path PYTHON = Path.of("target", "python").toAbsolutePath();
-  private static final Path REQUIREMENTS = Path.of("src/test/python/requirements.txt");
+  private static final Path REQUIREMENTS = Path.of("src/test/guides/requirements.txt");
   private static final Path JSHELL = Path.of(System.getProperty("java.home"), "bin", "jshell");
   private static final String DEFAULT_URL = "http://127.0.0.1:3000";
   private static final String SEALED = "for your eyes only";

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The commands of the guides work as they are printed, except for ports and placeholders. Those for
- * the Debian package are run by the scripts in {@code src/test/debian}.
+ * the Debian package are run by the scripts in {@code src/test/deployment/debian}.
  */
 @Tag("release")
 @NeedsLinux

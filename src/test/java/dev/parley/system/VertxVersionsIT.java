@@ -38,8 +38,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Runs the programs of {@code src/test/vertx-versions} with the jars that Maven chooses under the
- * BOM of the oldest and the newest supported Vert.x.
+ * Runs the programs of {@code src/test/embedding/vertx-versions} with the jars that Maven chooses
+ * under the BOM of the oldest and the newest supported Vert.x.
  */
 @Tag("slow")
 class VertxVersionsIT {
@@ -64,7 +64,7 @@ class VertxVersionsIT {
 
   @BeforeAll
   static void resolveJars() throws Exception {
-    project = new HostProject(Path.of("src/test/vertx-versions"), directory);
+    project = new HostProject(Path.of("src/test/embedding/vertx-versions"), directory);
     for (String version : Stream.concat(supported().stream(), Stream.of(UNSUPPORTED)).toList()) {
       project.maven(
           "-Dvertx.version=" + version,

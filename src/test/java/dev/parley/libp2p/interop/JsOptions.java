@@ -5,7 +5,10 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 
-/** How a peer of js-libp2p is started; {@code src/test/js/node.mjs} says what there is. */
+/**
+ * How a peer of js-libp2p is started; {@code src/test/interoperability/js/node.mjs} says what there
+ * is.
+ */
 public final class JsOptions {
 
   private final JsStack stack;

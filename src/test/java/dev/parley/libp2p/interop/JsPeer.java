@@ -240,7 +240,7 @@ public final class JsPeer implements AutoCloseable {
     return ((Number) command("handshakes", arguments, 300)).doubleValue();
   }
 
-  /** Gives any order that {@code src/test/js/peers.mjs} knows; the answer. */
+  /** Gives any order that {@code src/test/interoperability/js/peers.mjs} knows; the answer. */
   public Object tell(String name, JsonObject arguments) {
     return command(name, arguments.copy(), JsProcess.PATIENCE_SECONDS);
   }

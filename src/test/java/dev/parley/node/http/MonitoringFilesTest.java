@@ -20,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Every series that the dashboard and the alert rules ask for is one that a node has. Prometheus
- * itself tries the rules: {@code promtool test rules src/test/prometheus/alerts_test.yml}.
+ * itself tries the rules: {@code promtool test rules
+ * src/test/deployment/prometheus/alerts_test.yml}.
  */
 class MonitoringFilesTest {
 
@@ -72,7 +73,7 @@ class MonitoringFilesTest {
   void every_alert_rule_is_tested_and_documented() throws IOException {
     List<String> names = rules().stream().map(rule -> rule.group(1)).toList();
     assertThat(names).isNotEmpty().doesNotHaveDuplicates();
-    String tried = Files.readString(Path.of("src", "test", "prometheus", "alerts_test.yml"));
+    String tried = Files.readString(Path.of("src/test/deployment/prometheus/alerts_test.yml"));
     String documented =
         Files.readString(Path.of("src", "main", "resources", "docs", "run", "monitoring.md"));
     assertThat(names)

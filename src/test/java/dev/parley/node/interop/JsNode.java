@@ -14,7 +14,10 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 
-/** A member of the network on js-libp2p; {@code src/test/js/foreign} is its program. */
+/**
+ * A member of the network on js-libp2p; {@code src/test/interoperability/js/foreign} is its
+ * program.
+ */
 final class JsNode implements AutoCloseable {
 
   private final JsPeer peer;

@@ -1,5 +1,5 @@
 // The steps of docs/build/client.md with Parley's Java client:
-//   jshell --class-path target/parley.jar src/test/guide/library.jsh
+//   jshell --class-path target/parley.jar src/test/guides/library.jsh
 
 // --- Make a user ---
 

@@ -1,8 +1,8 @@
 # Each alert rule with series that set it off, and with others that do not:
-# promtool test rules src/test/prometheus/alerts_test.yml
+# promtool test rules src/test/deployment/prometheus/alerts_test.yml
 
 rule_files:
-  - ../../../conf/alerts.yml
+  - ../../../../conf/alerts.yml
 
 evaluation_interval: 1m
 

@@ -21,7 +21,7 @@ static COUNT: AtomicU32 = AtomicU32::new(0);
 fn jar() -> Command {
     let mut command = Command::new("java");
     command.args(["-Xmx200m", "-XX:+UseSerialGC", "-jar"]);
-    command.arg(env::var("PARLEY_JAR").unwrap_or("../../../target/parley.jar".into()));
+    command.arg(env::var("PARLEY_JAR").unwrap_or("../../../../target/parley.jar".into()));
     command
 }
 

@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2154 # The variables are those of machines.sh and of the script that sources this file.
 # What an operator does and sees on the machines of machines.sh. Each new machine gets the file $package.
 
-source src/test/blocks.sh
+source src/test/deployment/blocks.sh
 steps=0
 
 new_machine() {

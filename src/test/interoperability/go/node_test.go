@@ -63,7 +63,7 @@ func jar() string {
 	if path := os.Getenv("PARLEY_JAR"); path != "" {
 		return path
 	}
-	return "../../../target/parley.jar"
+	return "../../../../target/parley.jar"
 }
 
 // write has some users of the node send messages for a second.
