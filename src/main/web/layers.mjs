@@ -10,9 +10,13 @@ import { posix } from 'node:path';
 const LAYERS = ['base', 'browser', 'protocol', 'store', 'sync', 'features', 'views'];
 /** The folders of the UI, from the bottom up. The files beside them are the top layer, which wires the others up. */
 const UI_FOLDERS = [
-  // These two know no feature and no screen.
-  ['shared', 'components'],
+  // Texts, routes and hooks, which render nothing.
+  ['shared'],
+  // Controls that know no feature and no screen.
+  ['components'],
   // What several screens and features show.
+  ['widgets/status'],
+  ['widgets/recovery'],
   ['widgets/people'],
   ['widgets/text'],
   ['widgets/emoji'],

@@ -6,7 +6,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, extname, join, relative, resolve, sep } from 'node:path';
 
 /** The entry modules of the initial bundle. */
-const FIRST = ['ui/app', 'engine/index'];
+const FIRST = ['ui/app', 'ui/uncaught-errors', 'engine/index'];
 
 /**
  * The lazy bundles, in the order in which users need them. A module belongs to the first whose pattern matches its

@@ -2,7 +2,8 @@ import { openParley, OutdatedClient, OutdatedDatabase } from './engine';
 import { show, showFailure } from './ui/app';
 import { painted, prepareFirstScreen } from './ui/first-screen';
 import { pageEnvironment } from './ui/shared/environment';
-import { reportUnexpected, watchErrors } from './ui/shared/errors';
+import { reportUnexpected } from './ui/shared/errors';
+import { watchErrors } from './ui/uncaught-errors';
 
 const root = document.getElementById('parley')!;
 

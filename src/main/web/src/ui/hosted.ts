@@ -7,11 +7,11 @@ import { type Environment, sleep } from '../engine/base/environment';
 import { fetchAccount, type HostedAccount, openHosted } from '../engine/hosted';
 import type { Parley } from '../model';
 import type { FailureText } from './screens/welcome/failed';
-import { isLoginRequired, logIn } from './shared/login-strip';
 import { offersRoute, restrictOffers } from './shared/offers';
 import { replace, route } from './shared/route';
 import { preferHostedTexts } from './shared/texts';
 import { discardDraftFiles } from './widgets/files/draft-files';
+import { isLoginRequired, logIn } from './widgets/status/login-strip';
 
 const RETRY_MS = 5_000;
 

@@ -1,8 +1,8 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { type Describe, ErrorMessage, useAction } from '../shared/action';
 import { useClickGuard } from '../shared/click-guard';
 import { t } from '../shared/texts';
+import { type Describe, ErrorMessage, useAction } from './action';
 import { Button } from './button';
 import { Field } from './field';
 import { Sheet, type SheetProps } from './sheet';

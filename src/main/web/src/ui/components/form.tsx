@@ -1,6 +1,6 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { ErrorMessage, useAction } from '../shared/action';
+import { ErrorMessage, useAction } from './action';
 import { Button } from './button';
 
 interface Props {

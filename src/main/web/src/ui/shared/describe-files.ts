@@ -1,14 +1,13 @@
 /** The files of a message in a few words, for the list, quotes and notifications. */
 import { kindOf } from '../../file-format';
 import type { Attachment } from '../../model';
-import type { IconName } from '../components/icon';
 import { t } from './texts';
 
 /** Whether a file belongs into the mosaic of an album. */
 export const isVisual = (file: Attachment): boolean => ['picture', 'video'].includes(kindOf(file));
 
 /** The kind that all files have, `visual` for photos with videos, and `document` for any other mix. */
-function commonKind(files: readonly Attachment[]) {
+export function commonKind(files: readonly Attachment[]) {
   const [kind = 'document', other] = new Set(files.map(kindOf));
   return !other ? kind : files.every(isVisual) ? 'visual' : 'document';
 }
@@ -21,14 +20,3 @@ export function describeFiles(files: readonly Attachment[]): string {
   if (count !== 1) return t('files.document', { count });
   return kind === 'voice' ? t('media.voice') : files[0]!.name || t('file');
 }
-
-const ICONS = {
-  picture: 'image',
-  visual: 'image',
-  video: 'play',
-  sound: 'play',
-  voice: 'microphone',
-  document: 'file',
-} as const;
-
-export const iconOf = (files: readonly Attachment[]): IconName => ICONS[commonKind(files)];

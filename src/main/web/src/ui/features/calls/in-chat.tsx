@@ -10,10 +10,10 @@ import { Icon } from '../../components/icon';
 import { useParley } from '../../shared/context';
 import { someNames } from '../../shared/descriptions';
 import { reportUnexpected } from '../../shared/errors';
-import { Name } from '../../shared/person';
 import { t } from '../../shared/texts';
 import { clock } from '../../shared/time';
 import { playLength } from '../../widgets/files/media/clock';
+import { Name } from '../../widgets/people/person';
 import { kindOf, liveSession, showCall, startCall } from './state';
 
 export const invitationOf = ({ content }: Message): Invitation | undefined =>

@@ -1,12 +1,12 @@
 import type { JSX } from 'preact';
 import { isActive, MAX_PEOPLE } from '../../../engine/features/calls/call-state';
 import { Confirm } from '../../components/confirm';
+import { lazy } from '../../components/lazy';
 import type { MenuItem } from '../../components/menu';
 import { present } from '../../components/modal';
 import { Card } from '../../components/row';
 import { SwitchRow } from '../../components/switch';
 import { useParley } from '../../shared/context';
-import { lazy } from '../../shared/lazy';
 import { t } from '../../shared/texts';
 import type { FeatureContext, UiFeature } from '../feature';
 import { CallLine, invitationOf, JoinBar, listPreview } from './in-chat';

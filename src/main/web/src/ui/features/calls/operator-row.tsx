@@ -1,9 +1,9 @@
 import type { JSX } from 'preact';
 import type { RelayPath } from '../../../engine/features/calls/api';
+import { ErrorMessage } from '../../components/action';
 import { present } from '../../components/modal';
 import { Card, Row } from '../../components/row';
 import { Sheet } from '../../components/sheet';
-import { ErrorMessage } from '../../shared/action';
 import { useParley } from '../../shared/context';
 import { t } from '../../shared/operator-texts';
 import { useLoad } from '../../shared/use-load';

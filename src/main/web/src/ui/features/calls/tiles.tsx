@@ -4,8 +4,9 @@ import { IconButton } from '../../components/button';
 import { PersonFlag } from '../../components/flag';
 import { Icon } from '../../components/icon';
 import { useParley } from '../../shared/context';
-import { ChatFlag, nameOf } from '../../shared/person';
+import { nameOf } from '../../shared/person';
 import { t } from '../../shared/texts';
+import { ChatFlag } from '../../widgets/people/person';
 import { StreamVideo } from './playback';
 
 /**

@@ -1,8 +1,8 @@
 import { currentEventOf, decodeLink, eventFormat } from '../../../engine/features/events/format';
 import { IconButton } from '../../components/button';
+import { lazy } from '../../components/lazy';
 import { present } from '../../components/modal';
 import { useParley } from '../../shared/context';
-import { lazy } from '../../shared/lazy';
 import { t } from '../../shared/texts';
 import { messageText } from '../../widgets/text/message-text';
 import type { UiFeature } from '../feature';

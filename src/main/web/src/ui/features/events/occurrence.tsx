@@ -4,9 +4,9 @@ import type { EventView } from '../../../engine/features/events/api';
 import type { Occurrence } from '../../../engine/features/events/occurrences';
 import { clean } from '../../../engine/protocol/names';
 import { nameOf } from '../../shared/person';
-import { SendingStrip } from '../../shared/sending-strip';
 import { t } from '../../shared/texts';
 import { useConnectionTrouble } from '../../shared/use-connection';
+import { SendingStrip } from '../../widgets/status/sending-strip';
 import { localTime } from './describe';
 
 /** The link that searches a place in the device's map app. Other computers have none, and use a map on the web. */

@@ -1,4 +1,4 @@
-import { lazy } from '../../shared/lazy';
+import { lazy } from '../../components/lazy';
 import type { UiFeature } from '../feature';
 import { pinMessageAction } from './pin-action';
 

@@ -3,10 +3,10 @@ import { useState } from 'preact/hooks';
 import type { Chat, MessageId } from '../../../model';
 import { Icon } from '../../components/icon';
 import { describeFiles } from '../../shared/describe-files';
-import { Name } from '../../shared/person';
 import { t } from '../../shared/texts';
 import { Quote } from '../../widgets/messages/quote';
 import { jumpToQuoted } from '../../widgets/messages/quote-jump';
+import { Name } from '../../widgets/people/person';
 
 /** Shows one pinned message above the chat. A tap goes to it, and then the bar shows the next one. */
 export function PinBar({ chat }: { chat: Chat }): JSX.Element | null {

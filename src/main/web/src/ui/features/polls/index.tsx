@@ -1,5 +1,5 @@
 import { pollFormat } from '../../../engine/features/polls/format';
-import { lazy } from '../../shared/lazy';
+import { lazy } from '../../components/lazy';
 import { messageText } from '../../widgets/text/message-text';
 import type { UiFeature } from '../feature';
 

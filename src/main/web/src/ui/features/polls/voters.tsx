@@ -2,16 +2,16 @@ import type { JSX } from 'preact';
 import type { Poll } from '../../../engine/features/polls/format';
 import { tally } from '../../../engine/features/polls/tally';
 import type { Chat, Message, Person } from '../../../model';
+import { ErrorMessage } from '../../components/action';
 import { PersonFlag } from '../../components/flag';
 import { Card, Row } from '../../components/row';
 import { Sheet } from '../../components/sheet';
-import { ErrorMessage } from '../../shared/action';
+import { usePaging } from '../../components/use-paging';
 import { useParley } from '../../shared/context';
-import { Name } from '../../shared/person';
 import { t } from '../../shared/texts';
 import { useLoad } from '../../shared/use-load';
-import { usePaging } from '../../shared/use-paging';
 import { currentOf } from '../../widgets/messages/current';
+import { Name } from '../../widgets/people/person';
 
 interface Props {
   chat: Chat;

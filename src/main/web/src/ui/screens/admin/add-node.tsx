@@ -1,8 +1,8 @@
 import type { JSX } from 'preact';
 import type { Link } from '../../../network';
+import { ErrorMessage } from '../../components/action';
 import { Sheet } from '../../components/sheet';
 import { Strip } from '../../components/strip';
-import { ErrorMessage } from '../../shared/action';
 import { useParley } from '../../shared/context';
 import { t } from '../../shared/operator-texts';
 import { useLoad } from '../../shared/use-load';

@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { Admin, Network } from '../../../network';
 import type { Operator, Peer } from '../../../operator';
-import { ErrorMessage } from '../../shared/action';
+import { ErrorMessage } from '../../components/action';
 import { useParley } from '../../shared/context';
 import { useLoad } from '../../shared/use-load';
 import { changes, useAdminData } from './changes';

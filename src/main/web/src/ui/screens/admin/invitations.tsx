@@ -1,10 +1,10 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Link } from '../../../network';
+import { ErrorMessage } from '../../components/action';
 import { IconButton } from '../../components/button';
 import { present } from '../../components/modal';
 import { Row } from '../../components/row';
-import { ErrorMessage } from '../../shared/action';
 import { useParley } from '../../shared/context';
 import { chatText, t } from '../../shared/operator-texts';
 import { clubName } from '../../shared/texts';

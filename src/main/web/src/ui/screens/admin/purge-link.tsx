@@ -1,17 +1,17 @@
 import type { JSX } from 'preact';
 import type { Reported } from '../../../report-link';
+import { ErrorMessage } from '../../components/action';
 import { PersonFlag } from '../../components/flag';
 import { Card, Row } from '../../components/row';
 import { Sheet } from '../../components/sheet';
-import { ErrorMessage } from '../../shared/action';
 import { useParley } from '../../shared/context';
 import { openChat } from '../../shared/open-chat';
 import { chatText, t } from '../../shared/operator-texts';
-import { Name } from '../../shared/person';
 import { replace, route } from '../../shared/route';
 import { useLoad } from '../../shared/use-load';
 import { usePerson } from '../../shared/use-person';
 import { showInChat } from '../../widgets/files/show-in-chat';
+import { Name } from '../../widgets/people/person';
 import { askToRemovePerson } from './remove';
 
 const close = (): void => replace({ at: 'operator' });

@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Address, Person } from '../../../model';
 import type { Admin } from '../../../network';
+import { ErrorMessage } from '../../components/action';
 import { Confirm } from '../../components/confirm';
 import { Field } from '../../components/field';
 import { PersonFlag } from '../../components/flag';
@@ -11,16 +12,16 @@ import { Card } from '../../components/row';
 import { Sheet } from '../../components/sheet';
 import { Strip } from '../../components/strip';
 import { CheckRow, RadioRow } from '../../components/switch';
-import { ErrorMessage } from '../../shared/action';
 import { someNames } from '../../shared/descriptions';
 import { t } from '../../shared/operator-texts';
-import { Name, nameOf } from '../../shared/person';
+import { nameOf } from '../../shared/person';
 import { clock, date, todayValue } from '../../shared/time';
-import { UndoCard } from '../../shared/undo-card';
 import { useLoad } from '../../shared/use-load';
 import { Command, quoted } from '../../widgets/invitations/node-command';
 import { opensElsewhere, ShareButtons } from '../../widgets/invitations/share-link';
 import { useManyJoins } from '../../widgets/invitations/use-many-joins';
+import { Name } from '../../widgets/people/person';
+import { UndoCard } from '../../widgets/people/undo-card';
 import { markChanged } from './changes';
 
 export const askToReplace = (admin: Admin, person: Person): void =>

@@ -1,14 +1,14 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Network } from '../../../network';
+import { ErrorMessage } from '../../components/action';
 import { PersonFlag } from '../../components/flag';
 import { Row } from '../../components/row';
-import { ErrorMessage } from '../../shared/action';
 import { useParley } from '../../shared/context';
 import { chatText, t } from '../../shared/operator-texts';
-import { Name } from '../../shared/person';
 import { useLoad } from '../../shared/use-load';
 import { isNearlyFull } from '../../widgets/club/storage';
+import { Name } from '../../widgets/people/person';
 import { changes } from './changes';
 import { BoardCard } from './server/board';
 import { bytes } from './server/figures';

@@ -1,7 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact';
 import type { Chat, NewAccount, Person } from '../../../model';
+import { ErrorMessage, useAction } from '../../components/action';
 import { Button } from '../../components/button';
-import { ErrorMessage, useAction } from '../../shared/action';
 import { useClickGuard } from '../../shared/click-guard';
 import { useParley } from '../../shared/context';
 import { describeConfirmation, someNames } from '../../shared/descriptions';

@@ -1,9 +1,9 @@
 import type { JSX } from 'preact';
 import type { Chat } from '../../../model';
 import { Button } from '../../components/button';
+import { lazy } from '../../components/lazy';
 import { present } from '../../components/modal';
 import { useParley } from '../../shared/context';
-import { lazy } from '../../shared/lazy';
 import { isAloneInClub, isOutside } from '../../shared/membership';
 import { offers } from '../../shared/offers';
 import { t } from '../../shared/texts';

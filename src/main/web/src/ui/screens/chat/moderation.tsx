@@ -1,8 +1,8 @@
 /** The menu items for moderation in a private network. */
 import type { Chat, Conversation, Message, Parley, Person } from '../../../model';
+import { lazy } from '../../components/lazy';
 import type { MenuItem } from '../../components/menu';
 import { present } from '../../components/modal';
-import { lazy } from '../../shared/lazy';
 import { t } from '../../shared/texts';
 import { groupAdminsOf, hasRecipient } from '../../widgets/club/report-recipients';
 

@@ -1,13 +1,14 @@
 import type { JSX } from 'preact';
 import type { Chat, Person } from '../../../model';
+import { ErrorMessage, useAction } from '../../components/action';
 import { Button } from '../../components/button';
 import { showToast } from '../../components/toast';
-import { ErrorMessage, useAction } from '../../shared/action';
 import { useParley } from '../../shared/context';
 import { offersBlocking } from '../../shared/offers';
-import { Name, nameOf } from '../../shared/person';
+import { nameOf } from '../../shared/person';
 import { startOver } from '../../shared/route';
 import { ELEMENT, richText, t } from '../../shared/texts';
+import { Name } from '../../widgets/people/person';
 import { deleteAction } from './chat-actions';
 
 /** Replaces the composer until the user accepts a chat request. No read receipts are sent before that. */

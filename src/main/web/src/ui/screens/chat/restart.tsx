@@ -11,9 +11,10 @@ import { Strip } from '../../components/strip';
 import { CheckRow, RadioRow } from '../../components/switch';
 import { useParley } from '../../shared/context';
 import { describeConfirmation, someNames } from '../../shared/descriptions';
-import { Name, nameOf } from '../../shared/person';
+import { nameOf } from '../../shared/person';
 import { startOver } from '../../shared/route';
 import { t } from '../../shared/texts';
+import { Name } from '../../widgets/people/person';
 
 /** What a new account becomes in the new group. */
 type Decision = Role | 'none';

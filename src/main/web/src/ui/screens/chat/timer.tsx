@@ -2,12 +2,12 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Chat } from '../../../model';
+import { ErrorMessage, useAction } from '../../components/action';
 import { Button } from '../../components/button';
 import { present } from '../../components/modal';
 import { Card, Row } from '../../components/row';
 import { Sheet } from '../../components/sheet';
 import { RadioRow } from '../../components/switch';
-import { ErrorMessage, useAction } from '../../shared/action';
 import { useParley } from '../../shared/context';
 import { t } from '../../shared/texts';
 import { exactDuration } from '../../shared/units';

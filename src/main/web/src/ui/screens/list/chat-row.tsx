@@ -4,14 +4,15 @@ import { UI_FEATURES } from '../../../registry/ui';
 import { Badge } from '../../components/badge';
 import { Icon } from '../../components/icon';
 import { useParley } from '../../shared/context';
-import { iconOf } from '../../shared/describe-files';
 import { line } from '../../shared/descriptions';
-import { ChatFlag, nameOf, TitleOf } from '../../shared/person';
+import { nameOf } from '../../shared/person';
 import { t } from '../../shared/texts';
-import { Ticks } from '../../shared/ticks';
 import { brief } from '../../shared/time';
-import { Typing } from '../../shared/typing';
 import { draftFiles, inChat } from '../../widgets/files/draft-files';
+import { iconOf } from '../../widgets/files/file-icon';
+import { Ticks } from '../../widgets/messages/ticks';
+import { Typing } from '../../widgets/messages/typing';
+import { ChatFlag, TitleOf } from '../../widgets/people/person';
 import { archiveAction, muteAction } from '../chat/chat-actions';
 
 /** The length to which a preview is truncated. No row can show more, and the rest would slow down layout. */

@@ -1,9 +1,9 @@
 import type { JSX } from 'preact';
 import { Badge } from '../../components/badge';
 import { Icon } from '../../components/icon';
+import { lazy } from '../../components/lazy';
 import { present } from '../../components/modal';
 import { useParley } from '../../shared/context';
-import { lazy } from '../../shared/lazy';
 import { nameOf } from '../../shared/person';
 import { go } from '../../shared/route';
 import { t } from '../../shared/texts';

@@ -1,8 +1,8 @@
 import type { JSX } from 'preact';
 import { Button } from '../../components/button';
+import { lazy } from '../../components/lazy';
 import { Strip } from '../../components/strip';
 import { useParley } from '../../shared/context';
-import { lazy } from '../../shared/lazy';
 import { go } from '../../shared/route';
 import { t } from '../../shared/texts';
 import { FreeSpaceLink } from '../../widgets/club/free-space';

@@ -1,8 +1,8 @@
 import type { JSX } from 'preact';
 import type { Person } from '../../../model';
+import { ErrorMessage, useAction } from '../../components/action';
 import { Button } from '../../components/button';
 import { Strip } from '../../components/strip';
-import { ErrorMessage, useAction } from '../../shared/action';
 import { useParley } from '../../shared/context';
 import { nameOf } from '../../shared/person';
 import { t } from '../../shared/texts';

@@ -1,15 +1,16 @@
 import type { JSX } from 'preact';
 import type { Conversation, Found, Message, Person } from '../../../model';
+import { ErrorMessage, useAction } from '../../components/action';
 import { NoteFlag, PersonFlag } from '../../components/flag';
-import { ErrorMessage, useAction } from '../../shared/action';
 import { useParley } from '../../shared/context';
 import { focusHit } from '../../shared/focus';
 import { findsNotes } from '../../shared/note-to-self';
 import { openChat } from '../../shared/open-chat';
-import { ChatFlag, Name, nameOf, TitleOf } from '../../shared/person';
+import { nameOf } from '../../shared/person';
 import { go } from '../../shared/route';
 import { t } from '../../shared/texts';
 import { filterGroups, useListedGroups } from '../../widgets/club/listed-groups';
+import { ChatFlag, Name, TitleOf } from '../../widgets/people/person';
 import { useColleagues } from '../../widgets/people/use-colleagues';
 import { HitRow } from '../../widgets/search/hit-row';
 import { Outcome } from '../../widgets/search/outcome';

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import type { ListedGroup } from '../../../network';
+import { ErrorMessage, useAction } from '../../components/action';
 import { FlagOf } from '../../components/flag';
-import { ErrorMessage, useAction } from '../../shared/action';
 import { useParley } from '../../shared/context';
 import { t } from '../../shared/texts';
 import { describeGroup, enterGroup } from '../../widgets/club/listed-groups';

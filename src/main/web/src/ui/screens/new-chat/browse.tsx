@@ -1,9 +1,9 @@
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
+import { ErrorMessage } from '../../components/action';
 import { SearchField } from '../../components/field';
 import { Page } from '../../components/page';
 import { Card, Row } from '../../components/row';
-import { ErrorMessage } from '../../shared/action';
 import { go } from '../../shared/route';
 import { t } from '../../shared/texts';
 import { GroupCard } from '../../widgets/club/group-card';

@@ -1,13 +1,13 @@
 import type { JSX } from 'preact';
 import type { Address } from '../../../model';
+import { ErrorMessage } from '../../components/action';
 import { Button } from '../../components/button';
 import { FlagOf } from '../../components/flag';
 import { Page } from '../../components/page';
-import { ErrorMessage } from '../../shared/action';
 import { useParley } from '../../shared/context';
-import { Name } from '../../shared/person';
 import { t } from '../../shared/texts';
 import { usePerson } from '../../shared/use-person';
+import { Name } from '../../widgets/people/person';
 import { useStartChat } from '../../widgets/people/start-chat';
 
 /** The screen for somebody's personal invite link. Nothing is sent until the user writes. */

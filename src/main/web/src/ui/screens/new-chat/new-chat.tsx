@@ -1,23 +1,23 @@
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import type { Address, Person } from '../../../model';
+import { ErrorMessage } from '../../components/action';
 import { SearchField } from '../../components/field';
 import { NoteFlag, PersonFlag } from '../../components/flag';
 import { Page } from '../../components/page';
 import { Card, Row } from '../../components/row';
-import { ErrorMessage } from '../../shared/action';
+import { usePaging } from '../../components/use-paging';
 import { useParley } from '../../shared/context';
 import { isHomeScreenApp } from '../../shared/install';
 import { findsNotes } from '../../shared/note-to-self';
 import { offers } from '../../shared/offers';
-import { Name } from '../../shared/person';
 import { go } from '../../shared/route';
 import { t } from '../../shared/texts';
-import { usePaging } from '../../shared/use-paging';
 import { useHasGroupToJoin } from '../../widgets/club/listed-groups';
 import { showInviteSheet, showPasteSheet } from '../../widgets/invitations/show-sheets';
 import { useMayInvite } from '../../widgets/invitations/use-may-invite';
 import { filterPeople } from '../../widgets/people/filter-people';
+import { Name } from '../../widgets/people/person';
 import { PasteLink, useStartChat } from '../../widgets/people/start-chat';
 import { useColleagues } from '../../widgets/people/use-colleagues';
 

@@ -1,16 +1,17 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Person } from '../../../model';
+import { ErrorMessage, useAction } from '../../components/action';
 import { Button } from '../../components/button';
 import { PersonFlag } from '../../components/flag';
 import { Page } from '../../components/page';
 import { Card, Row } from '../../components/row';
 import { showToast } from '../../components/toast';
-import { ErrorMessage, useAction } from '../../shared/action';
 import { useParley } from '../../shared/context';
-import { ChatFlag, Name, nameOf, TitleOf } from '../../shared/person';
+import { nameOf } from '../../shared/person';
 import { go } from '../../shared/route';
 import { t } from '../../shared/texts';
+import { ChatFlag, Name, TitleOf } from '../../widgets/people/person';
 
 /** How many hidden groups are shown per step, since a blocked person can create any number of them. */
 const STEP = 50;

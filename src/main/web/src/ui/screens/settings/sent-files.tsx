@@ -1,20 +1,21 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { SentFiles } from '../../../model';
+import { ErrorMessage } from '../../components/action';
 import { Confirm } from '../../components/confirm';
 import { Icon } from '../../components/icon';
 import { present } from '../../components/modal';
 import { Page } from '../../components/page';
 import { Card, Row } from '../../components/row';
-import { ErrorMessage } from '../../shared/action';
+import { usePaging } from '../../components/use-paging';
 import { useParley } from '../../shared/context';
-import { describeFiles, iconOf } from '../../shared/describe-files';
+import { describeFiles } from '../../shared/describe-files';
 import { titleOf } from '../../shared/person';
 import { t } from '../../shared/texts';
 import { brief } from '../../shared/time';
 import { bytes } from '../../shared/units';
 import { useLoad } from '../../shared/use-load';
-import { usePaging } from '../../shared/use-paging';
+import { iconOf } from '../../widgets/files/file-icon';
 import { QuotaRow } from './settings-card';
 
 /** The files that the user has sent, the largest first. Deleting them frees the quota. */

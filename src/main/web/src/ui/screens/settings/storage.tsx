@@ -1,5 +1,6 @@
 import type { JSX } from 'preact';
 import type { Conversation } from '../../../model';
+import { ErrorMessage } from '../../components/action';
 import { Confirm } from '../../components/confirm';
 import { Icon } from '../../components/icon';
 import { present } from '../../components/modal';
@@ -8,13 +9,13 @@ import { Card, Row } from '../../components/row';
 import { Sheet } from '../../components/sheet';
 import { RadioRow } from '../../components/switch';
 import { showToast } from '../../components/toast';
-import { ErrorMessage } from '../../shared/action';
+import { usePaging } from '../../components/use-paging';
 import { useParley } from '../../shared/context';
-import { ChatFlag, TitleOf, titleOf } from '../../shared/person';
+import { titleOf } from '../../shared/person';
 import { t } from '../../shared/texts';
 import { bytes } from '../../shared/units';
 import { useLoad } from '../../shared/use-load';
-import { usePaging } from '../../shared/use-paging';
+import { ChatFlag, TitleOf } from '../../widgets/people/person';
 import { PageRow } from './page-rows';
 import { QuotaRow } from './settings-card';
 

@@ -2,9 +2,9 @@ import type { JSX } from 'preact';
 import { useContext } from 'preact/hooks';
 import { Button } from '../../components/button';
 import { ParleyContext } from '../../shared/context';
-import { copyDiagnostics } from '../../shared/errors';
 import { replace } from '../../shared/route';
 import { t } from '../../shared/texts';
+import { copyDiagnostics } from '../../widgets/status/diagnostics';
 import { Step, WelcomeFrame } from './frame';
 
 /** Reloads at the chat list, since the current route would survive the reload and might crash again. */

@@ -4,8 +4,8 @@ import { IconButton } from '../../components/button';
 import { Logo } from '../../components/flag';
 import { Icon, type IconName } from '../../components/icon';
 import { ParleyContext, useParley } from '../../shared/context';
-import { isLoginRequired, LoginStrip } from '../../shared/login-strip';
 import { t } from '../../shared/texts';
+import { isLoginRequired, LoginStrip } from '../../widgets/status/login-strip';
 import { Bunting } from './bunting';
 
 /** The frame of all screens before sign-in. It holds one `Step`. */

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
-import { OpenBackup } from '../../shared/open-backup';
 import { t } from '../../shared/texts';
+import { OpenBackup } from '../../widgets/recovery/open-backup';
 import { Step } from './frame';
 
 export function FromBackup({ onBack }: { onBack: () => void }): JSX.Element {

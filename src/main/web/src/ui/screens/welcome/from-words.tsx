@@ -1,13 +1,13 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { Refusal } from '../../../model';
+import { ErrorMessage, useAction } from '../../components/action';
 import { Button } from '../../components/button';
 import { Sheet } from '../../components/sheet';
-import { ErrorMessage, useAction } from '../../shared/action';
 import { useClickGuard } from '../../shared/click-guard';
 import { useParley } from '../../shared/context';
 import { t } from '../../shared/texts';
-import { WordsForm } from '../../shared/words-form';
+import { WordsForm } from '../../widgets/recovery/words-form';
 import { Step } from './frame';
 import { usePreload } from './newcomer';
 

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
+import { useAction } from '../../components/action';
 import { Button } from '../../components/button';
-import { useAction } from '../../shared/action';
 import { useParley } from '../../shared/context';
 import { describeProblem } from '../../shared/descriptions';
 import { t } from '../../shared/texts';

@@ -8,10 +8,11 @@ import { Icon, type IconName } from '../../components/icon';
 import { useParley } from '../../shared/context';
 import { describeProblem, describeRemedy } from '../../shared/descriptions';
 import { isElsewhere, type OpenedLink } from '../../shared/opened-link';
-import { Name, nameOf } from '../../shared/person';
+import { nameOf } from '../../shared/person';
 import { ELEMENT, richText, t } from '../../shared/texts';
 import { useLoad } from '../../shared/use-load';
 import { NodeCommand } from '../../widgets/invitations/node-command';
+import { Name } from '../../widgets/people/person';
 import { JoinForm } from './join-form';
 
 const RETRY_MS = 5_000;

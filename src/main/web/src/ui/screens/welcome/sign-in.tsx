@@ -1,13 +1,13 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Problem } from '../../../model';
+import { ErrorMessage } from '../../components/action';
 import { Button } from '../../components/button';
 import { Logo } from '../../components/flag';
 import { useLayer } from '../../components/modal';
 import { Card, Row } from '../../components/row';
 import { Sheet } from '../../components/sheet';
 import { Strip } from '../../components/strip';
-import { ErrorMessage } from '../../shared/action';
 import { useParley } from '../../shared/context';
 import { openedLink } from '../../shared/opened-link';
 import { canUsePasskeys } from '../../shared/passkey';

@@ -3,11 +3,11 @@ import type { ListedGroup } from '../../../network';
 import { FlagOf } from '../../components/flag';
 import { Card, Row } from '../../components/row';
 import { showToast } from '../../components/toast';
+import { usePaging } from '../../components/use-paging';
 import { useParley } from '../../shared/context';
 import { describeProblem } from '../../shared/descriptions';
 import { problemOf } from '../../shared/errors';
 import { t } from '../../shared/texts';
-import { usePaging } from '../../shared/use-paging';
 import { describeGroup, enterGroup } from './listed-groups';
 
 /** Listed groups. A tap joins one and opens it. */

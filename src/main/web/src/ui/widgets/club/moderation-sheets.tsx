@@ -11,10 +11,11 @@ import { showToast } from '../../components/toast';
 import { useParley } from '../../shared/context';
 import { describeFiles } from '../../shared/describe-files';
 import { offersBlocking } from '../../shared/offers';
-import { Name, nameOf, titleOf } from '../../shared/person';
+import { nameOf, titleOf } from '../../shared/person';
 import { startOver } from '../../shared/route';
 import { splitAtValues, t } from '../../shared/texts';
 import { Preview } from '../messages/quote';
+import { Name } from '../people/person';
 import { groupAdminsOf, hasRecipient } from './report-recipients';
 
 interface Props {

@@ -12,8 +12,9 @@ import { showToast } from '../../components/toast';
 import { useParley } from '../../shared/context';
 import { describeProblem, names, someNames } from '../../shared/descriptions';
 import { problemOf } from '../../shared/errors';
-import { Name, nameOf } from '../../shared/person';
+import { nameOf } from '../../shared/person';
 import { t } from '../../shared/texts';
+import { Name } from '../people/person';
 
 function approve(parley: Parley, people: readonly Person[]): void {
   void parley

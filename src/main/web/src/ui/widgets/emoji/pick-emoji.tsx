@@ -1,8 +1,8 @@
 import type { JSX } from 'preact';
 import { IconButton } from '../../components/button';
+import { lazy } from '../../components/lazy';
 import type { Anchor } from '../../components/menu';
 import { present } from '../../components/modal';
-import { lazy } from '../../shared/lazy';
 import { t } from '../../shared/texts';
 import { replaceRange } from '../text/field-edits';
 

@@ -3,10 +3,10 @@ import { kindOf } from '../../../file-format';
 import { Button, IconButton } from '../../components/button';
 import { Icon } from '../../components/icon';
 import { useParley } from '../../shared/context';
-import { iconOf } from '../../shared/describe-files';
 import { focusComposer } from '../../shared/focus';
 import { t } from '../../shared/texts';
 import type { Attached } from './attached';
+import { iconOf } from './file-icon';
 import { describeFile } from './file-state';
 import { Meter, Picture } from './picture';
 

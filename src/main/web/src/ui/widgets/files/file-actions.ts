@@ -3,9 +3,9 @@ import type { Chat, ChatFile, FileState, Format, Message, Time } from '../../../
 import type { MenuItem } from '../../components/menu';
 import { showToast } from '../../components/toast';
 import { describeFiles } from '../../shared/describe-files';
-import { download } from '../../shared/download';
 import { t } from '../../shared/texts';
 import { cancelUpload } from './cancel-upload';
+import { download } from './download';
 import { describeFailure, filesOf, isInterrupted, receivedOf, sentOf } from './file-state';
 
 type OnFailure = (text: string) => void;

@@ -1,12 +1,12 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Link } from '../../../network';
+import { ErrorMessage } from '../../components/action';
 import { Button } from '../../components/button';
 import { present } from '../../components/modal';
 import { QrCode } from '../../components/qr-code';
 import { Card, Row } from '../../components/row';
 import { Sheet } from '../../components/sheet';
-import { ErrorMessage } from '../../shared/action';
 import { t } from '../../shared/texts';
 import { describeMaker, describeUse } from './describe';
 import { opensElsewhere, ShareButtons } from './share-link';

@@ -1,6 +1,6 @@
 import { Fragment, type JSX } from 'preact';
 import { Button } from '../../components/button';
-import { copyText } from '../../shared/clipboard';
+import { copyText } from '../../components/clipboard';
 import { t } from '../../shared/texts';
 
 /** Quotes an untrusted URL for a shell, which prevents command injection. */

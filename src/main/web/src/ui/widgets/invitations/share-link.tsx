@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { Button } from '../../components/button';
-import { copyText } from '../../shared/clipboard';
+import { copyText } from '../../components/clipboard';
 import { t } from '../../shared/texts';
 
 export const copyLink = (text: string): void => void copyText(text, t('invite.copied'));

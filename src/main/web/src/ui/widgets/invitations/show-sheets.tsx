@@ -1,5 +1,5 @@
+import { lazy } from '../../components/lazy';
 import { present } from '../../components/modal';
-import { lazy } from '../../shared/lazy';
 
 const InviteSheet = lazy(async () => (await import('./invite-sheets')).InviteSheet);
 const PasteSheet = lazy(async () => (await import('./invite-sheets')).PasteSheet);

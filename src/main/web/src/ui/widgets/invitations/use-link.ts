@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { DAY } from '../../../engine/base/time';
 import type { ChatId } from '../../../model';
 import type { Link } from '../../../network';
-import { type Action, useAction } from '../../shared/action';
+import { type Action, useAction } from '../../components/action';
 import { useParley } from '../../shared/context';
 import { reportUnexpected } from '../../shared/errors';
 import { isListed, isShareable } from './describe';

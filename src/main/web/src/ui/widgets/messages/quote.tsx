@@ -2,10 +2,12 @@ import type { ComponentChildren, JSX } from 'preact';
 import type { Attachment, Chat, Message, Person } from '../../../model';
 import { Icon } from '../../components/icon';
 import { useParley } from '../../shared/context';
-import { describeFiles, iconOf } from '../../shared/describe-files';
+import { describeFiles } from '../../shared/describe-files';
 import { line } from '../../shared/descriptions';
-import { colourOf, Name, nameOf } from '../../shared/person';
+import { nameOf } from '../../shared/person';
 import { t } from '../../shared/texts';
+import { iconOf } from '../files/file-icon';
+import { colourOf, Name } from '../people/person';
 import { currentOf } from './current';
 
 /** The length to which a quote is truncated, which is more than one line can show. */

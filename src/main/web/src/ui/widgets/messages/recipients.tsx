@@ -5,10 +5,11 @@ import type { ChatId, Conversation, Parley, Person } from '../../../model';
 import { SearchField } from '../../components/field';
 import { PersonFlag } from '../../components/flag';
 import { Card, type RowText } from '../../components/row';
+import { usePaging } from '../../components/use-paging';
 import { useParley } from '../../shared/context';
-import { ChatFlag, Name, nameOf, TitleOf, titleOf } from '../../shared/person';
+import { nameOf, titleOf } from '../../shared/person';
 import { t } from '../../shared/texts';
-import { usePaging } from '../../shared/use-paging';
+import { ChatFlag, Name, TitleOf } from '../people/person';
 import { useColleagues } from '../people/use-colleagues';
 import { whyReadOnly } from './read-only';
 

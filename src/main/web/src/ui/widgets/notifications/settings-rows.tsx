@@ -1,8 +1,8 @@
 import type { JSX } from 'preact';
+import { useAction } from '../../components/action';
 import { present } from '../../components/modal';
 import { Row } from '../../components/row';
 import { SwitchRow } from '../../components/switch';
-import { useAction } from '../../shared/action';
 import { useParley } from '../../shared/context';
 import { describeProblem } from '../../shared/descriptions';
 import { needsHomeScreen } from '../../shared/install';

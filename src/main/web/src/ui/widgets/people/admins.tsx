@@ -1,11 +1,11 @@
 import type { JSX } from 'preact';
+import { ErrorMessage } from '../../components/action';
 import { PersonFlag } from '../../components/flag';
 import { Card, Row } from '../../components/row';
-import { ErrorMessage } from '../../shared/action';
 import { useParley } from '../../shared/context';
-import { Name } from '../../shared/person';
 import { t } from '../../shared/texts';
 import { useLoad } from '../../shared/use-load';
+import { Name } from './person';
 import { useStartChat } from './start-chat';
 
 const MAX_SHOWN = 10;

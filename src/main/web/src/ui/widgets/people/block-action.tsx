@@ -1,7 +1,7 @@
 import type { Parley, Person } from '../../../model';
+import { lazy } from '../../components/lazy';
 import type { MenuItem } from '../../components/menu';
 import { present } from '../../components/modal';
-import { lazy } from '../../shared/lazy';
 import { offersBlocking } from '../../shared/offers';
 import { startOver } from '../../shared/route';
 import { t } from '../../shared/texts';

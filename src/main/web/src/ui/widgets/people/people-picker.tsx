@@ -6,14 +6,15 @@ import { PersonFlag } from '../../components/flag';
 import { Icon } from '../../components/icon';
 import { Card, Row } from '../../components/row';
 import { CheckRow } from '../../components/switch';
+import { usePaging } from '../../components/use-paging';
 import { useParley } from '../../shared/context';
 import { reportUnexpected } from '../../shared/errors';
 import { offers } from '../../shared/offers';
-import { Name, nameOf } from '../../shared/person';
+import { nameOf } from '../../shared/person';
 import { t } from '../../shared/texts';
-import { usePaging } from '../../shared/use-paging';
 import { filterPeople } from './filter-people';
 import { LinkField } from './link-field';
+import { Name } from './person';
 import { useColleagues } from './use-colleagues';
 
 interface Props {

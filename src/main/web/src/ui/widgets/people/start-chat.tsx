@@ -1,15 +1,15 @@
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import type { Address } from '../../../model';
+import { type Action, ErrorMessage, useAction } from '../../components/action';
 import { Button } from '../../components/button';
 import { FlagOf } from '../../components/flag';
-import { type Action, ErrorMessage, useAction } from '../../shared/action';
 import { useParley } from '../../shared/context';
-import { Name } from '../../shared/person';
 import { go, route, startOver } from '../../shared/route';
 import { t } from '../../shared/texts';
 import { usePerson } from '../../shared/use-person';
 import { LinkField } from './link-field';
+import { Name } from './person';
 
 interface StartChat extends Omit<Action, 'run'> {
   readonly start: (address: Address) => void;

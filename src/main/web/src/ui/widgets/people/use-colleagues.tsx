@@ -1,9 +1,9 @@
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import type { Person } from '../../../model';
+import { PagingEnd } from '../../components/use-paging';
 import { useParley } from '../../shared/context';
 import { useLoad } from '../../shared/use-load';
-import { PagingEnd } from '../../shared/use-paging';
 
 const STEP = 30;
 

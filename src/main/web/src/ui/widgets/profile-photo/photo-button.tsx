@@ -2,8 +2,8 @@ import type { JSX } from 'preact';
 import type { Conversation } from '../../../model';
 import { FlagOf } from '../../components/flag';
 import { Icon } from '../../components/icon';
+import { lazy } from '../../components/lazy';
 import { present } from '../../components/modal';
-import { lazy } from '../../shared/lazy';
 import { t } from '../../shared/texts';
 
 const PhotoSheet = lazy(async () => (await import('./photo-sheet')).PhotoSheet);

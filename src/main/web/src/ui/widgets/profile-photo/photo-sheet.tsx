@@ -1,10 +1,10 @@
 import type { JSX } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import type { Problem } from '../../../model';
+import { ErrorMessage, useAction } from '../../components/action';
 import { Button } from '../../components/button';
 import { FlagOf } from '../../components/flag';
 import { Sheet } from '../../components/sheet';
-import { ErrorMessage, useAction } from '../../shared/action';
 import { describeProblem } from '../../shared/descriptions';
 import { t } from '../../shared/texts';
 import { Cropper } from './cropper';

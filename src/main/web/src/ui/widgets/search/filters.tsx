@@ -9,8 +9,9 @@ import { Icon } from '../../components/icon';
 import { present } from '../../components/modal';
 import { Sheet } from '../../components/sheet';
 import { useParley } from '../../shared/context';
-import { ChatFlag, Name, nameOf, TitleOf, titleOf } from '../../shared/person';
+import { nameOf, titleOf } from '../../shared/person';
 import { t } from '../../shared/texts';
+import { ChatFlag, Name, TitleOf } from '../people/person';
 
 /** From this many letters on, a person or a chat whose name begins with them is suggested. */
 const SUGGEST_FROM = 3;

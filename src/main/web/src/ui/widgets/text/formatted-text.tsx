@@ -12,7 +12,7 @@ import {
 } from '../../../engine/protocol/conversation/markdown';
 import type { Mention } from '../../../model';
 import { IconButton } from '../../components/button';
-import { copyText } from '../../shared/clipboard';
+import { copyText } from '../../components/clipboard';
 import type { Span } from '../../shared/find-words';
 import { labelOf } from '../../shared/plain-text';
 import { t } from '../../shared/texts';

@@ -1,9 +1,9 @@
 import type { JSX } from 'preact';
+import { ErrorMessage, useAction } from '../../../components/action';
 import { Button } from '../../../components/button';
 import { Card, Row } from '../../../components/row';
 import { Sheet } from '../../../components/sheet';
 import { showToast } from '../../../components/toast';
-import { ErrorMessage, useAction } from '../../../shared/action';
 import { chatText, t } from '../../../shared/operator-texts';
 import { type NodeSheetProps, useFocusInSheet } from './board';
 import { NodeFlag, nodeNames } from './node-name';

@@ -1,9 +1,9 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useId } from 'preact/hooks';
 import type { NodeState, Operator } from '../../../../operator';
+import { copyText } from '../../../components/clipboard';
 import { Icon } from '../../../components/icon';
 import { Row } from '../../../components/row';
-import { copyText } from '../../../shared/clipboard';
 import { chatText } from '../../../shared/operator-texts';
 
 export interface NodeProps {

@@ -1,13 +1,13 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Bootstrap, Operator } from '../../../../operator';
+import { ErrorMessage, useAction } from '../../../components/action';
 import { Button } from '../../../components/button';
 import { Confirm } from '../../../components/confirm';
 import { Field } from '../../../components/field';
 import { Card, Row } from '../../../components/row';
 import { Sheet } from '../../../components/sheet';
 import { showToast } from '../../../components/toast';
-import { ErrorMessage, useAction } from '../../../shared/action';
 import { chatText, t } from '../../../shared/operator-texts';
 import { type NodeSheetProps, useFocusInSheet } from './board';
 import { NodeFlag, nodeNames } from './node-name';

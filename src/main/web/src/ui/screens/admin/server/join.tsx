@@ -1,10 +1,10 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { Button } from '../../../components/button';
+import { copyText } from '../../../components/clipboard';
 import { Card } from '../../../components/row';
 import { Sheet } from '../../../components/sheet';
 import { Strip } from '../../../components/strip';
-import { copyText } from '../../../shared/clipboard';
 import { t } from '../../../shared/operator-texts';
 import { BoardCard, CopyRow, HelpLink } from './board';
 import { hostOf } from './node-name';

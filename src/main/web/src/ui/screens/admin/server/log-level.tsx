@@ -1,12 +1,12 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { LOG_LEVELS, type LogLevel, type NodeState } from '../../../../operator';
+import { ErrorMessage, useAction } from '../../../components/action';
 import { Button } from '../../../components/button';
 import { Card } from '../../../components/row';
 import { Sheet } from '../../../components/sheet';
 import { Choice, RadioRow } from '../../../components/switch';
 import { showToast } from '../../../components/toast';
-import { ErrorMessage, useAction } from '../../../shared/action';
 import { t } from '../../../shared/operator-texts';
 import { clock } from '../../../shared/time';
 import type { NodeSheetProps } from './board';

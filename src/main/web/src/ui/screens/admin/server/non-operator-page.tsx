@@ -1,13 +1,13 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { Operator } from '../../../../operator';
+import { ErrorMessage, useAction } from '../../../components/action';
 import { Button } from '../../../components/button';
+import { copyText } from '../../../components/clipboard';
 import { Field } from '../../../components/field';
 import { Icon, type IconName } from '../../../components/icon';
 import { Strip } from '../../../components/strip';
 import { showToast } from '../../../components/toast';
-import { ErrorMessage, useAction } from '../../../shared/action';
-import { copyText } from '../../../shared/clipboard';
 import { useParley } from '../../../shared/context';
 import { chatText, t } from '../../../shared/operator-texts';
 import { Admins } from '../../../widgets/people/admins';

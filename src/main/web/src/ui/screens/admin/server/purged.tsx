@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
+import { ErrorMessage, useAction } from '../../../components/action';
 import { Button } from '../../../components/button';
 import { Sheet } from '../../../components/sheet';
-import { ErrorMessage, useAction } from '../../../shared/action';
 import { t } from '../../../shared/operator-texts';
 import type { NodeSheetProps } from './board';
 import { bytes } from './figures';

@@ -1,11 +1,11 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
+import { ErrorMessage, useAction } from '../../../components/action';
 import { Button } from '../../../components/button';
+import { copyText } from '../../../components/clipboard';
 import { Sheet } from '../../../components/sheet';
-import { ErrorMessage, useAction } from '../../../shared/action';
-import { copyText } from '../../../shared/clipboard';
-import { download } from '../../../shared/download';
 import { chatText, t } from '../../../shared/operator-texts';
+import { download } from '../../../widgets/files/download';
 import type { NodeSheetProps } from './board';
 import { describeRefusal } from './refusal';
 

@@ -1,8 +1,8 @@
 import type { JSX } from 'preact';
 import type { StoreCheck } from '../../../../operator';
+import { ErrorMessage, useAction } from '../../../components/action';
 import { Button } from '../../../components/button';
 import { Sheet } from '../../../components/sheet';
-import { ErrorMessage, useAction } from '../../../shared/action';
 import { t } from '../../../shared/operator-texts';
 import { HelpLink, type NodeSheetProps } from './board';
 import { moment } from './figures';

@@ -4,8 +4,8 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Written } from '../../../../model';
 import { PersonFlag } from '../../../components/flag';
 import { Icon } from '../../../components/icon';
-import { Name } from '../../../shared/person';
 import { t } from '../../../shared/texts';
+import { Name } from '../../../widgets/people/person';
 import { COMPLETION_LIST, type Option, optionId } from '../../../widgets/text/completion';
 import type { Writing } from './use-writing';
 

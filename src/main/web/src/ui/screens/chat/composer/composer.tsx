@@ -1,12 +1,12 @@
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import type { Chat, Draft, Message, Person } from '../../../../model';
+import { ErrorMessage } from '../../../components/action';
 import { Button, IconButton } from '../../../components/button';
 import { Icon } from '../../../components/icon';
-import { ErrorMessage } from '../../../shared/action';
+import { lazy } from '../../../components/lazy';
 import { useParley } from '../../../shared/context';
 import { focusComposer, isComposerFocused, selectLastMessage } from '../../../shared/focus';
-import { lazy } from '../../../shared/lazy';
 import { isJoinLost, isOutside, isReplaced } from '../../../shared/membership';
 import { nameOf } from '../../../shared/person';
 import { go } from '../../../shared/route';

@@ -1,9 +1,9 @@
 import type { JSX } from 'preact';
 import type { Shared } from '../../../../share-target';
+import { ErrorMessage, useAction } from '../../../components/action';
 import { Button } from '../../../components/button';
 import { Card, Row } from '../../../components/row';
 import { Sheet } from '../../../components/sheet';
-import { ErrorMessage, useAction } from '../../../shared/action';
 import { useClickGuard } from '../../../shared/click-guard';
 import { useParley } from '../../../shared/context';
 import { startOver } from '../../../shared/route';

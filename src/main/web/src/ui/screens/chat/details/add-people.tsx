@@ -1,11 +1,11 @@
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import type { Address, Chat } from '../../../../model';
+import { ErrorMessage, useAction } from '../../../components/action';
 import { Button } from '../../../components/button';
 import { Card } from '../../../components/row';
 import { Sheet } from '../../../components/sheet';
 import { showToast } from '../../../components/toast';
-import { ErrorMessage, useAction } from '../../../shared/action';
 import { useParley } from '../../../shared/context';
 import { t } from '../../../shared/texts';
 import { HistoryRow } from '../../../widgets/invitations/history-switch';

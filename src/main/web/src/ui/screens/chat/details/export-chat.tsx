@@ -1,12 +1,12 @@
 import type { JSX } from 'preact';
 import type { Conversation } from '../../../../model';
+import { ErrorMessage, useAction } from '../../../components/action';
 import { Card, Row } from '../../../components/row';
 import { Sheet } from '../../../components/sheet';
-import { ErrorMessage, useAction } from '../../../shared/action';
 import { useParley } from '../../../shared/context';
-import { download } from '../../../shared/download';
 import { titleOf } from '../../../shared/person';
 import { locale, t } from '../../../shared/texts';
+import { download } from '../../../widgets/files/download';
 
 export function ExportChat({ chat, onClose }: { chat: Conversation; onClose: () => void }): JSX.Element {
   const { chats } = useParley();

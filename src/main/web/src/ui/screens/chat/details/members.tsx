@@ -8,9 +8,10 @@ import { PersonFlag } from '../../../components/flag';
 import { present } from '../../../components/modal';
 import { Card, Row } from '../../../components/row';
 import { useParley } from '../../../shared/context';
-import { describeOutside, Name } from '../../../shared/person';
+import { describeOutside } from '../../../shared/person';
 import { language, t } from '../../../shared/texts';
 import { filterPeople } from '../../../widgets/people/filter-people';
+import { Name } from '../../../widgets/people/person';
 import { MemberSheet } from './member-sheet';
 
 /** A list of more members than this can be searched. */

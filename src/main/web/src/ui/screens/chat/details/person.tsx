@@ -1,5 +1,6 @@
 import type { JSX } from 'preact';
 import type { Chat, Person } from '../../../../model';
+import { ErrorMessage, useAction } from '../../../components/action';
 import { Button } from '../../../components/button';
 import { Rename } from '../../../components/confirm';
 import { Digits } from '../../../components/digits';
@@ -7,13 +8,13 @@ import { Icon } from '../../../components/icon';
 import { present } from '../../../components/modal';
 import { Card, Row } from '../../../components/row';
 import { Sheet } from '../../../components/sheet';
-import { ErrorMessage, useAction } from '../../../shared/action';
 import { useParley } from '../../../shared/context';
 import { offers } from '../../../shared/offers';
-import { ChatFlag, nameOf, TitleOf } from '../../../shared/person';
+import { nameOf } from '../../../shared/person';
 import { go } from '../../../shared/route';
 import { t } from '../../../shared/texts';
 import { date } from '../../../shared/time';
+import { ChatFlag, TitleOf } from '../../../widgets/people/person';
 import { TimerRow } from '../timer';
 
 export function AboutPerson({ chat, person }: { chat: Chat; person: Person }): JSX.Element {

@@ -6,9 +6,10 @@ import { Strip } from '../../../components/strip';
 import { useParley } from '../../../shared/context';
 import { names } from '../../../shared/descriptions';
 import { offers } from '../../../shared/offers';
-import { ChatFlag, nameOf, NameWarning, titleOf } from '../../../shared/person';
+import { nameOf, titleOf } from '../../../shared/person';
 import { t } from '../../../shared/texts';
 import { columns } from '../../../shared/viewport';
+import { ChatFlag, NameWarning } from '../../../widgets/people/person';
 import { PhotoButton } from '../../../widgets/profile-photo/photo-button';
 import { describeMute } from '../chat-actions';
 

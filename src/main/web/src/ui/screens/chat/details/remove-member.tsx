@@ -6,10 +6,11 @@ import { PersonFlag } from '../../../components/flag';
 import { Card } from '../../../components/row';
 import { CheckRow } from '../../../components/switch';
 import { useParley } from '../../../shared/context';
-import { Name, nameOf } from '../../../shared/person';
+import { nameOf } from '../../../shared/person';
 import { t } from '../../../shared/texts';
 import { useLoad } from '../../../shared/use-load';
 import { useManyJoins } from '../../../widgets/invitations/use-many-joins';
+import { Name } from '../../../widgets/people/person';
 
 /**
  * The maximum number of listed invitees. An admin may have added thousands, which reverting that admin's changes

@@ -1,17 +1,18 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { Address, Chat, Person, Problem, Undo } from '../../../../model';
+import { ErrorMessage } from '../../../components/action';
 import { Confirm } from '../../../components/confirm';
 import { Field } from '../../../components/field';
 import { Card } from '../../../components/row';
 import { CheckRow } from '../../../components/switch';
-import { ErrorMessage } from '../../../shared/action';
 import { useParley } from '../../../shared/context';
 import { problemOf, reportUnexpected } from '../../../shared/errors';
-import { Name, nameOf } from '../../../shared/person';
+import { nameOf } from '../../../shared/person';
 import { t } from '../../../shared/texts';
 import { todayValue } from '../../../shared/time';
-import { UndoCard } from '../../../shared/undo-card';
+import { Name } from '../../../widgets/people/person';
+import { UndoCard } from '../../../widgets/people/undo-card';
 
 interface Props {
   chat: Chat;

@@ -2,16 +2,16 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Chat } from '../../../../model';
+import { ErrorMessage } from '../../../components/action';
 import { IconButton } from '../../../components/button';
 import { useLayer } from '../../../components/modal';
 import { Page } from '../../../components/page';
 import { Card, Row } from '../../../components/row';
 import { Choice } from '../../../components/switch';
-import { ErrorMessage } from '../../../shared/action';
+import { PagingEnd } from '../../../components/use-paging';
 import { nameOf } from '../../../shared/person';
 import { t } from '../../../shared/texts';
 import { brief, month } from '../../../shared/time';
-import { PagingEnd } from '../../../shared/use-paging';
 import { type Item, keyOf } from '../../../widgets/files/file-state';
 import { showInChat } from '../../../widgets/files/show-in-chat';
 import { Tile } from './album';

@@ -6,7 +6,6 @@ import { IconButton } from '../../../components/button';
 import { openMenu } from '../../../components/menu';
 import { Modal } from '../../../components/modal';
 import { useParley } from '../../../shared/context';
-import { Name } from '../../../shared/person';
 import { plainText } from '../../../shared/plain-text';
 import { t } from '../../../shared/texts';
 import { clock, day } from '../../../shared/time';
@@ -16,6 +15,7 @@ import { filesOf, type Item, itemsOf, keyOf } from '../../../widgets/files/file-
 import { inChat, showInChat } from '../../../widgets/files/show-in-chat';
 import { currentOf } from '../../../widgets/messages/current';
 import { canReact, canReply } from '../../../widgets/messages/read-only';
+import { Name } from '../../../widgets/people/person';
 import { forward, reply } from '../message/message-actions';
 import { quickReactions } from '../message/reactions';
 import { Film, Slides } from './slides';

@@ -1,8 +1,8 @@
 import type { JSX } from 'preact';
 import type { Chat, Message } from '../../../../model';
+import { ErrorMessage, useAction } from '../../../components/action';
 import { Button } from '../../../components/button';
 import { Confirm } from '../../../components/confirm';
-import { ErrorMessage, useAction } from '../../../shared/action';
 import { useClickGuard } from '../../../shared/click-guard';
 import { useParley } from '../../../shared/context';
 import { nameOf } from '../../../shared/person';

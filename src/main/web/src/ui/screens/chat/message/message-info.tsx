@@ -1,19 +1,19 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { Chat, Copies, Delivery, Message, Person, Readers } from '../../../../model';
+import { copyText } from '../../../components/clipboard';
 import { PersonFlag } from '../../../components/flag';
 import { Card, Row } from '../../../components/row';
 import { Sheet } from '../../../components/sheet';
-import { copyText } from '../../../shared/clipboard';
+import { usePaging } from '../../../components/use-paging';
 import { useParley } from '../../../shared/context';
 import { describeDelivery, describeProblem } from '../../../shared/descriptions';
-import { copyDiagnostics, diagnosticsOf } from '../../../shared/errors';
-import { Name } from '../../../shared/person';
 import { t } from '../../../shared/texts';
-import { DELIVERY_ICONS } from '../../../shared/ticks';
 import { date, exact } from '../../../shared/time';
-import { usePaging } from '../../../shared/use-paging';
 import { useEarlyExpiry } from '../../../widgets/files/file-state';
+import { DELIVERY_ICONS } from '../../../widgets/messages/ticks';
+import { Name } from '../../../widgets/people/person';
+import { copyDiagnostics, diagnosticsOf } from '../../../widgets/status/diagnostics';
 import { describeReaders, useWatchReaders } from './readers';
 
 interface Props {

@@ -2,12 +2,12 @@ import type { ComponentChildren, JSX, TargetedMouseEvent, TargetedPointerEvent }
 import { withoutSelectors } from '../../../../engine/protocol/conversation/emoji';
 import type { Chat, Message, Reaction } from '../../../../model';
 import { Icon } from '../../../components/icon';
+import { lazy } from '../../../components/lazy';
 import type { Anchor, QuickChoice } from '../../../components/menu';
 import { present } from '../../../components/modal';
 import { showToast } from '../../../components/toast';
 import { describeProblem, someNames } from '../../../shared/descriptions';
 import { problemOf, reportUnexpected } from '../../../shared/errors';
-import { lazy } from '../../../shared/lazy';
 import { t } from '../../../shared/texts';
 import { hasMouse } from '../../../shared/viewport';
 import { pickEmoji } from '../../../widgets/emoji/pick-emoji';

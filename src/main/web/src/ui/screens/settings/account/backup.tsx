@@ -9,9 +9,9 @@ import { Sheet } from '../../../components/sheet';
 import { showToast } from '../../../components/toast';
 import { useClickGuard } from '../../../shared/click-guard';
 import { useParley } from '../../../shared/context';
-import { download } from '../../../shared/download';
-import { BackupProgress, OpenBackup } from '../../../shared/open-backup';
 import { t } from '../../../shared/texts';
+import { download } from '../../../widgets/files/download';
+import { BackupProgress, OpenBackup } from '../../../widgets/recovery/open-backup';
 import { WordsRow } from '../page-rows';
 
 /** The Swedish locale formats dates as in ISO 8601: 2026-12-28. */

@@ -1,15 +1,15 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { DeviceOffer, Problem } from '../../../../model';
+import { ErrorMessage } from '../../../components/action';
 import { Button } from '../../../components/button';
+import { copyText } from '../../../components/clipboard';
 import { Confirm } from '../../../components/confirm';
 import { Digits } from '../../../components/digits';
 import { Page } from '../../../components/page';
 import { QrCode } from '../../../components/qr-code';
 import { Strip } from '../../../components/strip';
 import { showToast } from '../../../components/toast';
-import { ErrorMessage } from '../../../shared/action';
-import { copyText } from '../../../shared/clipboard';
 import { useParley } from '../../../shared/context';
 import { describeProblem } from '../../../shared/descriptions';
 import { problemOf } from '../../../shared/errors';

@@ -1,11 +1,11 @@
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { DeviceOffer, Me } from '../../../../model';
+import { ErrorMessage, useAction } from '../../../components/action';
 import { Button } from '../../../components/button';
+import { copyText } from '../../../components/clipboard';
 import { Page } from '../../../components/page';
 import { Strip } from '../../../components/strip';
-import { ErrorMessage, useAction } from '../../../shared/action';
-import { copyText } from '../../../shared/clipboard';
 import { useParley } from '../../../shared/context';
 import { isHomeScreenApp } from '../../../shared/install';
 import { go } from '../../../shared/route';

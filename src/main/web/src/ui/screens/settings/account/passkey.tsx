@@ -1,12 +1,12 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Me } from '../../../../model';
+import { ErrorMessage } from '../../../components/action';
 import { Confirm } from '../../../components/confirm';
 import { Icon } from '../../../components/icon';
 import { Card, Row } from '../../../components/row';
 import { CheckRow } from '../../../components/switch';
 import { showToast } from '../../../components/toast';
-import { ErrorMessage } from '../../../shared/action';
 import { appName } from '../../../shared/app-name';
 import { useParley } from '../../../shared/context';
 import { createAddedPasskey, keepsPasskeys } from '../../../shared/passkey';

@@ -7,7 +7,7 @@ import { Sheet } from '../../../components/sheet';
 import { useParley } from '../../../shared/context';
 import { go } from '../../../shared/route';
 import { t } from '../../../shared/texts';
-import { WordsForm } from '../../../shared/words-form';
+import { WordsForm } from '../../../widgets/recovery/words-form';
 
 /** Resets the encryption key, which creates new recovery words to write down. */
 async function reset({ account }: Parley): Promise<void> {

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
-import { Strip } from '../components/strip';
-import { mustStayOpen } from './background-sync';
-import { t } from './texts';
+import { Strip } from '../../components/strip';
+import { mustStayOpen } from '../../shared/background-sync';
+import { t } from '../../shared/texts';
 
 /** The banner that says when unsent messages will go. */
 export function SendingStrip({ isOffline }: { isOffline: boolean }): JSX.Element | null {

@@ -1,10 +1,10 @@
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { completions, corrections, isWord, WORD_COUNT, wordsIn } from '../../word-list';
-import { Button } from '../components/button';
-import { Field } from '../components/field';
-import { Form } from '../components/form';
-import { t } from './texts';
+import { completions, corrections, isWord, WORD_COUNT, wordsIn } from '../../../word-list';
+import { Button } from '../../components/button';
+import { Field } from '../../components/field';
+import { Form } from '../../components/form';
+import { t } from '../../shared/texts';
 
 interface Props {
   action: string;

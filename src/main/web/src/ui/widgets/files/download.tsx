@@ -1,9 +1,9 @@
-import { savesByShareSheet } from '../../workarounds';
-import { Button } from '../components/button';
-import { present } from '../components/modal';
-import { Sheet } from '../components/sheet';
-import { showToast } from '../components/toast';
-import { t } from './texts';
+import { savesByShareSheet } from '../../../workarounds';
+import { Button } from '../../components/button';
+import { present } from '../../components/modal';
+import { Sheet } from '../../components/sheet';
+import { showToast } from '../../components/toast';
+import { t } from '../../shared/texts';
 
 /** Saves a file on the user's device. Resolves when the next one can follow. */
 export async function download(content: Blob, name: string): Promise<void> {

@@ -1,5 +1,5 @@
-import { showToast } from '../components/toast';
-import { t } from './texts';
+import { t } from '../shared/texts';
+import { showToast } from './toast';
 
 /** Copies a text, and says `done` in a toast. */
 export async function copyText(text: string, done = t('copied')): Promise<void> {

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
-import type { Chat, Person } from '../../model';
-import { nameOf } from './person';
-import { t } from './texts';
+import type { Chat, Person } from '../../../model';
+import { nameOf } from '../../shared/person';
+import { t } from '../../shared/texts';
 
 function describe(people: readonly Person[]): string {
   if (people.length > 2) return t('typing.many', { count: people.length });

@@ -1,9 +1,9 @@
 import { signal } from '@preact/signals';
 import type { ComponentType, JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { Strip } from '../components/strip';
-import { reportUnexpected } from './errors';
-import { t } from './texts';
+import { reportUnexpected } from '../shared/errors';
+import { t } from '../shared/texts';
+import { Strip } from './strip';
 
 interface Lazy<Props> {
   (props: Props): JSX.Element | null;

@@ -1,9 +1,9 @@
 import type { JSX } from 'preact';
-import { LOGIN_QUERY } from '../../base-url';
-import type { Parley } from '../../model';
-import { Button } from '../components/button';
-import { Strip } from '../components/strip';
-import { t } from './texts';
+import { LOGIN_QUERY } from '../../../base-url';
+import type { Parley } from '../../../model';
+import { Button } from '../../components/button';
+import { Strip } from '../../components/strip';
+import { t } from '../../shared/texts';
 
 export const isLoginRequired = ({ problems }: Parley): boolean =>
   problems.value.some(({ code }) => code === 'login_required');

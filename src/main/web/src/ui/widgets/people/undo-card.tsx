@@ -1,10 +1,10 @@
 import type { JSX } from 'preact';
-import type { Person } from '../../model';
-import type { UndoPreview } from '../../succession';
-import { Card, Row } from '../components/row';
-import { names } from './descriptions';
-import { nameOf } from './person';
-import { t } from './texts';
+import type { Person } from '../../../model';
+import type { UndoPreview } from '../../../succession';
+import { Card, Row } from '../../components/row';
+import { names } from '../../shared/descriptions';
+import { nameOf } from '../../shared/person';
+import { t } from '../../shared/texts';
 
 /** The maximum number of people that the preview lists by name. */
 const MAX_NAMES = 30;

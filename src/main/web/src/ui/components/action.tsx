@@ -1,8 +1,8 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { type Problem } from '../../model';
-import { describeProblem } from './descriptions';
-import { problemOf } from './errors';
+import { describeProblem } from '../shared/descriptions';
+import { problemOf } from '../shared/errors';
 
 export interface Action {
   readonly busy: boolean;

@@ -1,12 +1,12 @@
 import type { JSX } from 'preact';
 import { useRef, useState } from 'preact/hooks';
-import { Field } from '../components/field';
-import { Form } from '../components/form';
-import { Card, Row } from '../components/row';
-import { ErrorMessage } from './action';
-import { useParley } from './context';
-import { t } from './texts';
-import { useLoad } from './use-load';
+import { ErrorMessage } from '../../components/action';
+import { Field } from '../../components/field';
+import { Form } from '../../components/form';
+import { Card, Row } from '../../components/row';
+import { useParley } from '../../shared/context';
+import { t } from '../../shared/texts';
+import { useLoad } from '../../shared/use-load';
 import { WordsForm } from './words-form';
 
 export function BackupProgress({ share }: { share: number }): JSX.Element | null {

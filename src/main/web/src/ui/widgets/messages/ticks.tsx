@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
-import type { Delivery } from '../../model';
-import { Icon, type IconName } from '../components/icon';
-import { describeDelivery } from './descriptions';
+import type { Delivery } from '../../../model';
+import { Icon, type IconName } from '../../components/icon';
+import { describeDelivery } from '../../shared/descriptions';
 
 export const DELIVERY_ICONS: Record<Delivery['state'], IconName> = {
   waiting: 'clock',

@@ -1,27 +1,11 @@
 import type { JSX } from 'preact';
-import type { Conversation, Parley, Person } from '../../model';
-import { Badge } from '../components/badge';
-import { colourClass, FlagOf, NoteFlag } from '../components/flag';
-import { Icon } from '../components/icon';
-import { Strip } from '../components/strip';
-import { t } from './texts';
-
-const plainName = ({ name, blocked, deleted }: Person): string =>
-  name || t(deleted ? 'person.deleted' : blocked ? 'person.blocked' : 'person.unknown');
-
-/** A person's name as plain text, with its mark. A warning sign comes first, where truncation cannot remove it. */
-export function nameOf(person: Person): string {
-  const { nameMark } = person;
-  if (!nameMark) return plainName(person);
-  return `${nameMark === 'former' ? '' : '⚠ '}${plainName(person)} (${t(`nameMark.${nameMark}`)})`;
-}
-
-/** Says that a person is not in the private network. Somebody without a name may never have been in it. */
-export const describeOutside = ({ outside, name }: Person): string | undefined =>
-  outside && t(name ? 'person.left' : 'person.outside');
-
-export const titleOf = (chat: Pick<Conversation, 'peer' | 'title' | 'purged'>): string =>
-  chat.peer?.isMe ? t('self') : chat.peer ? nameOf(chat.peer) : chat.purged ? t('chat.purged') : chat.title;
+import type { Conversation, Parley, Person } from '../../../model';
+import { Badge } from '../../components/badge';
+import { colourClass, FlagOf, NoteFlag } from '../../components/flag';
+import { Icon } from '../../components/icon';
+import { Strip } from '../../components/strip';
+import { plainName, titleOf } from '../../shared/person';
+import { t } from '../../shared/texts';
 
 const MARK_TONES = { taken: 'alarm', shared: 'warn', former: 'quiet' };
 
