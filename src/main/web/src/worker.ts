@@ -40,7 +40,7 @@ interface Client {
   readonly url: string;
   readonly visibilityState: DocumentVisibilityState;
   focus(): Promise<Client>;
-  postMessage(message: unknown, ports?: MessagePort[]): void;
+  postMessage(message: unknown): void;
 }
 
 interface WorkerEvent extends MessageEvent {

@@ -18,7 +18,7 @@ import { generationOf, type Lock, lockedVault, newVaultKey, openVault } from './
 import { Tabs } from './store/tabs';
 import type { User } from './user';
 
-export type Phase = 'loading' | 'welcome' | 'locked' | 'unreadable' | 'ready' | 'removed' | 'failed';
+type Phase = 'loading' | 'welcome' | 'locked' | 'unreadable' | 'ready' | 'removed' | 'failed';
 
 // Loaded lazily: only users with a passphrase need it.
 const passphrases = () => import('./store/passphrase');

@@ -25,7 +25,7 @@ const BROADCAST_DELAY_MS = 1_000;
 const RELOADED_AT = 'parley-reloaded-at';
 
 /** What a tab does as the leader. */
-export interface Leader {
+interface Leader {
   /** Syncs with the node and runs the background jobs until `end`. */
   lead(end: AbortSignal): Promise<void>;
   /** Connects at once. With `wasInterrupted`, a connection that looks open is replaced too. */

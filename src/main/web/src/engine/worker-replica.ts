@@ -30,7 +30,7 @@ const FIRST_PAGE = 20;
 /** How many further pages are fetched to reach its first unread text. */
 const MAX_UNREAD_PAGES = 10;
 
-export interface Outcome {
+interface Outcome {
   /** The chats with messages that a later attempt may send. */
   readonly pending: readonly ChatId[];
   /** The chats in which a message or a change has failed for good during this attempt. */
@@ -44,7 +44,7 @@ const chatsOf = (entries: readonly Outgoing[]): ChatId[] => [...new Set(entries.
 /** A chat for which a notification is shown. */
 export type Notified = Pick<WireNotification, 'chat_id' | 'peer'>;
 
-export interface WorkerContext {
+interface WorkerContext {
   readonly env: Environment;
   /** The name of the database. */
   readonly name: string;

@@ -1,6 +1,6 @@
 /** The errors that the engine reports to the UI. */
 import type { Person } from './people';
-import type { Address, ChatId, Time } from './values';
+import type { Time } from './values';
 
 /** Why an invite link cannot be used. */
 export type LinkEnd =
@@ -58,7 +58,7 @@ export type Problem =
   /** A defect keeps this device from applying an op of the group or of the roster, so it sends nothing there. */
   | { readonly code: 'op_failed' }
   /** The node withholds some ops of this group. */
-  | { readonly code: 'node_withholds'; readonly chat: ChatId }
+  | { readonly code: 'node_withholds' }
   /** Secrets can be entered only over HTTPS or on this machine. */
   | { readonly code: 'exposed' }
   /**
@@ -96,7 +96,7 @@ export type Problem =
    */
   | { readonly code: 'not_a_code' | 'code_expired' | 'code_used_twice' | 'code_declined' }
   /** A key file or another device has the key of a different user than this browser. */
-  | { readonly code: 'other_user'; readonly address: Address }
+  | { readonly code: 'other_user' }
   /** This browser has the account that wants to move here, but with another encryption secret. */
   | { readonly code: 'other_secret' }
   /** Another member has this name, or one that looks the same. */

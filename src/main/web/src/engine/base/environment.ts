@@ -19,7 +19,7 @@ export interface BoxToSeal {
 }
 
 /** What a hosting application has given to the page for its logged-in user. */
-export interface Hosted {
+interface Hosted {
   readonly application: Application;
   readonly keys: { readonly key: Uint8Array; readonly secret: Uint8Array };
   /** Encrypts the database. It is neither stored nor sent to other tabs. */

@@ -8,7 +8,7 @@ import { resolve } from '../protocol/rules/resolve';
 import type { Group } from '../store/documents';
 import { receivedAt } from '../store/group-log';
 
-export interface UndoPlan {
+interface UndoPlan {
   readonly removal: Change;
   /** The ops that the removal references as its ancestors. */
   readonly seen: readonly string[];

@@ -30,7 +30,7 @@ export const MAX_TEXT = 42 * 1024;
 /** The maximum number of targets of one delete or restore. */
 export const MAX_TARGETS = 16;
 /** The longest text of a response, in bytes. */
-export const MAX_RESPONSE_TEXT = 3_000;
+const MAX_RESPONSE_TEXT = 3_000;
 
 export const TEXT = 0;
 /** The outer type of encrypted content that does not count as unread. */
@@ -112,7 +112,7 @@ export interface Restore {
 }
 
 /** Sets the timer of a dialog; 0 turns it off. */
-export interface Timer {
+interface Timer {
   readonly type: typeof TIMER;
   readonly seconds: number;
 }
@@ -188,7 +188,7 @@ function decodeTargets(control: Uint8Array): MessageId[] | undefined {
 type Encoded = [text: string, ...items: Uint8Array[]];
 
 /** The content fields that the chat list previews. */
-export type Previewed = Partial<Pick<Text, 'text' | 'markdown' | 'mentions' | 'files'> & Pick<Timer, 'seconds'>>;
+type Previewed = Partial<Pick<Text, 'text' | 'markdown' | 'mentions' | 'files'> & Pick<Timer, 'seconds'>>;
 
 /** How a device treats the readable messages of one type. */
 interface MessageKind {

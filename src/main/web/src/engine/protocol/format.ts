@@ -32,7 +32,7 @@ export interface ResponseKind {
   readonly endsWithDeparture?: true;
 }
 
-export interface ResponseRules<Value> {
+interface ResponseRules<Value> {
   /** The kinds of response that this feature defines, by their numbers. */
   readonly kinds: Readonly<Record<number, ResponseKind>>;
   /** Hashes the content that a response refers to. A response with another hash is ignored. */

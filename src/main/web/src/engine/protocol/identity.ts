@@ -14,7 +14,7 @@ const BOT = 3;
 const NAME_DIGEST = 4;
 const PUBLIC_KEY = 128;
 const PASSKEYS = 129;
-export const MAX_NAME_BYTES = 64;
+const MAX_NAME_BYTES = 64;
 
 interface Item {
   readonly type: number;

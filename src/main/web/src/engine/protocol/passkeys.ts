@@ -12,7 +12,7 @@ const WRAPPED_BYTES = 112;
 /** The length of an entry up to its credential id. */
 const HEAD_BYTES = TIME_BYTES + 2 * TAG_BYTES + 1 + WRAPPED_BYTES + 1;
 
-export interface PasskeyEntry {
+interface PasskeyEntry {
   readonly time: Time;
   /** Identifies the public key whose secret is wrapped. */
   readonly keyTag: Uint8Array;

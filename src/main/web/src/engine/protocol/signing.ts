@@ -5,7 +5,7 @@ import type { Address } from '../../model';
 import { byteAt, concat, hex, Malformed, unhex, utf8 } from '../base/bytes';
 import type { Random } from '../base/environment';
 
-export type SigVersion = 1 | 2;
+type SigVersion = 1 | 2;
 
 export interface Signature {
   /** r, s and v in hex. */

@@ -250,7 +250,6 @@ export interface WireConversation {
   readonly chat_id: ChatId;
   readonly kind: Kind;
   readonly peer?: Address;
-  readonly title?: string;
   readonly accepted: boolean;
   /** The HLC timestamp of the newest message, if there is one. */
   readonly last_hlc?: string;
@@ -275,5 +274,5 @@ export interface WireRead {
   readonly hlc: string;
 }
 
-export type MemberRole = 'member' | 'admin' | null;
+type MemberRole = 'member' | 'admin' | null;
 export type WireMember = WireOp & { readonly chat_id: ChatId; readonly standing: MemberRole };

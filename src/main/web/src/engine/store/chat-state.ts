@@ -97,7 +97,7 @@ export const isLate = (chat: Chat, message: Message, self: Address): boolean =>
   compareHlc(message.hlc, chat.shown.upTo) < 0;
 
 /** How long a read receipt waits for the key of a text that the user could not read. */
-export const RECEIPT_HOLD_MS = DAY;
+const RECEIPT_HOLD_MS = DAY;
 
 /** The read position that others may learn: it stops before the first text that the user has not seen. */
 export function publishablePosition({ position, told = '0', skipped = [], late = [] }: Chat, now: Time): string {

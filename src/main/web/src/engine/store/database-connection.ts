@@ -14,7 +14,7 @@ const TIMEOUT_MS = 3_000;
 const MAX_ATTEMPTS = 3;
 
 /** Opens the database again. Resolves to undefined if it no longer exists. */
-export type Reopen = () => Promise<IDBPDatabase<Schema> | undefined>;
+type Reopen = () => Promise<IDBPDatabase<Schema> | undefined>;
 
 export class DatabaseConnection {
   /** `lost`: only a reload can help. `deleted`: the site's data was cleared, so a reload would lose the keys too. */

@@ -515,7 +515,7 @@ export interface AccessChange extends LogEntry {
 }
 
 /** A message whose type has no `Content`. */
-export interface RawContent {
+interface RawContent {
   readonly type: typeof MOVED;
   readonly text: string;
   /** The message's `control` bytes, in base64. */

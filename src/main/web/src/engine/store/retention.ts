@@ -4,7 +4,7 @@ import type { Store } from './store';
 
 /** The retention that is assumed unless a private network sets another. */
 const DEFAULT_DAYS = 30;
-export const UNLIMITED_DAYS = 36_500;
+const UNLIMITED_DAYS = 36_500;
 
 const messageDays = ({ tables }: Store): number =>
   (tables.network.at('current').peek()?.roster?.settings.messageDays ?? DEFAULT_DAYS) || Infinity;

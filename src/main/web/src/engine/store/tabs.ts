@@ -2,7 +2,7 @@
 import { aborted } from '../base/abort';
 import { isAbort } from '../base/errors';
 
-export type TabMessage = { readonly [type: string]: unknown };
+type TabMessage = { readonly [type: string]: unknown };
 
 export class Tabs<T extends TabMessage> {
   private isClosed = false;

@@ -41,7 +41,7 @@ export class GroupWriter {
   ): Promise<void> {
     for (let attempt = 0; ; attempt++) {
       const { ops } = await this.groups.refresh(chat);
-      const state = this.groups.require(chat, ops);
+      const state = this.groups.require(ops);
       try {
         const changes = changesOf(state);
         const removed = new Set(changes.filter(change => endsRole(state, change)).map(({ target }) => target));

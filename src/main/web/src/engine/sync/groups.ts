@@ -56,8 +56,8 @@ export class Groups {
   /** Fetches a group's current state. Fails if the node is unreachable, or withholds ops that it references. */
   async current(chat: ChatId): Promise<GroupState> {
     const { ops, withheld } = await this.refresh(chat);
-    const state = this.require(chat, ops);
-    if (withheld) throw new Refusal({ code: 'node_withholds', chat });
+    const state = this.require(ops);
+    if (withheld) throw new Refusal({ code: 'node_withholds' });
     return state;
   }
 
@@ -67,10 +67,9 @@ export class Groups {
   }
 
   /** Like `resolved`, but fails with the reason if there is no state. */
-  require(chat: ChatId, ops: readonly Op[]): GroupState {
+  require(ops: readonly Op[]): GroupState {
     const state = resolved(ops);
-    if (!state)
-      throw new Refusal(this.isTooLarge(ops) ? { code: 'group_too_large' } : { code: 'node_withholds', chat });
+    if (!state) throw new Refusal(this.isTooLarge(ops) ? { code: 'group_too_large' } : { code: 'node_withholds' });
     return state;
   }
 

@@ -33,7 +33,7 @@ import { noteUnprocessed } from './unprocessed';
 /** How many stored messages are decrypted in one transaction. */
 const OPENED_AT_ONCE = 500;
 
-export interface IngestOptions
+interface IngestOptions
   extends Pick<ExtraWrites, 'edit' | 'cursor'>, Pick<Listing, 'range'>, Pick<Message, 'renewedPins'> {
   readonly pause?: () => Promise<void>;
 }
@@ -199,7 +199,7 @@ export class Ingest {
    */
   private async requireOps(id: ChatId, wires: readonly WireMessage[]): Promise<void> {
     const state = await this.groups.state(id);
-    if (!state) this.groups.require(id, (await this.groups.refresh(id)).ops);
+    if (!state) this.groups.require((await this.groups.refresh(id)).ops);
     else if (!wires.every(({ author, hlc }) => mayRespond(state, author, hlc)))
       await this.groups.refresh(id).catch(tolerate(this.session.env));
   }

@@ -151,8 +151,7 @@ export async function* listedPeople({ api }: Session, roster: ChatId): AsyncGene
 }
 
 /** The cursor before an address, in a list that is ordered by address. */
-export const addressBefore = (address: Address): Address =>
-  `0x${(BigInt(address) - 1n).toString(16).padStart(40, '0')}`;
+const addressBefore = (address: Address): Address => `0x${(BigInt(address) - 1n).toString(16).padStart(40, '0')}`;
 
 /** Fetches one member of a network as the node reports it, unverified. */
 export async function listedPerson(

@@ -26,7 +26,7 @@ const MAX_ID_TRIALS = 1_000;
 
 /** A requested change; `prev` is added when it is signed. */
 export type Change = Omit<OpFields, 'prev'>;
-export type SignedOp = OpFields & Signature & { readonly ts: number };
+type SignedOp = OpFields & Signature & { readonly ts: number };
 
 interface SignOptions {
   /** Whether an add demotes an admin, or is a successor's join. Like a removal, it is then signed with the device's own time. */

@@ -37,7 +37,7 @@ export class OpVerifier {
     require(ids.every(isHash), 'op ids');
     let [limit, attempts] = [1, ATTEMPTS];
     for (let missing = this.walk(ids); missing.length > 0; missing = this.walk(missing)) {
-      if (attempts === 0) throw new Refusal({ code: 'node_withholds', chat: this.chat });
+      if (attempts === 0) throw new Refusal({ code: 'node_withholds' });
       if (this.downloaded.length > MAX_DOWNLOADED) throw new Refusal({ code: 'group_too_large' });
       const asked = missing.slice(0, IDS_PER_REQUEST);
       // Pages grow along a chain of unknown ops. Many ids at once are joins, whose ancestors are few.

@@ -167,7 +167,7 @@ export class Roster {
     const [leaves] = await Promise.all([this.fetchLeaves(), this.groups.fetchOps(id)]);
     const { ops } = await this.groups.add(id, leaves);
     await (resolved(ops) ? this.derive(id) : this.trustNodeListing(id));
-    this.groups.require(id, ops);
+    this.groups.require(ops);
     return required(keyChangesOf(id, ops), 'roster');
   }
 

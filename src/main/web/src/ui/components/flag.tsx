@@ -67,7 +67,7 @@ const SHAPES = {
   node: 'M6 0a6 6 0 0 0 0 12A6 6 0 0 0 6 0z',
 } as const;
 
-export type FlagShape = keyof typeof SHAPES;
+type FlagShape = keyof typeof SHAPES;
 
 /** The SVG clip paths of the identicons, rendered once per document. */
 export function FlagShapes(): JSX.Element {

@@ -6,7 +6,7 @@ const LONG_PRESS_MS = 400;
 /** The touch slop: a finger that moves less than this counts as stationary. */
 const SLOP_PX = 10;
 
-export interface Gestures {
+interface Gestures {
   /** The CSS selector of the items. Swipeable items need `touch-action: pan-y pinch-zoom`. */
   readonly selector: string;
   /** A long press, a right click, or the menu key. */

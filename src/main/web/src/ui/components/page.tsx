@@ -6,8 +6,6 @@ import { IconButton } from './button';
 
 interface Props {
   title: string;
-  /** Buttons at the end of the bar. */
-  tools?: ComponentChildren;
   /** Buttons that stay at the bottom while the content scrolls. */
   footer?: ComponentChildren;
   /** Overrides Back, for a page that is an overlay rather than a route. */
@@ -18,7 +16,7 @@ interface Props {
 }
 
 /** A page of cards, below a bar with its title and a back button. */
-export function Page({ title, tools, footer, onBack = back, hidden, children }: Props): JSX.Element {
+export function Page({ title, footer, onBack = back, hidden, children }: Props): JSX.Element {
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => heading.current?.focus(), [title, hidden]);
   return (
@@ -28,7 +26,6 @@ export function Page({ title, tools, footer, onBack = back, hidden, children }: 
         <h1 ref={heading} tabIndex={-1}>
           {title}
         </h1>
-        {tools}
       </header>
       <div class="page-content stack">{children}</div>
       {footer && <footer class="page-footer stack">{footer}</footer>}

@@ -5,7 +5,6 @@ import { rowClass, RowStart, type RowText } from './row';
 
 interface Props extends RowText {
   checked: boolean;
-  disabled?: boolean;
   onChange: (checked: boolean) => void;
 }
 
@@ -14,7 +13,7 @@ interface InputProps extends Props {
   group?: string;
 }
 
-function InputRow({ control, group, checked, disabled, onChange, ...text }: InputProps): JSX.Element {
+function InputRow({ control, group, checked, onChange, ...text }: InputProps): JSX.Element {
   return (
     <label class={rowClass(text)}>
       <RowStart {...text} />
@@ -23,7 +22,6 @@ function InputRow({ control, group, checked, disabled, onChange, ...text }: Inpu
         {...(control === 'switch' ? { type: 'checkbox', role: 'switch' } : { type: control as 'checkbox' })}
         name={group}
         checked={checked}
-        disabled={disabled}
         onChange={({ currentTarget }) => {
           const wanted = currentTarget.checked;
           // Reset the DOM state: if the change is rejected or needs confirmation, no render would do so.

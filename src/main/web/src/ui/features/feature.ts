@@ -30,7 +30,7 @@ export interface FormProps {
   readonly onClose: () => void;
 }
 
-export interface AttachEntry extends Pick<MenuItem, 'icon'> {
+interface AttachEntry extends Pick<MenuItem, 'icon'> {
   readonly label: Key;
   readonly Form: ComponentType<FormProps>;
 }

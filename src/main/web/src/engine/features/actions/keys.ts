@@ -1,9 +1,7 @@
-import type { ReadonlySignal } from '@preact/signals';
 import {
   type BackupLock,
   type Copy,
   type DeviceOffer,
-  type Me,
   type PasskeyRequest,
   Refusal,
   type Time,
@@ -41,7 +39,6 @@ const MAX_KEY_FILE_BYTES = 64 * 1024;
 const ignore = (_share: number): void => undefined;
 
 export interface KeyParts extends ArchiveParts, RestoreParts, PasskeyParts {
-  readonly me: ReadonlySignal<Me>;
   readonly checkKeys: () => void;
 }
 
@@ -220,7 +217,7 @@ export class KeyActions {
       if (fileBudget >= 0) await merge.change('settings', 'settings', old => ({ ...old, fileBudget }));
       const fresh = { address, key, secret, madeHere: false, identityTs: 0, ...backup };
       const kept = required(await merge.change('account', 'me', old => old ?? fresh), 'account').value;
-      if (kept.address !== address) throw new Refusal({ code: 'other_user', address: kept.address });
+      if (kept.address !== address) throw new Refusal({ code: 'other_user' });
       // If the secrets differ, the old client would delete one that is missing here, or it belongs to a thief from
       // before a key reset.
       if (kept.secret !== secret) throw new Refusal({ code: 'other_secret' });

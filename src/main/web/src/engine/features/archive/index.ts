@@ -80,7 +80,7 @@ export async function openArchive(
     const merging = db.write(async write => {
       const present = await changeDocument(write, 'account', 'me', old => old);
       const self = present?.value.address ?? address;
-      if (!belongsTo(self)) throw new Refusal({ code: 'other_user', address: self });
+      if (!belongsTo(self)) throw new Refusal({ code: 'other_user' });
       const merge = new Merge(device.store, write, self);
       const records = decodeRecords(decrypt(file, fileKey, progress));
       const aborted = write.tx.done.catch(() => undefined);

@@ -36,7 +36,7 @@ export interface ArchivedAccount {
   readonly covered?: readonly Period[];
 }
 
-export type ArchivedPerson = Pick<Person, 'address' | 'blob' | 'ts'>;
+type ArchivedPerson = Pick<Person, 'address' | 'blob' | 'ts'>;
 
 export interface ArchivedChat extends Pick<Chat, 'id' | 'kind' | 'peer' | 'accepted' | 'position' | 'reads'> {
   /** The chat's draft. Included only when the account moves to another origin. */

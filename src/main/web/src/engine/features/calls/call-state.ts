@@ -37,7 +37,7 @@ export interface CallState {
   readonly expiresAt: Time;
 }
 
-export interface CallRecords {
+interface CallRecords {
   readonly invitation: Invitation;
   readonly caller: Address;
   /** The time of the invitation's record. */

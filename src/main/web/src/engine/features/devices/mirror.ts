@@ -17,7 +17,7 @@ import type { Field } from './fields';
 
 type Mirrored = 'chat' | 'person' | 'settings';
 
-export interface Mapping<T extends Mirrored> {
+interface Mapping<T extends Mirrored> {
   readonly type: T;
   readonly fields: readonly Field<Documents[T]>[];
   /** The key of a document's entries. */

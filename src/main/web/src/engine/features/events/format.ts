@@ -51,7 +51,7 @@ export const AUTHOR = '';
 export type Party = readonly string[];
 
 /** One choice for one date. */
-export interface Rsvp {
+interface Rsvp {
   readonly type: 'rsvp';
   readonly index: number;
   /** The start that the user has seen when answering. */
@@ -65,7 +65,7 @@ export interface Rsvp {
 }
 
 /** Says whom its author answers for. */
-export interface PartyStatement {
+interface PartyStatement {
   readonly type: 'party';
   readonly names: Party;
 }
@@ -90,7 +90,7 @@ export interface EventEdit {
   readonly text: string;
 }
 
-export type EventResponse = Rsvp | PartyStatement | EventChange | EventEdit;
+type EventResponse = Rsvp | PartyStatement | EventChange | EventEdit;
 
 /** The occurrence that a notice or a reminder is about. */
 export interface EventLink {

@@ -35,7 +35,7 @@ export class Unavailable extends ExpectedError {
 /** The priority of a download: needed on screen, a large download by the user, or a prefetch. */
 export type Need = 'urgent' | 'bulk' | 'automatic';
 
-export interface Slice {
+interface Slice {
   readonly bytes: Uint8Array;
   /** False if the piece could not be stored for lack of space. */
   readonly isKept: boolean;

@@ -15,7 +15,7 @@ import { MAX_BULK_REQUESTS, MAX_SMALL_REQUESTS } from './connections';
 import { EVERYTHING, type FileApi, filePath, type MissingPieces } from './file-api';
 import type { StoredFiles } from './stored-files';
 
-export interface UploadParts {
+interface UploadParts {
   readonly session: Session;
   readonly api: FileApi;
   readonly held: StoredFiles;

@@ -58,7 +58,7 @@ export async function beginAccount(device: Host, { key, secret }: Keys, about: P
     ...about,
   };
   const kept = await device.store.tables.account.change('me', old => old ?? account);
-  if (kept.address !== address && !about.madeHere) throw new Refusal({ code: 'other_user', address: kept.address });
+  if (kept.address !== address && !about.madeHere) throw new Refusal({ code: 'other_user' });
   // Remove the recovery words from the stored join attempt.
   await device.store.tables.joining.change('current', old => old && { link: old.link, offer: old.offer });
   await startAndPersist(device);

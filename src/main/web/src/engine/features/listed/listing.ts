@@ -80,7 +80,7 @@ export async function joinListed(parts: ListingParts, id: ChatId): Promise<void>
   await parts.groups.refresh(id);
   const chat = parts.session.store.tables.chat.at(id).peek();
   // A node that lacks the user's leave reports success without signing a join.
-  if (!chat?.role) throw new Refusal({ code: 'node_withholds', chat: id });
+  if (!chat?.role) throw new Refusal({ code: 'node_withholds' });
   await acceptChat(parts, id, acceptingPosition(chat));
 }
 

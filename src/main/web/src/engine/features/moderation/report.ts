@@ -17,7 +17,7 @@ import type { Files } from '../files/files';
 const MAX_RECIPIENTS = 10;
 const QUOTED_CHARS = 500;
 
-export interface ReportParts extends AcceptParts {
+interface ReportParts extends AcceptParts {
   readonly files: Files;
   readonly people: People;
   readonly roster: Roster;

@@ -26,7 +26,7 @@ import { isAddress } from '../../protocol/wire';
 import type { Chat } from '../../store/documents';
 import type { WireNode } from '../../sync/network';
 import { hasCode } from '../../sync/node/api';
-import { type Change, type SendOptions, storedOps } from '../../sync/op-sender';
+import { type Change, storedOps } from '../../sync/op-sender';
 import { GroupActions, type GroupParts } from '../actions/groups';
 import { listedGroups } from '../listed/listing';
 import { purgeTerms } from '../moderation/purge-terms';
@@ -120,8 +120,8 @@ export class AdminActions implements Admin {
     return { op, target: this.session.self, role: 'member', ...fields };
   }
 
-  private change(changes: readonly RosterChange[], options?: SendOptions): Promise<void> {
-    return this.write(() => changeAsAdmin(this.session, this.roster, changes, options));
+  private change(changes: readonly RosterChange[]): Promise<void> {
+    return this.write(() => changeAsAdmin(this.session, this.roster, changes));
   }
 
   /** Runs a write and then refreshes the view, even after a partial failure. */
@@ -283,7 +283,7 @@ export class AdminActions implements Admin {
       const { session, roster } = this;
       const verified = await this.parts.roster.verify();
       if (person === session.self || !verified.isMember(person)) throw new Refusal({ code: 'group_changed' });
-      const { admins } = this.parts.groups.require(roster.id, await storedOps(session, roster.id));
+      const { admins } = this.parts.groups.require(await storedOps(session, roster.id));
       if (!admins.includes(person))
         await changeAsAdmin(session, roster, [{ op: 'add', target: person, role: 'admin' }]);
       for (const id of groups) {
@@ -435,8 +435,7 @@ export class AdminActions implements Admin {
         if (isFlood && hasCode(e, 'stale_prev')) return;
         if (!hasCode(e, 'not_found')) throw e;
         // If the node has merely lost the person's join, a re-upload would make them a member again.
-        if ((await this.verifiedRoster())?.isMember(target))
-          throw new Refusal({ code: 'node_withholds', chat: roster.id });
+        if ((await this.verifiedRoster())?.isMember(target)) throw new Refusal({ code: 'node_withholds' });
       });
       // Look again, since the key could admit more people until its removal.
       const { invitees, nodes, keys } = await this.findLeftovers(target);

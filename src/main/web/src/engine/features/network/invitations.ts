@@ -39,7 +39,6 @@ export interface Invitation {
   readonly replaces?: Address | undefined;
   readonly group: ChatId | null;
   readonly state: LinkState;
-  readonly ended: Time | null;
   readonly joined: readonly Address[];
 }
 

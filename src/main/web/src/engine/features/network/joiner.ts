@@ -278,7 +278,7 @@ export class Joiner {
     const user = activeUser(this.user);
     await Promise.all([user.network.update().then(() => user.reconnect()), group && user.groups.refresh(group)]);
     if (group) {
-      if (!this.tables.chat.at(group).peek()?.role) throw new Refusal({ code: 'node_withholds', chat: group });
+      if (!this.tables.chat.at(group).peek()?.role) throw new Refusal({ code: 'node_withholds' });
       await acceptChat(user, group);
       return group;
     }

@@ -250,7 +250,7 @@ export class LinkActions implements Omit<Links, 'revoke'> {
     return all.map(one => this.show(one));
   }
 
-  private show(invitation: Omit<Invitation, 'op_id' | 'author' | 'ended'>): Link {
+  private show(invitation: Omit<Invitation, 'op_id' | 'author'>): Link {
     const { address, maker, created, expires, uses, used, group, state, joined, approval, replaces } = invitation;
     const person = (one: Address) => this.parts.people.at(one).peek();
     const title = group && this.groupAt(group) ? this.session.store.tables.chat.peekRequired(group).title : '';

@@ -11,12 +11,12 @@ declare module '../../../model/features' {
   }
 }
 
-export interface PinnedQuote extends Quote {
+interface PinnedQuote extends Quote {
   /** Set for an admin if the node no longer has the message, so that new devices and newcomers do not get it. */
   readonly hasExpired?: true;
 }
 
-export interface ChatPins {
+interface ChatPins {
   /**
    * The newest pin first, without messages that are gone or undecryptable. One without an author is not on this device
    * yet: `Chat.showQuoted` fetches it.

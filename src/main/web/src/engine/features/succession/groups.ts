@@ -9,7 +9,7 @@ import type { Successors } from './successors';
 /** A key that left a group at most this long before leaving the network is assumed to have left for its successor. */
 export const HANDOVER_MS = 7 * DAY;
 
-export interface Vacancy {
+interface Vacancy {
   readonly old: Address;
   readonly next: Address;
   /** The old key's last role. */

@@ -217,7 +217,7 @@ async function handOverAll(parts: LockOutParts, next: Address): Promise<void> {
 
 async function handOver({ session, groups }: LockOutParts, id: ChatId, next: Address): Promise<void> {
   const writer = new GroupWriter(session, groups);
-  const state = groups.require(id, (await groups.refresh(id)).ops);
+  const state = groups.require((await groups.refresh(id)).ops);
   // A listed group's node removes the old key. A leave would keep the new key from rejoining.
   if (state.listed) return;
   const isAdmin = state.admins.includes(session.self);

@@ -53,7 +53,7 @@ export async function previewUndoLost(parts: LostAccountParts, key: Address, sin
   const changes = await parts.roster.verify();
   const id = parts.roster.id ?? '';
   const roster = await groups.fetchOps(id);
-  const state = groups.require(id, roster.ops);
+  const state = groups.require(roster.ops);
   const admins = formerAdminKeys(changes, key, session.self);
   const results = admins.flatMap(admin => {
     const plan = planUndo(roster, state, session.self, admin, since, session.env.now());
@@ -75,7 +75,7 @@ export async function undoLost(parts: LostAccountParts, key: Address, since: Tim
   const changes = await parts.roster.verify();
   for (const admin of formerAdminKeys(changes, key, session.self)) {
     const roster = await groups.fetchOps(id);
-    const plan = planUndo(roster, groups.require(id, roster.ops), session.self, admin, since, session.env.now());
+    const plan = planUndo(roster, groups.require(roster.ops), session.self, admin, since, session.env.now());
     if (plan) await sendAndStoreOps(session, id, [plan.removal], plan.seen, { undo: true });
   }
 }

@@ -23,7 +23,7 @@ export interface ChatFacts {
   readonly retiredSince: (key: Address) => Time | undefined;
 }
 
-export interface RosterFacts {
+interface RosterFacts {
   readonly people: PersonMap;
   /** Whether a key's owner has left the network, although a closed group may still list the key. */
   hasDeparted(key: Address): boolean;

@@ -6,7 +6,7 @@ import type { ChatFacts } from './chat-facts';
 import type { Posted } from './posted';
 import { counts } from './standing';
 
-export interface OfferFacts extends ChatFacts {
+interface OfferFacts extends ChatFacts {
   readonly group: GroupState;
   readonly ops: readonly Op[];
   /** When the group has lost its last admin; undefined while it has one. */

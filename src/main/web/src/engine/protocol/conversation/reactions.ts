@@ -15,7 +15,7 @@ export interface Count {
   readonly own: boolean;
 }
 
-export interface Reactor {
+interface Reactor {
   readonly user: Address;
   readonly emoji: string;
   readonly hlc: string;

@@ -12,7 +12,7 @@ export const MAX_SEEN = 128;
 /** The maximum number of chat keys for one recipient of a key grant. */
 export const MAX_GRANTED_KEYS = 256;
 
-export interface Grant {
+interface Grant {
   /** A prefix of the removal ops that the grant's author knew: see `Audience.removals`. */
   readonly seen: readonly string[];
   /** One ciphertext per recipient, in the order of the message's `to`. */

@@ -7,7 +7,7 @@ import { isAdd, type Authorities } from './admins';
 import type { Graph } from './graph';
 
 /** An authorized add of an invitation or a node. */
-export interface LimitedAdd {
+interface LimitedAdd {
   /** The member on whose behalf the link was made, or else the add's author. */
   readonly maker: Address;
   /** The indexes of the admins' ops that terminate this add. */

@@ -22,7 +22,7 @@ export interface Deleted {
   readonly time: Time;
 }
 
-export interface Deleting {
+interface Deleting {
   /** The fields that an undo restores. */
   readonly before: Omit<DeletionFields, 'deleting'> &
     DraftFields &

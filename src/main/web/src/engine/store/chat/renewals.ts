@@ -6,7 +6,7 @@ export interface RenewalFields {
 }
 
 /** The last time that this device has compared a group's old pins with the node. */
-export interface PinCheck {
+interface PinCheck {
   readonly time: Time;
   /** A fingerprint of the pins and their local copies. When it changes, another check is due. */
   readonly state: string;

@@ -27,7 +27,7 @@ export interface SummaryFields {
   readonly unfetched?: readonly MessageId[] | undefined;
 }
 
-export interface LatestReaction extends Pick<Posted, 'author' | 'hlc'> {
+interface LatestReaction extends Pick<Posted, 'author' | 'hlc'> {
   readonly emoji: string;
 }
 

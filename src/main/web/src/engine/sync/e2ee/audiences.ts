@@ -62,8 +62,8 @@ export class Audiences {
     }
     const stored = await store.tables.group.read(id);
     const { ops, cursor, withheld } = stored?.cursor ? stored : await this.groups.fetch(id);
-    const state = this.groups.require(id, ops);
-    if (withheld) throw new Refusal({ code: 'node_withholds', chat: id });
+    const state = this.groups.require(ops);
+    if (withheld) throw new Refusal({ code: 'node_withholds' });
     const gone = roster ? [] : await this.outsidersIn(state, changes);
     return { ...this.ofGroup(state, changes, gone), conditions: { ...conditions, ops: cursor }, timer: state.timer };
   }

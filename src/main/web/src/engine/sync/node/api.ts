@@ -31,7 +31,6 @@ export interface NodeInfo {
   /** The node's current and former URLs; set only if its URL has changed. */
   readonly url?: string;
   readonly former_urls?: readonly string[];
-  readonly version: string;
   readonly access?: Access;
   readonly message_days?: number;
   readonly file_days?: number;
@@ -39,7 +38,6 @@ export interface NodeInfo {
   readonly other_nodes?: readonly { readonly url: string; readonly peer_id: string }[];
   /** The number of connected peers. */
   readonly peers?: number;
-  readonly limits: { readonly [name: string]: number };
   readonly network: { readonly catching_up: boolean };
 }
 
@@ -100,7 +98,6 @@ export const hasCode = (e: unknown, ...codes: ErrorCode[]): e is ApiError =>
   e instanceof ApiError && codes.includes(e.code);
 
 export interface OpResult {
-  readonly op_id: string;
   readonly status: 'accepted' | 'committed' | 'replicated' | 'known' | 'rejected';
   readonly hlc?: string;
   readonly code?: ErrorCode;

@@ -10,7 +10,7 @@ export const MAX_REFUSED_BACKOFF_MS = 300_000;
 const SILENCE_MS = 40_000;
 
 /** Runs one connection until it ends; calls `heard` whenever data arrives from the node. */
-export type Connect = (signal: AbortSignal, heard: () => void) => Promise<void>;
+type Connect = (signal: AbortSignal, heard: () => void) => Promise<void>;
 
 export class Connection {
   private wake = (): void => undefined;

@@ -190,7 +190,7 @@ export class PushReader {
     const { session, groups, people } = this;
     require((await new NetworkState(session).refresh()).id === id, 'the roster');
     const { ops } = await groups.fetchOps(id);
-    const state = groups.require(id, ops);
+    const state = groups.require(ops);
     const changes = keyChangesOf(id, ops);
     require(changes !== undefined, 'the roster');
     const network = { id, name: clean(state.title) };
@@ -224,7 +224,7 @@ export class PushReader {
       require(isAddress(peer) && dialogId(self, peer) === id, 'ids');
       return this.tables.chat.change(id, old => old ?? newChat(id, { kind: 'dm', peer }, this.session.env.now()));
     }
-    const state = this.groups.require(id, (await this.groups.fetch(id)).ops);
+    const state = this.groups.require((await this.groups.fetch(id)).ops);
     const { kind } = state.create;
     require(kind !== 'network' &&
       (!state.listed || this.tables.network.get('current')?.roster !== undefined), 'a chat');

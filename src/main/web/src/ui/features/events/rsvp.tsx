@@ -15,7 +15,7 @@ import type { Selection } from './forms';
 import { PartyForm } from './party-form';
 
 /** Resolves to whether the answer is stored. */
-export type Answerer = (name: string, choice: Choice | undefined) => Promise<boolean>;
+type Answerer = (name: string, choice: Choice | undefined) => Promise<boolean>;
 
 /** Returns the choices for the user's party, and a function that makes one. The first asks who that party is. */
 export function useChoices(occurrence: Occurrence, selection: Selection | undefined): [Choices, Answerer] {

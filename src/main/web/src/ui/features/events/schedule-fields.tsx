@@ -19,7 +19,7 @@ function timeIn(value: string): number {
 }
 
 /** A time and a place, as they are typed. */
-export interface ScheduleInput {
+interface ScheduleInput {
   readonly from: string;
   readonly to: string;
   readonly place: string;

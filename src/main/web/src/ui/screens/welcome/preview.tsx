@@ -17,7 +17,7 @@ import { JoinForm } from './join-form';
 
 const RETRY_MS = 5_000;
 
-export interface LinkView {
+interface LinkView {
   /** Changes when the view does, so that its heading or its field takes the focus. */
   readonly kind: 'loading' | 'waiting' | 'refused' | 'ready';
   readonly picture: JSX.Element;

@@ -4,7 +4,7 @@ import { t } from '../../shared/texts';
 import { useLoad } from '../../shared/use-load';
 
 /** How an outsider gets into the network by a link of a member, who cannot admit her. */
-export interface Admission {
+interface Admission {
   /** The poster's URL. */
   readonly poster?: string | undefined;
   /** Without a poster, the name of the admin to ask. */

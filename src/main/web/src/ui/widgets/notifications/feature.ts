@@ -1,7 +1,7 @@
 import type { PushNotification } from '../../../engine/views/push/push-reader';
 import type { Time } from '../../../model';
 
-export interface FeatureNotification {
+interface FeatureNotification {
   /** It is shown even without previews, so it must not quote the message. */
   readonly body: string;
   readonly isSilent?: boolean;

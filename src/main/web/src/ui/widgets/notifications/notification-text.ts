@@ -9,7 +9,7 @@ import { t } from '../../shared/texts';
 
 const MAX_CHARACTERS = 300;
 
-export interface NotificationText {
+interface NotificationText {
   readonly title: string;
   readonly body: string;
   /** The id of the chat or the network, each of which has one notification. */

@@ -7,7 +7,7 @@ import { useLoad } from '../../shared/use-load';
 
 const STEP = 30;
 
-export interface Colleagues {
+interface Colleagues {
   readonly people: readonly Person[];
   /** The infinite-scroll sentinel, to be rendered after the results. */
   readonly end: JSX.Element | null;

@@ -27,7 +27,7 @@ const TAGS = [
   [BOLD, 'strong'],
 ] as const;
 
-export interface Formatted {
+interface Formatted {
   readonly blocks: readonly Block<Mention>[];
   /** The texts of all runs, with a line break between blocks. */
   readonly text: string;

@@ -54,21 +54,6 @@ export function CopyRow({ label, text }: { label: string; text: string }): JSX.E
   );
 }
 
-/** A card that shows its rows only after its first row was pressed. */
-export function FoldedCard({ label, children }: { label: string; children: ComponentChildren }): JSX.Element {
-  return (
-    <details class="card folded-card">
-      <summary class="row">
-        <span class="row-label">{label}</span>
-        <span class="row-end">
-          <Icon name="down" />
-        </span>
-      </summary>
-      {children}
-    </details>
-  );
-}
-
 /** Gives the focus to the top sheet when the row that had it has left a list. */
 export function useFocusInSheet(): void {
   useEffect(() => {

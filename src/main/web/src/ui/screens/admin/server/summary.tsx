@@ -98,7 +98,7 @@ export function NodeFigures({
 }
 
 /** A named figure. A dash stands for a value that the node does not know yet. */
-export function Figure({
+function Figure({
   name,
   value,
   children,
