@@ -36,10 +36,6 @@ jobs:
     needs: version
     uses: ./.github/workflows/test.yml
 
-  all:
-    needs: version
-    uses: ./.github/workflows/all.yml
-
   # A known vulnerability in a library stops the release.
   scan:
     needs: version
@@ -103,7 +99,7 @@ jobs:
           retention-days: 7
 
   publish:
-    needs: [test, all, scan, build]
+    needs: [test, scan, build]
     runs-on: ubuntu-24.04
     timeout-minutes: 20
     permissions:

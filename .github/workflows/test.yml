@@ -1,3 +1,4 @@
+# A pull request and a release run the gate and all parts of .ci/all. A push to a branch runs the gate and the analysis.
 name: Test
 
 on:
@@ -39,8 +40,14 @@ jobs:
           path: target/*-reports
           retention-days: 14
 
+  all:
+    if: github.event_name != 'push' || github.ref_type != 'branch'
+    uses: ./.github/workflows/all.yml
+
+  # For the other events, this is a part of the job "all".
   analysis:
     name: Error Prone and NullAway
+    if: github.event_name == 'push' && github.ref_type == 'branch'
     runs-on: ubuntu-24.04
     timeout-minutes: 20
     steps:
