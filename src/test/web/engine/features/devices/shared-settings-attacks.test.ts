@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { after, test } from 'node:test';
 import { AccountActions } from 'engine/features/actions/account';
+import { Merge } from 'engine/features/archive/merge';
 import { base64, concat, hex } from 'engine/base/bytes';
 import { sleep } from 'engine/base/environment';
 import { BATCH_MS } from 'engine/features/devices/sharing';
@@ -128,7 +129,13 @@ test('a message that is signed far ahead does not count, even if a node delivers
   await map.take([
     { id: '', author: user.session.self, ts, hlc: hlcAt(ts), type: SHARED, text: '', control, encrypted: true },
   ]);
-  await map.merge([blocking(somebody(), ts), genuine, { ...genuine, kind: Kind.device }]);
+  const archived = encodeEntries([blocking(somebody(), ts), genuine, { ...genuine, kind: Kind.device }]);
+  const merged = await device.store.db.write(async write => {
+    const merge = new Merge(device.store, write, user.session.self);
+    await merge.add({ type: 'map', entries: archived });
+    return merge;
+  });
+  merged.publish();
   assert.deepEqual(
     map.entries().filter(({ key, kind }) => kind === Kind.blocked || key === genuine.key),
     [genuine],

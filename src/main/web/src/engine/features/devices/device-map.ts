@@ -5,7 +5,7 @@ import { append } from '../../base/lists';
 import type { Session } from '../../sync/session';
 import type { Edit } from '../../store/database';
 import type { Message, StoredEntry } from '../../store/documents';
-import { supersedes, entriesIn, type Entry, idOf, Kind, MAX_AHEAD_MS } from '../../protocol/shared-entries';
+import { supersedes, entriesIn, type Entry, idOf, MAX_AHEAD_MS } from '../../protocol/shared-entries';
 
 const MAX_ENTRIES = 100_000;
 
@@ -37,15 +37,6 @@ export class DeviceMap {
 
   stored(): StoredEntry[] {
     return this.table.peekAll();
-  }
-
-  /**
-   * Merges entries from an archive, another device or an earlier account, except their device list. Winning entries are
-   * applied to chats, people and settings, and sent to the other devices. Callers must not copy those fields directly,
-   * which would count as a new change by the user.
-   */
-  merge(entries: readonly Entry[]): Promise<void> {
-    return this.add(entries.filter(({ kind }) => kind !== Kind.device).map(entry => [entry, 0]));
   }
 
   /** Merges the entries of messages that one of the user's devices has sent. */
