@@ -1,5 +1,4 @@
-// Checks the types, lint rules, layers and format of the web client and its tests, and reports all failures: node
-// check.mjs
+// `npm run lint`: checks the types, lint rules, layers and format of the web client and its tests. Shows all failures.
 import { spawnSync } from 'node:child_process';
 import { delimiter } from 'node:path';
 import { fileURLToPath } from 'node:url';

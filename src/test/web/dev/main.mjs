@@ -1,4 +1,4 @@
-// The program behind .ci/dev: the development server, and a node for it unless --node names one.
+// `npm run dev`: the development server, and a node for it unless --node names one.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync } from 'node:fs';
@@ -34,6 +34,6 @@ try {
   const { address } = await startDevServer({ nodeUrl, port: Number(values.port) });
   console.log(`The page is at ${address}, and reloads after each edit in src/main/web.`);
 } catch (error) {
-  console.error(`${error.message}\nusage: .ci/dev [--port=3001] [--node=URL]`);
+  console.error(`${error.message}\nusage: npm run dev -- [--port=3001] [--node=URL]`);
   process.exit(1);
 }
