@@ -84,7 +84,7 @@ class LayersTest {
           Map.entry("node.turn", HTTP_ENDPOINTS + " node.http"),
           Map.entry("node.monitoring", "protocol crypto node.bus"),
           Map.entry("node.site", HTTP_ENDPOINTS + " node.http"),
-          Map.entry("node.http", HTTP_ENDPOINTS + " node.export node.monitoring"),
+          Map.entry("node.http", HTTP_ENDPOINTS + " node.monitoring"),
           Map.entry(
               "node",
               HTTP

@@ -14,8 +14,9 @@ import dev.parley.client.events.LiveEventReader;
 import dev.parley.client.groups.GroupClientImpl;
 import dev.parley.client.groups.JoinBudget;
 import dev.parley.client.http.BlockingHttp;
+import dev.parley.client.http.JsonTrees;
 import dev.parley.client.http.NodeInfo;
-import dev.parley.client.http.RecordJson;
+import dev.parley.client.http.RequestFields;
 import dev.parley.client.http.ResponseReader;
 import dev.parley.client.http.Results.MessagePageImpl;
 import dev.parley.client.http.SignedRequests;
@@ -28,6 +29,7 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.InboxFilter;
 import dev.parley.protocol.SignedMessage;
 import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.json.ApiJson;
 import dev.parley.protocol.records.FileRecord;
 import dev.parley.protocol.records.Identity;
 import dev.parley.protocol.records.Message;
@@ -194,10 +196,10 @@ public final class ParleyClientImpl implements ParleyClient {
       body.put("text", draft.text());
     }
     if (!draft.control().isEmpty()) {
-      body.put("control", RecordJson.base64(draft.control()));
+      body.put("control", RequestFields.base64(draft.control()));
     }
-    RecordJson.put(body, Drafts.directive(draft));
-    RecordJson.put(body, conditions);
+    body.mergeIn(JsonTrees.of(ApiJson::writeDirective, Drafts.directive(draft)));
+    RequestFields.putConditions(body, conditions);
     String path = to.path() + (controlOnly ? "/control" : "/messages");
     return kindOf(to)
         .compose(kind ->
@@ -382,7 +384,7 @@ public final class ParleyClientImpl implements ParleyClient {
    * @param replacedTs the signed time of the known identity
    */
   public Future<Receipt> putIdentity(Bytes blob, long replacedTs) {
-    JsonObject body = new JsonObject().put("blob", RecordJson.base64(blob));
+    JsonObject body = new JsonObject().put("blob", RequestFields.base64(blob));
     return requests.write(
         "PUT",
         "/identity",
@@ -445,7 +447,7 @@ public final class ParleyClientImpl implements ParleyClient {
     }
     return requests.query(
         "/identities",
-        new JsonObject().put("addresses", addresses).put("known", RecordJson.versions(known)),
+        new JsonObject().put("addresses", addresses).put("known", RequestFields.versions(known)),
         json -> ResponseReader.identities(json, new TreeSet<>(users)));
   }
 

@@ -4,7 +4,7 @@ import static dev.parley.Wait.await;
 
 import dev.parley.FreePort;
 import dev.parley.Wait;
-import dev.parley.client.http.RecordJson;
+import dev.parley.client.http.JsonTrees;
 import dev.parley.client.http.RequestSigner;
 import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.keys.KeyType;
@@ -15,6 +15,8 @@ import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.NodeId;
 import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.json.ApiJson;
+import dev.parley.protocol.json.SubmittedOpJson;
 import dev.parley.protocol.records.Identity;
 import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.Message;
@@ -121,7 +123,7 @@ public final class ScriptedNode {
   public JsonObject founding(SigningKey creator, String title) {
     Bytes nonce = Bytes.of(new byte[Limits.NONCE_BYTES]);
     MemberOp op = record(creator, signed -> MemberOp.create(ChatKind.GROUP, nonce, title, signed));
-    return RecordJson.op(op)
+    return JsonTrees.of(SubmittedOpJson::write, op)
         .put("op_id", op.key().toHex())
         .put("chat_id", op.chat().toHex())
         .put("author", op.author().toString())
@@ -174,7 +176,7 @@ public final class ScriptedNode {
     }
 
     public Stream message(String cursor, Message message) {
-      return event(cursor, "message", RecordJson.message(message));
+      return event(cursor, "message", JsonTrees.of(ApiJson::writeMessage, message));
     }
 
     public Stream event(String cursor, String type, JsonObject data) {

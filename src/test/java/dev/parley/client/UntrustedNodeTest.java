@@ -5,7 +5,7 @@ import static dev.parley.Wait.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.content.Draft;
-import dev.parley.client.http.RecordJson;
+import dev.parley.client.http.JsonTrees;
 import dev.parley.client.http.RequestSigner;
 import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.keys.KeyType;
@@ -16,6 +16,7 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.NodeId;
 import dev.parley.protocol.SignedMessage;
 import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.json.ApiJson;
 import dev.parley.protocol.records.Identity;
 import dev.parley.protocol.records.Message;
 import dev.parley.protocol.records.SigningString;
@@ -91,7 +92,7 @@ class UntrustedNodeTest {
   }
 
   private void assertRejected(JsonObject tampered, String reason) {
-    MessagePage page = read(tampered, RecordJson.message(message("true")));
+    MessagePage page = read(tampered, JsonTrees.of(ApiJson::writeMessage, message("true")));
     assertThat(page.messages()).extracting(SignedMessage::text).containsExactly("true");
     assertThat(page.rejected()).hasSize(1);
     assertThat(page.rejected().get(0).reason()).contains(reason);
@@ -99,14 +100,14 @@ class UntrustedNodeTest {
 
   @Test
   void honest_messages_pass() {
-    MessagePage page = read(RecordJson.message(message("true")));
+    MessagePage page = read(JsonTrees.of(ApiJson::writeMessage, message("true")));
     assertThat(page.messages()).hasSize(1);
     assertThat(page.rejected()).isEmpty();
   }
 
   @Test
   void a_changed_text_is_rejected() {
-    assertRejected(RecordJson.message(message("x")).put("text", "y"), "msg_id");
+    assertRejected(JsonTrees.of(ApiJson::writeMessage, message("x")).put("text", "y"), "msg_id");
   }
 
   @Test
@@ -115,7 +116,7 @@ class UntrustedNodeTest {
         new RequestSigner(reader, SigningString.PLAIN, NODE)
             .record(TS, signed -> Message.dialog(author.address(), 0, "y", Bytes.EMPTY, signed))
             .withHlc(Hlc.of(TS, 0));
-    JsonObject forged = RecordJson.message(message("y"));
+    JsonObject forged = JsonTrees.of(ApiJson::writeMessage, message("y"));
     forged.put("sig", other.signed().signature().toHex());
     assertRejected(forged, "sig is not a valid signature of the author");
   }
@@ -124,7 +125,8 @@ class UntrustedNodeTest {
   void a_message_signed_for_another_node_is_rejected() {
     NodeId elsewhere =
         NodeId.of(PrivateKey.generate(KeyType.SECP256K1, new SecureRandom()).peerId().bytes());
-    JsonObject moved = RecordJson.message(message("x")).put("origin", elsewhere.toString());
+    JsonObject moved =
+        JsonTrees.of(ApiJson::writeMessage, message("x")).put("origin", elsewhere.toString());
     assertRejected(moved, "sig is not a valid signature of the author");
   }
 
@@ -135,13 +137,13 @@ class UntrustedNodeTest {
         new RequestSigner(author, SigningString.PLAIN, NODE)
             .record(TS, signed -> Message.dialog(third, 0, "x", Bytes.EMPTY, signed))
             .withHlc(Hlc.of(TS, 0));
-    assertRejected(RecordJson.message(elsewhere), "another chat's");
+    assertRejected(JsonTrees.of(ApiJson::writeMessage, elsewhere), "another chat's");
   }
 
   @Test
   void a_timestamp_far_from_the_signed_time_is_rejected() {
     Message old = message("x").withHlc(Hlc.of(TS + 41_000, 0));
-    assertRejected(RecordJson.message(old), "hlc");
+    assertRejected(JsonTrees.of(ApiJson::writeMessage, old), "hlc");
   }
 
   @Test
@@ -162,7 +164,7 @@ class UntrustedNodeTest {
         new RequestSigner(reader, SigningString.PLAIN, NODE)
             .record(TS, signed -> Identity.of(Bytes.of(new byte[] {1}), signed))
             .withHlc(Hlc.of(TS, 0));
-    answer = RecordJson.identity(mine);
+    answer = JsonTrees.of(ApiJson::writeIdentity, mine);
     assertThat(failure(client.identity(author.address())))
         .isInstanceOf(UntrustedResponseException.class)
         .hasMessageContaining("another user's");

@@ -14,7 +14,6 @@ import dev.parley.client.ClientOptions;
 import dev.parley.client.http.BlockingHttp;
 import dev.parley.client.http.HttpTransport;
 import dev.parley.client.http.JsonFields;
-import dev.parley.client.http.RecordJson;
 import dev.parley.client.http.RequestSigner;
 import dev.parley.node.http.api.OpsBody;
 import dev.parley.node.http.api.UnsignedRequest;
@@ -166,7 +165,7 @@ public final class ApiCommand extends Command implements Callable<Integer> {
 
   private static ChatKind kindOf(BlockingClient link, Hash chat) {
     return link.await(
-        link.client().requests().get("/groups/" + chat + "/members?limit=1", RecordJson::kind));
+        link.client().requests().get("/groups/" + chat + "/members?limit=1", JsonFields::kind));
   }
 
   private UnsignedRequest withSignedOps(UnsignedRequest request, RequestSigner signer, long now) {

@@ -17,12 +17,13 @@ import dev.parley.client.content.Content;
 import dev.parley.client.content.Markup;
 import dev.parley.client.content.Poll;
 import dev.parley.client.conversation.Votes;
-import dev.parley.client.http.RecordJson;
+import dev.parley.client.http.JsonTrees;
 import dev.parley.client.http.Results.ReceiptImpl;
 import dev.parley.client.network.GroupListing;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.ReadPosition;
+import dev.parley.protocol.json.ApiJson;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -52,7 +53,7 @@ final class ChatJson {
 
   /** A message with its decrypted content, and how it was encrypted. */
   static JsonObject message(ChatMessage message) {
-    JsonObject json = RecordJson.message(ChatMessages.read(message).message());
+    JsonObject json = JsonTrees.of(ApiJson::writeMessage, ChatMessages.read(message).message());
     // Reports a repeat under the id and the HLC timestamp of its first attempt.
     json.put("msg_id", message.id().toHex()).put("hlc", Long.toString(message.hlc()));
     return EncryptionFormat.put(putContent(json, message), ChatMessages.protection(message));

@@ -10,8 +10,10 @@ import dev.parley.client.chat.ChatEvent;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.events.LiveEventRecords.GroupChangeImpl;
 import dev.parley.client.events.LiveEventRecords.NewIdentityImpl;
-import dev.parley.client.http.RecordJson;
+import dev.parley.client.http.JsonTrees;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.json.ApiJson;
+import dev.parley.protocol.json.SubmittedOpJson;
 import dev.parley.protocol.records.MemberOp;
 import io.vertx.core.json.JsonObject;
 import java.util.Locale;
@@ -50,7 +52,8 @@ final class EventJson {
     if (event instanceof GroupChangeImpl it) {
       return member(json.put("event", "member"), it);
     } else if (event instanceof NewIdentityImpl it) {
-      return json.put("event", "identity").mergeIn(RecordJson.identity(it.identity()));
+      return json.put("event", "identity")
+          .mergeIn(JsonTrees.of(ApiJson::writeIdentity, it.identity()));
     } else if (event instanceof ReadPosition it) {
       return read(json.put("event", "read"), it, self);
     } else if (event instanceof LiveEvent.Typing it) {
@@ -73,7 +76,7 @@ final class EventJson {
     MemberOp op = change.op();
     return json.put("chat_id", op.chat().toHex())
         .put("op_id", op.key().toHex())
-        .mergeIn(RecordJson.op(op))
+        .mergeIn(JsonTrees.of(SubmittedOpJson::write, op))
         .put("author", op.author().toString())
         .put("hlc", Long.toString(op.hlc()))
         .put("origin", op.signed().origin().toString())

@@ -12,7 +12,8 @@ import dev.parley.client.content.Draft;
 import dev.parley.client.conversation.Repeats;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.files.FileUpload;
-import dev.parley.client.http.RecordJson;
+import dev.parley.client.http.JsonFields;
+import dev.parley.client.http.RequestFields;
 import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
@@ -75,15 +76,16 @@ final class OutboxStore {
   record Item(Recipient chat, long sequence, JsonObject json) {
 
     Entry entry() {
-      Draft draft =
-          Draft.of(json.getString("text"), json.getInteger("msg_type"), RecordJson.control(json));
+      Bytes control =
+          json.getString("control") == null ? Bytes.EMPTY : JsonFields.bytes(json, "control");
+      Draft draft = Draft.of(json.getString("text"), json.getInteger("msg_type"), control);
       return new OutboxImpl.EntryImpl(id(), chat, Content.of(draft));
     }
 
     /** Returns the entry's first attempt, once it has been signed. */
     Repeats.@Nullable Attempt attempt() {
       return json.containsKey("digest")
-          ? new Repeats.Attempt(RecordJson.hash(json, "digest"), json.getLong("ts"))
+          ? new Repeats.Attempt(JsonFields.hash(json, "digest"), json.getLong("ts"))
           : null;
     }
 
@@ -96,7 +98,7 @@ final class OutboxStore {
     }
 
     private Hash id() {
-      return RecordJson.hash(json, "id");
+      return JsonFields.hash(json, "id");
     }
 
     private JsonArray paths() {
@@ -218,7 +220,7 @@ final class OutboxStore {
     return new JsonObject()
         .put("msg_type", draft.type())
         .put("text", draft.text())
-        .put("control", RecordJson.base64(draft.control()));
+        .put("control", RequestFields.base64(draft.control()));
   }
 
   Set<Recipient> chats() {

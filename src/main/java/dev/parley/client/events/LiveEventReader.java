@@ -20,7 +20,7 @@ import dev.parley.client.events.LiveEventRecords.ResyncImpl;
 import dev.parley.client.events.LiveEventRecords.TypingImpl;
 import dev.parley.client.http.HttpTransport;
 import dev.parley.client.http.JsonFields;
-import dev.parley.client.http.RecordJson;
+import dev.parley.client.http.VerifiedRecords;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -72,11 +72,12 @@ public final class LiveEventReader {
   private @Nullable LiveEvent read(SseParser.Event event) {
     try {
       return switch (event.type()) {
-        case "message" -> message(cursor(event), RecordJson.readMessage(data(event)));
+        case "message" -> message(cursor(event), VerifiedRecords.message(data(event)));
         case "member" -> groupChange(cursor(event), data(event));
         case "read" -> readPosition(cursor(event), data(event));
-        case "identity" -> new NewIdentityImpl(cursor(event), RecordJson.readIdentity(data(event)));
-        case Signal.KIND -> typing(cursor(event), RecordJson.readSignal(data(event)));
+        case "identity" ->
+            new NewIdentityImpl(cursor(event), VerifiedRecords.identity(data(event)));
+        case Signal.KIND -> typing(cursor(event), VerifiedRecords.signal(data(event)));
         case "ready" -> new ReadyImpl(cursor(event));
         case "resync" -> new ResyncImpl(cursor(event), data(event).getString("reason", ""));
         default -> null;
@@ -132,17 +133,17 @@ public final class LiveEventReader {
   }
 
   private static GroupChange groupChange(String cursor, JsonObject data) {
-    MemberOp op = RecordJson.readOp(data, RecordJson.hash(data, "chat_id"));
+    MemberOp op = VerifiedRecords.op(data, JsonFields.hash(data, "chat_id"));
     String standing = data.getString("standing");
-    Role role = standing == null ? null : RecordJson.constant(Role.class, standing, "standing");
+    Role role = standing == null ? null : JsonFields.constant(Role.class, standing, "standing");
     return new GroupChangeImpl(cursor, op, role);
   }
 
   private ReadPosition readPosition(String cursor, JsonObject data) {
-    Hash id = RecordJson.hash(data, "chat_id");
+    Hash id = JsonFields.hash(data, "chat_id");
     Address reader = Address.parse(JsonFields.text(data, "author"));
     Recipient chat =
-        RecordJson.kind(data) == ChatKind.DM
+        JsonFields.kind(data) == ChatKind.DM
             ? partner(reader, Address.parse(JsonFields.text(data, "peer")))
             : new Recipient.Group(id);
     if (!chat.chat(self).equals(id)) {

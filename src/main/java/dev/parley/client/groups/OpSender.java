@@ -13,7 +13,8 @@ import dev.parley.client.Receipt;
 import dev.parley.client.RefusedException;
 import dev.parley.client.groups.GroupClientImpl.History;
 import dev.parley.client.groups.GroupClientImpl.OpStore;
-import dev.parley.client.http.RecordJson;
+import dev.parley.client.http.JsonFields;
+import dev.parley.client.http.JsonTrees;
 import dev.parley.client.http.RequestSigner;
 import dev.parley.client.http.ResponseReader;
 import dev.parley.client.http.SignedRequests;
@@ -23,6 +24,7 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.json.SubmittedOpJson;
 import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.OpType;
 import dev.parley.protocol.records.Signed;
@@ -197,7 +199,7 @@ public final class OpSender {
     }
     return requests
         .get(
-            "/groups/" + chat + "/invitations?limit=1", json -> RecordJson.hashes(json, "own_adds"))
+            "/groups/" + chat + "/invitations?limit=1", json -> JsonFields.hashes(json, "own_adds"))
         .recover(failure ->
             failure instanceof ApiException
                 ? Future.succeededFuture(List.of())
@@ -329,7 +331,8 @@ public final class OpSender {
             ops.get(0).key(),
             author -> {
               JsonArray signed = new JsonArray();
-              ops.forEach(op -> signed.add(RecordJson.op(signedBy(author, op))));
+              ops.forEach(
+                  op -> signed.add(JsonTrees.of(SubmittedOpJson::write, signedBy(author, op))));
               JsonObject body = new JsonObject().put("ops", signed);
               return undo ? body.put("undo", true) : body;
             },

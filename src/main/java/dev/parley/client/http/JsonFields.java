@@ -1,9 +1,14 @@
 package dev.parley.client.http;
 
 import dev.parley.base.MalformedException;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +33,34 @@ public final class JsonFields {
 
   public static boolean flag(JsonObject json, String field) {
     return cast(json.getValue(field), Boolean.class, field);
+  }
+
+  public static Hash hash(JsonObject json, String field) {
+    return Hash.parse(text(json, field));
+  }
+
+  public static List<Hash> hashes(JsonObject json, String field) {
+    return texts(json, field).stream().map(Hash::parse).toList();
+  }
+
+  public static ChatKind kind(JsonObject json) {
+    return constant(ChatKind.class, text(json, "kind"), "kind");
+  }
+
+  public static <E extends Enum<E>> E constant(Class<E> type, String name, String field) {
+    try {
+      return Enum.valueOf(type, name.toUpperCase(Locale.ROOT));
+    } catch (IllegalArgumentException e) {
+      throw new MalformedException(field, "is unknown");
+    }
+  }
+
+  public static Bytes bytes(JsonObject json, String field) {
+    try {
+      return Bytes.of(Base64.getDecoder().decode(text(json, field)));
+    } catch (IllegalArgumentException e) {
+      throw new MalformedException(field, "must be base64");
+    }
   }
 
   public static JsonObject object(JsonObject json, String field) {

@@ -29,6 +29,7 @@ import dev.parley.protocol.NodeId;
 import dev.parley.protocol.ReadPosition;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.json.ApiJson;
 import dev.parley.protocol.records.Identity;
 import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.Message;
@@ -94,7 +95,7 @@ public final class ResponseReader {
 
   /** Parses and verifies a message that must belong to a certain chat. */
   public static Message message(JsonObject json, Hash chat, boolean isDialog) {
-    Message message = RecordJson.readMessage(json);
+    Message message = VerifiedRecords.message(json);
     // Checks the kind too, since anybody can sign a group message with the id of a dialog.
     if (!message.chat().equals(chat) || (message.kind() == ChatKind.DM) != isDialog) {
       throw new MalformedException("chat_id", "is another chat's");
@@ -109,8 +110,8 @@ public final class ResponseReader {
   }
 
   private static Conversation conversation(JsonObject json, Address self) {
-    Hash chat = RecordJson.hash(json, "chat_id");
-    ChatKind kind = RecordJson.kind(json);
+    Hash chat = JsonFields.hash(json, "chat_id");
+    ChatKind kind = JsonFields.kind(json);
     Address peer = kind == ChatKind.DM ? Address.parse(JsonFields.text(json, "peer")) : null;
     if (peer != null && !chat.equals(Ids.dmChat(self, peer))) {
       throw new MalformedException("chat_id", "does not derive from the two users");
@@ -136,11 +137,7 @@ public final class ResponseReader {
 
   public static @Nullable ReadPosition read(JsonObject json, String field) {
     JsonObject read = json.getJsonObject(field);
-    return read == null
-        ? null
-        : new ReadPosition(
-            Hlc.parse(JsonFields.text(read, "position"), "position"),
-            JsonFields.number(read, "ts").longValue());
+    return read == null ? null : ApiJson.readPosition(JsonTrees.fields(read));
   }
 
   public static MemberPage members(JsonObject json, Hash chat) {
@@ -149,7 +146,7 @@ public final class ResponseReader {
             .<Member>map(item ->
                 new MemberImpl(
                     Address.parse(JsonFields.text(item, "address")),
-                    RecordJson.constant(Role.class, JsonFields.text(item, "role"), "role"),
+                    JsonFields.constant(Role.class, JsonFields.text(item, "role"), "role"),
                     Hlc.parse(JsonFields.text(item, "since"), "since"),
                     Address.parse(JsonFields.text(item, "added_by")),
                     item.getString("inviter") == null
@@ -160,15 +157,15 @@ public final class ResponseReader {
             .toList();
     return new MemberPageImpl(
         chat,
-        RecordJson.kind(json),
+        JsonFields.kind(json),
         json.getString("title", ""),
-        RecordJson.hashes(json, "heads"),
+        JsonFields.hashes(json, "heads"),
         members,
         json.getString("next"));
   }
 
   public static Identity identity(JsonObject json, Address user) {
-    Identity identity = RecordJson.readIdentity(json);
+    Identity identity = VerifiedRecords.identity(json);
     if (!identity.author().equals(user)) {
       throw new MalformedException("address", "is another user's");
     }
@@ -180,7 +177,7 @@ public final class ResponseReader {
     if (items.size() > users.size()) {
       throw new MalformedException("identities", "are more than were asked for");
     }
-    List<Identity> identities = items.stream().map(RecordJson::readIdentity).toList();
+    List<Identity> identities = items.stream().map(VerifiedRecords::identity).toList();
     if (!identities.stream().map(Identity::author).allMatch(users::contains)) {
       throw new MalformedException("address", "is another user's");
     }
@@ -193,7 +190,7 @@ public final class ResponseReader {
    * @param id the field with the record's id
    */
   public static Receipt receipt(JsonObject json, @Nullable String id, SignedRecord sent) {
-    if (id != null && !RecordJson.hash(json, id).equals(sent.key())) {
+    if (id != null && !JsonFields.hash(json, id).equals(sent.key())) {
       throw new MalformedException(id, "is not what was sent");
     }
     return new ReceiptImpl(
@@ -251,7 +248,7 @@ public final class ResponseReader {
 
   /** Parses from a rejection the joins and links that an op must also reference. */
   public static List<Hash> unseen(JsonObject problem) {
-    return problem.getValue("unseen") == null ? List.of() : RecordJson.hashes(problem, "unseen");
+    return problem.getValue("unseen") == null ? List.of() : JsonFields.hashes(problem, "unseen");
   }
 
   /** A page of verified ops. A single invalid op makes the whole response untrusted. */
@@ -259,15 +256,15 @@ public final class ResponseReader {
 
   public static OpPage ops(JsonObject json, Hash chat) {
     return new OpPage(
-        objects(json, "ops").stream().map(op -> RecordJson.readOp(op, chat)).toList(),
-        RecordJson.hashes(json, "heads"),
+        objects(json, "ops").stream().map(op -> VerifiedRecords.op(op, chat)).toList(),
+        JsonFields.hashes(json, "heads"),
         cursor(json),
         json.getString("next") != null);
   }
 
   /** The verified ops of a list that has neither heads nor a cursor. */
   public static List<MemberOp> plainOps(JsonObject json, Hash chat) {
-    return objects(json, "ops").stream().map(op -> RecordJson.readOp(op, chat)).toList();
+    return objects(json, "ops").stream().map(op -> VerifiedRecords.op(op, chat)).toList();
   }
 
   private static String cursor(JsonObject json) {

@@ -9,7 +9,7 @@ import dev.parley.client.Recipient;
 import dev.parley.client.content.IdentityBlob;
 import dev.parley.client.groups.Change;
 import dev.parley.client.http.JsonFields;
-import dev.parley.client.http.RecordJson;
+import dev.parley.client.http.JsonTrees;
 import dev.parley.client.http.RequestSigner;
 import dev.parley.client.http.ResponseReader;
 import dev.parley.client.http.SignedRequests;
@@ -25,6 +25,7 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.json.JoinOpJson;
 import dev.parley.protocol.membership.GroupState;
 import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.Signed;
@@ -196,9 +197,8 @@ final class Joining {
     RequestSigner author = new RequestSigner(linkKey, SigningString.PLAIN, request.node());
     JsonArray items = new JsonArray();
     for (MemberOp op : ops) {
-      JsonObject item = RecordJson.op(author.record(op.signed().originTs(), op::signed));
-      List.of("op", "target", "sig_version").forEach(item::remove);
-      items.add(item.put("chat_id", op.chat().toHex()));
+      MemberOp signed = author.record(op.signed().originTs(), op::signed);
+      items.add(JsonTrees.of(JoinOpJson::write, signed));
     }
     return new JsonObject().put("invitation", linkKey.address().toString()).put("ops", items);
   }

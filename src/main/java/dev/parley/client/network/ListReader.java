@@ -11,7 +11,6 @@ import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.groups.GroupClientImpl;
 import dev.parley.client.http.JsonFields;
-import dev.parley.client.http.RecordJson;
 import dev.parley.client.http.ResponseReader;
 import dev.parley.client.http.SignedRequests;
 import dev.parley.protocol.Address;
@@ -80,7 +79,7 @@ final class ListReader {
 
   /** The ops that make the user an admin or a member. */
   List<Hash> ownAdds(Hash chat) {
-    return invitations(chat, 1, null, json -> RecordJson.hashes(json, "own_adds"));
+    return invitations(chat, 1, null, json -> JsonFields.hashes(json, "own_adds"));
   }
 
   List<Link> links(Hash chat, Predicate<Link> wanted) {

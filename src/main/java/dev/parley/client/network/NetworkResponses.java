@@ -1,12 +1,11 @@
 package dev.parley.client.network;
 
+import static dev.parley.client.http.JsonFields.hash;
 import static dev.parley.client.http.JsonFields.objects;
 import static dev.parley.client.http.JsonFields.text;
-import static dev.parley.client.http.RecordJson.hash;
 
 import dev.parley.client.content.IdentityBlob;
 import dev.parley.client.http.JsonFields;
-import dev.parley.client.http.RecordJson;
 import dev.parley.client.http.ResponseReader;
 import dev.parley.client.network.LinkPreview.Destination;
 import dev.parley.protocol.Address;
@@ -34,7 +33,7 @@ final class NetworkResponses {
         ? null
         : new Destination(
             hash(json, "chat_id"),
-            RecordJson.kind(json),
+            JsonFields.kind(json),
             json.getString("title", ""),
             JsonFields.number(json, "members").intValue(),
             hash(json, "op_id"),
@@ -136,7 +135,7 @@ final class NetworkResponses {
         address(json, "root"),
         JsonFields.number(json, "people").intValue(),
         strings(json, "waiting").stream().map(Address::parse).toList(),
-        RecordJson.constant(Role.class, text(json, "role"), "role"),
+        JsonFields.constant(Role.class, text(json, "role"), "role"),
         number(json, "stored", 0),
         new NetworkSettings(
             JsonFields.integer(settings, "message_days"),
@@ -149,14 +148,14 @@ final class NetworkResponses {
   static GroupListing listedGroup(JsonObject json) {
     return new GroupListing(
         hash(json, "chat_id"),
-        RecordJson.kind(json),
+        JsonFields.kind(json),
         json.getString("title", ""),
         JsonFields.number(json, "members").intValue(),
         JsonFields.number(json, "admins").intValue(),
         json.getValue("creator") == null ? null : Address.parse(text(json, "creator")),
         json.getBoolean("everyone", false),
         json.getBoolean("was_member", false),
-        RecordJson.constant(GroupListing.State.class, text(json, "state"), "state"));
+        JsonFields.constant(GroupListing.State.class, text(json, "state"), "state"));
   }
 
   /**
@@ -168,7 +167,7 @@ final class NetworkResponses {
         .map(item ->
             Ids.groupChat(
                 creator,
-                RecordJson.kind(item),
+                JsonFields.kind(item),
                 Bytes.of(HexFormat.of().parseHex(text(item, "nonce")))))
         .toList();
   }
@@ -211,7 +210,7 @@ final class NetworkResponses {
         json.getBoolean("approval", false),
         replaces(json),
         group == null ? null : Hash.parse(group),
-        RecordJson.constant(Link.State.class, text(json, "state"), "state"),
+        JsonFields.constant(Link.State.class, text(json, "state"), "state"),
         number(json, "ended", 0),
         strings(json, "joined").stream().map(Address::parse).toList());
   }

@@ -9,7 +9,6 @@ import dev.parley.client.MessagePage.Rejected;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.http.JsonFields;
-import dev.parley.client.http.RecordJson;
 import dev.parley.client.http.ResponseReader;
 import dev.parley.client.http.Results.RejectedImpl;
 import dev.parley.client.http.SignedRequests;
@@ -66,7 +65,7 @@ final class ReplicaApi {
     @Nullable Position position() {
       try {
         return Position.of(
-            Hlc.parse(JsonFields.text(json, "hlc"), "hlc"), RecordJson.hash(json, "msg_id"));
+            Hlc.parse(JsonFields.text(json, "hlc"), "hlc"), JsonFields.hash(json, "msg_id"));
       } catch (MalformedException | ClassCastException e) {
         return null;
       }
@@ -227,7 +226,7 @@ final class ReplicaApi {
                   Map<Hash, Listed> newest = new HashMap<>();
                   for (JsonObject row : atMost(limit, JsonFields.objects(json, "conversations"))) {
                     if (row.remove("last") instanceof JsonObject last) {
-                      newest.put(RecordJson.hash(row, "chat_id"), new Listed(last));
+                      newest.put(JsonFields.hash(row, "chat_id"), new Listed(last));
                     }
                   }
                   return new Inbox(ResponseReader.conversations(json, client.address()), newest);
@@ -250,7 +249,7 @@ final class ReplicaApi {
                   .query(
                       "/records/missing",
                       body,
-                      json -> atMost(some.size(), RecordJson.hashes(json, kind)))));
+                      json -> atMost(some.size(), JsonFields.hashes(json, kind)))));
     }
     return missing;
   }
@@ -294,7 +293,7 @@ final class ReplicaApi {
                         .filter(result -> "rejected".equals(result.getString("status")))
                         .collect(
                             Collectors.toMap(
-                                result -> RecordJson.hash(result, "id"),
+                                result -> JsonFields.hash(result, "id"),
                                 result -> result.getString("code", ""),
                                 (one, other) -> one))));
   }

@@ -7,11 +7,12 @@ import dev.parley.client.Recipient;
 import dev.parley.client.UnreachableException;
 import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.e2ee.EncryptedClient;
-import dev.parley.client.http.RecordJson;
+import dev.parley.client.http.JsonTrees;
 import dev.parley.client.store.SignedCopies;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.json.ReuploadJson;
 import dev.parley.protocol.membership.GroupState;
 import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.Message;
@@ -93,12 +94,16 @@ final class Reupload {
             OpsToReupload.of(
                     requireNonNull(client.knownGroupState(group)), missingOps, isAdminOf(group))
                 .stream()
-                .map(unit -> unit.stream().map(RecordJson::listedOp).toList())
+                .map(Reupload::toJson)
                 .toList();
         allAccepted &= FINAL.containsAll(sync.api.reupload("ops", units).values());
       }
     }
     return allAccepted;
+  }
+
+  private static List<JsonObject> toJson(List<MemberOp> ops) {
+    return ops.stream().map(op -> JsonTrees.of(ReuploadJson::writeOp, op)).toList();
   }
 
   private boolean isAdminOf(Hash group) {
@@ -137,7 +142,7 @@ final class Reupload {
     List<List<JsonObject>> units =
         copies.stream()
             .filter(copy -> missing.contains(copy.key()) && signed.has(copy))
-            .map(copy -> List.of(RecordJson.message(copy)))
+            .map(copy -> List.of(JsonTrees.of(ReuploadJson::writeMessage, copy)))
             .toList();
     Map<Hash, String> refused = sync.api.reupload("messages", units);
 

@@ -3,6 +3,9 @@ package dev.parley.node.export;
 import dev.parley.base.Digests;
 import dev.parley.base.MalformedException;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.json.ExportJson;
+import dev.parley.protocol.json.StrictFields;
+import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.SignedRecord;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,14 +37,16 @@ public final class ExportReader {
   public ExportReader(InputStream in) throws IOException {
     lines = new LineReader(in);
     long format;
-    LineFields header;
+    StrictFields header;
     try {
       byte[] line = lines.next();
       if (line == null) {
         throw new MalformedException("it is missing");
       }
-      header = LineFields.parse(line);
-      header.oneOf(RecordLine.TYPE, new String[] {ExportWriter.HEADER});
+      header = StrictFields.parse(line);
+      if (!header.text(ExportJson.TYPE).equals(ExportWriter.HEADER)) {
+        throw new MalformedException("it has another type");
+      }
       format = header.number("format");
       network = header.has("network") ? header.parsed("network", Hash::parse) : null;
       hash(line);
@@ -77,13 +82,13 @@ public final class ExportReader {
         defect = "the file is truncated: no end line follows line " + lines.number();
         return null;
       }
-      LineFields fields = LineFields.parse(line);
-      String type = fields.text(RecordLine.TYPE);
+      StrictFields fields = StrictFields.parse(line);
+      String type = fields.text(ExportJson.TYPE);
       if (type.equals(ExportWriter.END)) {
         defect = checkEnd(fields.number("records"), fields.text("sha256"));
         return null;
       }
-      return new Line(lines.number(), RecordLine.decode(type, fields), null);
+      return new Line(lines.number(), ExportJson.read(Domain.ofKind(type), fields), null);
     } catch (MalformedException e) {
       return new Line(lines.number(), null, e.getMessage());
     } finally {

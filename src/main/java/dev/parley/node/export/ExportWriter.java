@@ -4,6 +4,7 @@ import dev.parley.base.Digests;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.codec.JsonWriter;
+import dev.parley.protocol.json.ExportJson;
 import dev.parley.protocol.records.SignedRecord;
 import java.security.MessageDigest;
 import java.util.function.Consumer;
@@ -36,20 +37,20 @@ public final class ExportWriter {
    */
   public ExportWriter(Consumer<byte[]> lines, @Nullable Hash network, String version, long nowMs) {
     this.lines = lines;
-    JsonWriter json = new JsonWriter(256).object().field(RecordLine.TYPE, HEADER);
+    JsonWriter json = new JsonWriter(256).object().field(ExportJson.TYPE, HEADER);
     json.field("format", FORMAT).field("version", version).field("created", nowMs);
     line((network == null ? json : json.field("network", network)).end().toBytes());
   }
 
   public void write(SignedRecord record) {
-    line(RecordLine.encode(record));
+    line(ExportJson.write(record));
     records++;
   }
 
   /** Writes the end line. Without it the file counts as truncated. */
   public End end() {
     End end = new End(records, Bytes.of(digest.digest()));
-    JsonWriter json = new JsonWriter(128).object().field(RecordLine.TYPE, END);
+    JsonWriter json = new JsonWriter(128).object().field(ExportJson.TYPE, END);
     lines.accept(json.field("records", records).field("sha256", end.sha256()).end().toBytes());
     return end;
   }

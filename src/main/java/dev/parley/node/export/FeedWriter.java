@@ -1,6 +1,7 @@
 package dev.parley.node.export;
 
 import dev.parley.protocol.codec.JsonWriter;
+import dev.parley.protocol.json.ExportJson;
 import dev.parley.protocol.records.SignedRecord;
 import java.util.function.Consumer;
 
@@ -17,12 +18,12 @@ public final class FeedWriter {
   }
 
   public void write(SignedRecord record) {
-    lines.accept(RecordLine.encode(record));
+    lines.accept(ExportJson.write(record));
   }
 
   /** Writes a checkpoint cursor, from which a consumer that has all earlier lines can resume. */
   public void cursor(String cursor) {
-    JsonWriter json = new JsonWriter(64).object().field(RecordLine.TYPE, "cursor");
+    JsonWriter json = new JsonWriter(64).object().field(ExportJson.TYPE, "cursor");
     lines.accept(json.field("cursor", cursor).end().toBytes());
   }
 }

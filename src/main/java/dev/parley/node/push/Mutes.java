@@ -1,11 +1,12 @@
 package dev.parley.node.push;
 
 import dev.parley.node.bus.Notification;
-import dev.parley.node.http.request.JsonReader;
+import dev.parley.node.http.request.HttpError;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.codec.JsonReader;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Base64;
@@ -32,7 +33,7 @@ final class Mutes {
   /** Reads the body of a request. */
   static Mutes fromJson(byte[] body) {
     ByteBuffer entries = ByteBuffer.allocate(2 * MAX * ENTRY_BYTES);
-    try (JsonReader in = JsonReader.open(body)) {
+    try (JsonReader in = JsonReader.open(body, HttpError::invalid)) {
       for (String name = in.nextField(); name != null; name = in.nextField()) {
         switch (name) {
           case "muted" -> in.objects(MAX, () -> readChat(in, entries));

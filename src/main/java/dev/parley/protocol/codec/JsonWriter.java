@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hash;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -15,6 +16,7 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** Writes JSON into memory with Jackson's generator, in the API's formats for bytes and numbers. */
@@ -97,6 +99,13 @@ public final class JsonWriter {
 
   public JsonWriter field(String name, Address value) {
     return name(name).address(value);
+  }
+
+  /** Writes a field with an array of hashes. */
+  public JsonWriter hashes(String name, List<Hash> hashes) {
+    name(name).array();
+    hashes.forEach(this::hex);
+    return endArray();
   }
 
   public JsonWriter string(String value) {

@@ -6,7 +6,6 @@ import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.clock.Hlc;
-import dev.parley.protocol.codec.JsonWriter;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -175,22 +174,5 @@ public record Directive(List<Address> to, List<Hash> erases, long until) {
       throw new MalformedException("directive", "has a wrong length");
     }
     return in;
-  }
-
-  /** Writes the directive as fields of a JSON object. */
-  public JsonWriter writeTo(JsonWriter json) {
-    if (isAddressed()) {
-      json.name("to").array();
-      to.forEach(user -> json.string(user.toString()));
-      json.endArray();
-    } else if (!erases.isEmpty()) {
-      json.name("erases").array();
-      erases.forEach(json::hex);
-      json.endArray();
-    }
-    if (until != 0) {
-      json.field("until", until);
-    }
-    return json;
   }
 }

@@ -18,7 +18,7 @@ import dev.parley.client.chat.ChatUsers.Events;
 import dev.parley.client.chat.ChatUsers.User;
 import dev.parley.client.content.Draft;
 import dev.parley.client.content.Drafts;
-import dev.parley.client.http.RecordJson;
+import dev.parley.client.http.JsonTrees;
 import dev.parley.client.http.RequestSigner;
 import dev.parley.client.store.History;
 import dev.parley.client.store.Position;
@@ -30,6 +30,7 @@ import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.json.ApiJson;
 import dev.parley.protocol.records.Directive;
 import dev.parley.protocol.records.Message;
 import dev.parley.protocol.records.SigningString;
@@ -256,8 +257,8 @@ class BadRecordTest {
   @Test
   void a_malformed_renewal_does_not_hide_the_valid_one() {
     Message text = signedByAlice("pinned");
-    renew(text, RecordJson.message(text));
-    renew(text, RecordJson.message(text).putNull("until"));
+    renew(text, JsonTrees.of(ApiJson::writeMessage, text));
+    renew(text, JsonTrees.of(ApiJson::writeMessage, text).putNull("until"));
 
     bob.chat.reader().sync.fetchRenewals(chat, text.key());
 
@@ -267,7 +268,7 @@ class BadRecordTest {
   @Test
   void a_renewal_brings_no_text_from_the_future() {
     Message text = signedByAlice("pinned", Duration.ofSeconds(59));
-    renew(text, RecordJson.message(text));
+    renew(text, JsonTrees.of(ApiJson::writeMessage, text));
 
     bob.chat.reader().sync.fetchRenewals(chat, text.key());
 

@@ -10,12 +10,12 @@ import dev.parley.client.cipher.PaddedContent;
 import dev.parley.client.content.Draft;
 import dev.parley.client.content.Drafts;
 import dev.parley.client.content.IdentityBlob;
-import dev.parley.client.http.RecordJson;
+import dev.parley.client.http.JsonTrees;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.NodeId;
-import dev.parley.protocol.Signature;
+import dev.parley.protocol.json.ApiJson;
 import dev.parley.protocol.membership.GroupState;
 import dev.parley.protocol.records.Directive;
 import dev.parley.protocol.records.MemberOp;
@@ -136,15 +136,13 @@ class EncryptionVectorsTest {
         names,
         name -> {
           JsonNode op = VECTORS.get("ops").get(name.asText());
-          Signed unsigned =
-              new Signed(
-                  Address.parse(op.get("author").asText()),
-                  op.get("ts").asLong(),
-                  NodeId.ofPublicKey(Arrays.copyOf(new byte[] {2}, 33)),
-                  SigningString.PLAIN,
-                  Signature.of(new byte[Signature.LENGTH]),
-                  op.get("hlc").asLong());
-          return RecordJson.readOp(new JsonObject(op.toString()), chat, unsigned);
+          JsonObject listed =
+              new JsonObject(op.toString())
+                  .put("hlc", op.get("hlc").asText())
+                  .put("origin", NodeId.ofPublicKey(Arrays.copyOf(new byte[] {2}, 33)).toString())
+                  .put("sig", Signed.UNSIGNED.toHex())
+                  .put("sig_version", SigningString.PLAIN);
+          return ApiJson.readOp(JsonTrees.fields(listed), chat);
         });
   }
 

@@ -10,7 +10,7 @@ import dev.parley.client.MessageFilter;
 import dev.parley.client.MessagePage;
 import dev.parley.client.Recipient;
 import dev.parley.client.UntrustedResponseException;
-import dev.parley.client.http.RecordJson;
+import dev.parley.client.http.JsonTrees;
 import dev.parley.client.http.RequestSigner;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
@@ -18,6 +18,7 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.Ids;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.json.ApiJson;
 import dev.parley.protocol.records.Message;
 import dev.parley.protocol.records.Signed;
 import dev.parley.protocol.records.SigningString;
@@ -204,7 +205,7 @@ class ForgedInboxAttackTest {
   private JsonObject signed(TestDevice by, Function<Signed, Message> content) {
     long ts = clock.millis();
     RequestSigner author = new RequestSigner(by.key(), SigningString.PLAIN, honest.peerId());
-    return RecordJson.message(author.record(ts, content).withHlc(Hlc.of(ts, 0)));
+    return JsonTrees.of(ApiJson::writeMessage, author.record(ts, content).withHlc(Hlc.of(ts, 0)));
   }
 
   private void forge(Consumer<JsonObject> firstLine) {

@@ -13,7 +13,7 @@ import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.e2ee.KeyStatus.Ready;
 import dev.parley.client.e2ee.KeyStatus.Unpublished;
 import dev.parley.client.groups.GroupClientImpl;
-import dev.parley.client.http.RecordJson;
+import dev.parley.client.http.JsonTrees;
 import dev.parley.client.http.RequestSigner;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -21,6 +21,7 @@ import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.json.ApiJson;
 import dev.parley.protocol.records.Identity;
 import dev.parley.protocol.records.Message;
 import dev.parley.protocol.records.SigningString;
@@ -294,7 +295,7 @@ class LyingNodeAttackTest {
     node.change(
         with.path() + "/messages",
         page -> {
-          page.getJsonArray("messages").add(RecordJson.message(foreign));
+          page.getJsonArray("messages").add(JsonTrees.of(ApiJson::writeMessage, foreign));
           return page;
         });
     return await(alice.client().messages(with, MessageFilter.latest(10)));
@@ -307,7 +308,7 @@ class LyingNodeAttackTest {
     await(bob.client().keys().reset());
     alice.send(bob.recipient(), "one");
 
-    node.change(path, identity -> RecordJson.identity(old));
+    node.change(path, identity -> JsonTrees.of(ApiJson::writeIdentity, old));
     clock.advance(Duration.ofDays(3));
     alice.send(bob.recipient(), "two");
 
@@ -321,7 +322,8 @@ class LyingNodeAttackTest {
     Identity old = identityOf(alice);
     await(alice.client().keys().reset());
     Identity reset = identityOf(alice);
-    node.change("/identity/" + alice.address(), identity -> RecordJson.identity(old));
+    node.change(
+        "/identity/" + alice.address(), identity -> JsonTrees.of(ApiJson::writeIdentity, old));
 
     assertThat(alice.check()).isInstanceOf(Ready.class);
     Identity again = identityOf(alice);
@@ -334,7 +336,8 @@ class LyingNodeAttackTest {
     Identity old = identityOf(alice);
     await(alice.client().keys().reset());
     Identity reset = identityOf(alice);
-    node.change("/identity/" + alice.address(), identity -> RecordJson.identity(old));
+    node.change(
+        "/identity/" + alice.address(), identity -> JsonTrees.of(ApiJson::writeIdentity, old));
     node.change("/node", info -> info.put("network", new JsonObject().put("catching_up", true)));
 
     assertThat(alice.check()).isInstanceOf(Ready.class);
@@ -350,7 +353,8 @@ class LyingNodeAttackTest {
     SecretCopy.keep(bob.store(), bob.key(), null, copies::add);
     SecretCopy.keep(store, bob.key(), copies.get(0), copies::add);
     TestDevice phone = TestDevice.of(node.url(), clock, bob.key(), store);
-    node.change("/identity/" + bob.address(), identity -> RecordJson.identity(old));
+    node.change(
+        "/identity/" + bob.address(), identity -> JsonTrees.of(ApiJson::writeIdentity, old));
     assertThat(phone.check()).isInstanceOf(KeyStatus.Elsewhere.class);
 
     node.tellTheTruth();

@@ -23,10 +23,11 @@ import dev.parley.client.events.LiveEventRecords.NewIdentityImpl;
 import dev.parley.client.events.LiveEventRecords.ReadPositionImpl;
 import dev.parley.client.events.LiveEventRecords.ReadyImpl;
 import dev.parley.client.events.LiveEventRecords.ResyncImpl;
-import dev.parley.client.http.RecordJson;
+import dev.parley.client.http.JsonTrees;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Ids;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.json.ApiJson;
 import dev.parley.protocol.records.Message;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -319,7 +320,7 @@ class EventStreamTest {
         .isEqualTo(
             new ReadPositionImpl("3", new Recipient.Peer(bob.address()), bob.address(), 77, 5));
 
-    open.event("4", "identity", RecordJson.identity(node.identity(bob, 1)));
+    open.event("4", "identity", JsonTrees.of(ApiJson::writeIdentity, node.identity(bob, 1)));
     assertThat(events.next(NewIdentityImpl.class).identity().author()).isEqualTo(bob.address());
   }
 

@@ -10,8 +10,9 @@ import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.ReceivedEvents;
 import dev.parley.client.ScriptedNode;
 import dev.parley.client.ScriptedNode.Stream;
-import dev.parley.client.http.RecordJson;
+import dev.parley.client.http.JsonTrees;
 import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.json.ApiJson;
 import dev.parley.protocol.records.Message;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -61,7 +62,7 @@ class LyingEventsAttackTest {
 
   @Test
   void a_forged_message_is_reported_and_not_shown() throws Exception {
-    JsonObject forged = RecordJson.message(fromBob("I owe you 5"));
+    JsonObject forged = JsonTrees.of(ApiJson::writeMessage, fromBob("I owe you 5"));
     Message other = liar.message(mallory, alice.address(), "I owe you 5");
     forged.put("sig", other.signed().signature().toHex());
     assertRejected("message", forged, "sig is not a valid signature of the author");
@@ -69,14 +70,16 @@ class LyingEventsAttackTest {
 
   @Test
   void a_message_of_other_people_is_reported() throws Exception {
-    JsonObject foreign = RecordJson.message(liar.message(bob, mallory.address(), "hi"));
+    JsonObject foreign =
+        JsonTrees.of(ApiJson::writeMessage, liar.message(bob, mallory.address(), "hi"));
     assertRejected("message", foreign, "chat_id is that of others");
   }
 
   @Test
   void a_forged_op_and_a_forged_identity_are_reported() throws Exception {
     assertRejected("member", liar.founding(bob, "Tea").put("title", "Coffee"), "op_id");
-    JsonObject identity = RecordJson.identity(liar.identity(bob, 1)).put("blob", "Ag==");
+    JsonObject identity =
+        JsonTrees.of(ApiJson::writeIdentity, liar.identity(bob, 1)).put("blob", "Ag==");
     assertRejected("identity", identity, "sig is not a valid signature of the author");
   }
 

@@ -28,7 +28,7 @@ import dev.parley.client.e2ee.MissingKeysException;
 import dev.parley.client.e2ee.NoEncryptionException;
 import dev.parley.client.e2ee.OwnKeys;
 import dev.parley.client.files.FileUpload;
-import dev.parley.client.http.RecordJson;
+import dev.parley.client.http.JsonTrees;
 import dev.parley.client.network.LinkOptions;
 import dev.parley.client.network.LinkRefusedException;
 import dev.parley.client.store.MortalStorage;
@@ -38,6 +38,7 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.json.ReuploadJson;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -330,7 +331,9 @@ final class SteeredDevice implements Outbox.Listener {
 
   private JsonArray opsOf(Hash chat) {
     return new JsonArray(
-        storage.storage().groups().ops(chat).stream().map(RecordJson::listedOp).toList());
+        storage.storage().groups().ops(chat).stream()
+            .map(op -> JsonTrees.of(ReuploadJson::writeOp, op))
+            .toList());
   }
 
   private Optional<Recipient> find(Hash chat) {

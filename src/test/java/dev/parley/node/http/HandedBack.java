@@ -1,7 +1,7 @@
 package dev.parley.node.http;
 
-import dev.parley.node.http.api.RecordJsonWriter;
 import dev.parley.protocol.codec.JsonWriter;
+import dev.parley.protocol.json.ApiJson;
 import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.Message;
 import dev.parley.protocol.records.SignedRecord;
@@ -21,10 +21,10 @@ public final class HandedBack {
     for (SignedRecord record : records) {
       JsonWriter json = new JsonWriter(1_024);
       if (record instanceof MemberOp op) {
-        RecordJsonWriter.op(json, op);
+        ApiJson.writeOp(json, op);
         ops.add(new JsonObject(json.toString()).put("chat_id", op.chat().toHex()));
       } else {
-        RecordJsonWriter.message(json, (Message) record);
+        ApiJson.writeMessage(json, (Message) record);
         messages.add(new JsonObject(json.toString()));
       }
     }

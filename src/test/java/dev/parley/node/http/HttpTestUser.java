@@ -2,6 +2,8 @@ package dev.parley.node.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.client.http.JsonTrees;
+import dev.parley.client.http.RequestFields;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -10,7 +12,7 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.Ids;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.Signature;
-import dev.parley.protocol.codec.JsonWriter;
+import dev.parley.protocol.json.ApiJson;
 import dev.parley.protocol.records.Directive;
 import dev.parley.protocol.records.FileRecord;
 import dev.parley.protocol.records.Identity;
@@ -169,9 +171,10 @@ public final class HttpTestUser {
    * @param conditions null for none
    */
   public Reply sendIf(Message message, JsonObject conditions) {
-    JsonWriter fields = new JsonWriter(256).object().field("msg_type", message.type());
-    fields.name("control").base64(message.control());
-    JsonObject body = new JsonObject(message.directive().writeTo(fields).end().toString());
+    JsonObject body =
+        JsonObject.of(
+                "msg_type", message.type(), "control", RequestFields.base64(message.control()))
+            .mergeIn(JsonTrees.of(ApiJson::writeDirective, message.directive()));
     if (conditions != null) {
       body.put("if", conditions);
     }

@@ -10,7 +10,6 @@ import dev.parley.node.http.authentication.Handlers;
 import dev.parley.node.http.authentication.UserRateLimits;
 import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.request.HttpError;
-import dev.parley.node.http.request.JsonReader;
 import dev.parley.node.http.request.MessageCursor;
 import dev.parley.node.http.request.QueryParameters;
 import dev.parley.protocol.Address;
@@ -19,6 +18,7 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.Ids;
 import dev.parley.protocol.NodeId;
 import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.codec.JsonReader;
 import dev.parley.protocol.codec.JsonWriter;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -68,7 +68,7 @@ public final class CompareApi {
 
   private static Compare read(byte[] body, Address user) {
     List<Compare.Chat> chats = new ArrayList<>();
-    try (JsonReader in = JsonReader.open(body)) {
+    try (JsonReader in = JsonReader.open(body, HttpError::invalid)) {
       for (String field = in.nextField(); field != null; field = in.nextField()) {
         switch (field) {
           case "chats" -> in.objects(MAX_CHATS, () -> chats.add(readChat(in, user)));

@@ -8,12 +8,13 @@ import dev.parley.node.http.authentication.AuthenticatedCall;
 import dev.parley.node.http.authentication.Candidate;
 import dev.parley.node.http.authentication.Handlers;
 import dev.parley.node.http.request.Endpoint;
-import dev.parley.node.http.request.JsonReader;
+import dev.parley.node.http.request.HttpError;
 import dev.parley.node.http.server.HttpCall;
 import dev.parley.node.http.server.WriteLimit;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.codec.JsonReader;
 import dev.parley.protocol.records.FileRecord;
 import dev.parley.protocol.records.Pieces;
 import dev.parley.protocol.records.Signed;
@@ -99,7 +100,7 @@ public final class FileRecordsApi {
   static Body read(byte[] body) {
     Hash fileId = null;
     Long size = null;
-    try (JsonReader in = JsonReader.open(body)) {
+    try (JsonReader in = JsonReader.open(body, HttpError::invalid)) {
       for (String field = in.nextField(); field != null; field = in.nextField()) {
         switch (field) {
           case "file_id" -> fileId = in.parsed(Hash::parse);

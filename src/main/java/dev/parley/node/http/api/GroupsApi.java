@@ -1,8 +1,11 @@
 package dev.parley.node.http.api;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.MalformedException;
 import dev.parley.node.bus.GroupOpsPage;
 import dev.parley.node.bus.MembersPage;
+import dev.parley.node.bus.MembersPage.Member;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.http.authentication.AuthenticatedCall;
@@ -17,7 +20,10 @@ import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.clock.Hlc;
 import dev.parley.protocol.codec.JsonWriter;
+import dev.parley.protocol.json.ApiJson;
+import dev.parley.protocol.json.SubmittedOpJson;
 import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.OpType;
 import dev.parley.protocol.records.Signed;
@@ -48,7 +54,7 @@ public final class GroupsApi {
     List<Hash> prev = opIds(request.query(), "prev");
     return kinds.candidates(
         chat,
-        OpsBody.GROUP_KINDS,
+        SubmittedOpJson.GROUP_KINDS,
         kind -> removal(chat, kind, prev, signed),
         (call, op) ->
             writes.submit(
@@ -110,18 +116,33 @@ public final class GroupsApi {
     JsonWriter json = new JsonWriter(512 + 256 * page.members().size());
     json.object().field("chat_id", chat).field("kind", page.kind().toString());
     json.field("title", page.title());
-    RecordJsonWriter.hashes(json, "heads", page.heads());
+    json.hashes("heads", page.heads());
     json.name("members").array();
-    page.members().forEach(member -> RecordJsonWriter.member(json, member));
+    page.members().forEach(member -> writeMember(json, member));
     json.endArray().name("next");
     return (page.next() == null ? json.nullValue() : json.address(page.next())).end();
   }
 
+  private static void writeMember(JsonWriter json, Member member) {
+    json.object().field("address", member.address()).field("role", member.role().toString());
+    if (member.rank() > 0) {
+      json.name("rank").number(member.rank());
+    }
+    json.field("added_by", requireNonNull(member.by()));
+    if (member.inviter() != null) {
+      json.field("inviter", member.inviter());
+    }
+    json.name("since").decimal(member.since());
+    json.field("since_ts", Hlc.physicalMs(member.since()));
+    ApiJson.writePosition(json, "read", member.read());
+    json.end();
+  }
+
   private static JsonWriter json(GroupOpsPage page) {
     JsonWriter json = new JsonWriter(512 + 1_024 * page.ops().size()).object();
-    RecordJsonWriter.hashes(json, "heads", page.heads());
+    json.hashes("heads", page.heads());
     json.name("ops").array();
-    page.ops().forEach(op -> RecordJsonWriter.op(json, op));
+    page.ops().forEach(op -> ApiJson.writeOp(json, op));
     String cursor = page.cursor().toHex();
     json.endArray().field("cursor", cursor);
     return (page.hasMore() ? json.field("next", cursor) : json.name("next").nullValue()).end();

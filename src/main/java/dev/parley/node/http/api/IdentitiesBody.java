@@ -4,10 +4,10 @@ import static dev.parley.node.http.server.IdentitiesSize.MAX_USERS;
 
 import dev.parley.node.bus.Conditions;
 import dev.parley.node.http.request.HttpError;
-import dev.parley.node.http.request.JsonReader;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Ids;
+import dev.parley.protocol.codec.JsonReader;
 import dev.parley.protocol.records.Identity;
 import dev.parley.protocol.records.Identity.Version;
 import java.util.LinkedHashMap;
@@ -25,7 +25,7 @@ record IdentitiesBody(Map<Address, @Nullable Version> versions) {
   static IdentitiesBody read(byte[] body) {
     Map<Address, Version> versions = new LinkedHashMap<>();
     List<Address> addresses = null;
-    try (JsonReader in = JsonReader.open(body)) {
+    try (JsonReader in = JsonReader.open(body, HttpError::invalid)) {
       for (String field = in.nextField(); field != null; field = in.nextField()) {
         switch (field) {
           case "addresses" -> addresses = in.strings(MAX_USERS, Address::parse);

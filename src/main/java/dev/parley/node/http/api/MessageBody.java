@@ -5,13 +5,13 @@ import static java.util.Objects.requireNonNull;
 import dev.parley.node.bus.Conditions;
 import dev.parley.node.bus.GroupOpsPage;
 import dev.parley.node.http.request.HttpError;
-import dev.parley.node.http.request.JsonReader;
 import dev.parley.node.http.request.QueryParameters;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
+import dev.parley.protocol.codec.JsonReader;
 import dev.parley.protocol.records.Directive;
 import dev.parley.protocol.records.Message;
 import dev.parley.protocol.records.Signed;
@@ -55,7 +55,7 @@ public record MessageBody(
     List<Hash> erases = List.of();
     long until = 0;
     Conditions conditions = null;
-    try (JsonReader in = JsonReader.open(body)) {
+    try (JsonReader in = JsonReader.open(body, HttpError::invalid)) {
       for (String field = in.nextField(); field != null; field = in.nextField()) {
         if (field.equals("text") && !hasText) {
           throw in.unknown();

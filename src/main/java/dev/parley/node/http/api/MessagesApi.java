@@ -11,7 +11,6 @@ import dev.parley.node.http.authentication.Candidate;
 import dev.parley.node.http.authentication.Handlers;
 import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.request.HttpError;
-import dev.parley.node.http.request.JsonReader;
 import dev.parley.node.http.request.MessageCursor;
 import dev.parley.node.http.server.HttpCall;
 import dev.parley.protocol.Address;
@@ -19,7 +18,9 @@ import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Ids;
+import dev.parley.protocol.codec.JsonReader;
 import dev.parley.protocol.codec.JsonWriter;
+import dev.parley.protocol.json.ApiJson;
 import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.Message;
 import dev.parley.protocol.records.ReadMark;
@@ -147,7 +148,7 @@ public final class MessagesApi {
     Bytes next = page.next();
     int written = 0;
     for (Message message : page.messages()) {
-      RecordJsonWriter.message(json, message);
+      ApiJson.writeMessage(json, message);
       written++;
       if (json.size() > MAX_PAGE_BYTES && written < page.messages().size()) {
         next = cursor(message);
@@ -155,7 +156,7 @@ public final class MessagesApi {
       }
     }
     json.endArray();
-    RecordJsonWriter.read(json, "peer_read", page.peerRead());
+    ApiJson.writePosition(json, "peer_read", page.peerRead());
     json.name("next");
     return (next == null ? json.nullValue() : json.string(MessageCursor.format(next))).end();
   }
@@ -210,7 +211,7 @@ public final class MessagesApi {
 
   static long position(byte[] body) {
     Long position = null;
-    try (JsonReader in = JsonReader.open(body)) {
+    try (JsonReader in = JsonReader.open(body, HttpError::invalid)) {
       for (String field = in.nextField(); field != null; field = in.nextField()) {
         switch (field) {
           case "position" -> position = in.decimal();

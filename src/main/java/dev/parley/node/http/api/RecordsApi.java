@@ -10,9 +10,9 @@ import dev.parley.node.http.authentication.Handlers;
 import dev.parley.node.http.authentication.UserRateLimits;
 import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.request.HttpError;
-import dev.parley.node.http.request.JsonReader;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.codec.JsonReader;
 import dev.parley.protocol.codec.JsonWriter;
 import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.MemberOp;
@@ -83,9 +83,9 @@ public final class RecordsApi {
                 lackingFiles(missing),
                 lacking -> {
                   JsonWriter json = new JsonWriter(256).object();
-                  RecordJsonWriter.hashes(json, "messages", missing.messages());
-                  RecordJsonWriter.hashes(json, "ops", missing.ops());
-                  RecordJsonWriter.hashes(json, "files", lacking);
+                  json.hashes("messages", missing.messages());
+                  json.hashes("ops", missing.ops());
+                  json.hashes("files", lacking);
                   call.answer(200, json.end());
                 }));
   }
@@ -94,7 +94,7 @@ public final class RecordsApi {
     List<Hash> messages = List.of();
     List<Hash> ops = List.of();
     List<Hash> files = List.of();
-    try (JsonReader in = JsonReader.open(body)) {
+    try (JsonReader in = JsonReader.open(body, HttpError::invalid)) {
       for (String field = in.nextField(); field != null; field = in.nextField()) {
         switch (field) {
           case "messages" -> messages = in.strings(MAX_IDS, Hash::parse);

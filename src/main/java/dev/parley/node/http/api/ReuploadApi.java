@@ -7,7 +7,6 @@ import dev.parley.crypto.Signatures;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.WriterClient;
-import dev.parley.node.export.RecordLine;
 import dev.parley.node.http.authentication.AuthenticatedCall;
 import dev.parley.node.http.authentication.Guard;
 import dev.parley.node.http.authentication.Handlers;
@@ -15,10 +14,11 @@ import dev.parley.node.http.authentication.UserRateLimits;
 import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.request.ErrorCode;
 import dev.parley.node.http.request.HttpError;
-import dev.parley.node.http.request.JsonReader;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.codec.JsonReader;
 import dev.parley.protocol.codec.JsonWriter;
+import dev.parley.protocol.json.ReuploadJson;
 import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.Message;
 import dev.parley.protocol.records.SignedRecord;
@@ -109,7 +109,7 @@ public final class ReuploadApi {
   private static List<Entry> read(byte[] body) {
     List<Entry> entries = new ArrayList<>();
     List<Entry> messages = new ArrayList<>();
-    try (JsonReader in = JsonReader.open(body)) {
+    try (JsonReader in = JsonReader.open(body, HttpError::invalid)) {
       for (String field = in.nextField(); field != null; field = in.nextField()) {
         switch (field) {
           case "ops" ->
@@ -145,7 +145,7 @@ public final class ReuploadApi {
   private Checked check(Entry entry, Address caller) {
     SignedRecord record;
     try {
-      record = RecordLine.decode(entry.domain(), entry.json());
+      record = ReuploadJson.read(entry.domain(), entry.json());
     } catch (MalformedException malformed) {
       return new Checked(entry.id(), null, MALFORMED);
     }

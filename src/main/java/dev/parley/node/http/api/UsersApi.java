@@ -13,7 +13,6 @@ import dev.parley.node.http.authentication.Handlers;
 import dev.parley.node.http.authentication.UserRateLimits;
 import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.request.HttpError;
-import dev.parley.node.http.request.JsonReader;
 import dev.parley.node.http.request.QueryParameters;
 import dev.parley.node.http.server.HttpCall;
 import dev.parley.node.http.server.IdentitiesSize;
@@ -22,7 +21,9 @@ import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Ids;
 import dev.parley.protocol.Limits;
+import dev.parley.protocol.codec.JsonReader;
 import dev.parley.protocol.codec.JsonWriter;
+import dev.parley.protocol.json.ApiJson;
 import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.Identity;
 import dev.parley.protocol.records.Signed;
@@ -81,10 +82,39 @@ public final class UsersApi {
     JsonWriter json = new JsonWriter(expectedSize(page));
     json.object().name("conversations").array();
     for (Conversation one : page.conversations()) {
-      RecordJsonWriter.conversation(json, one, json.size() < FULL_INBOX_BYTES);
+      writeConversation(json, one, json.size() < FULL_INBOX_BYTES);
     }
     json.endArray().name("next");
     return (page.next() == null ? json.nullValue() : json.hex(page.next())).end();
+  }
+
+  /**
+   * Writes one inbox entry.
+   *
+   * @param withMessage false to omit the preview of the newest message
+   */
+  private static void writeConversation(
+      JsonWriter json, Conversation conversation, boolean withMessage) {
+    json.object().field("chat_id", conversation.chat());
+    json.field("kind", conversation.kind().toString());
+    if (conversation.peer() != null) {
+      json.field("peer", conversation.peer());
+    } else {
+      json.field("title", conversation.title());
+    }
+    json.field("accepted", conversation.accepted());
+    Preview last = conversation.last();
+    if (last != null) {
+      json.name("last_hlc").decimal(last.hlc());
+      if (withMessage && last.message() != null) {
+        ApiJson.writeMessage(json.name("last"), last.message());
+      }
+    }
+    json.field("unread", conversation.unread());
+    json.field("unread_capped", conversation.unreadCapped());
+    json.name("read_position").decimal(conversation.readPosition());
+    ApiJson.writePosition(json, "peer_read", conversation.peerRead());
+    json.end();
   }
 
   private static int expectedSize(ConversationsPage page) {
@@ -108,7 +138,7 @@ public final class UsersApi {
 
   static Bytes blob(byte[] body) {
     Bytes blob = null;
-    try (JsonReader in = JsonReader.open(body)) {
+    try (JsonReader in = JsonReader.open(body, HttpError::invalid)) {
       for (String field = in.nextField(); field != null; field = in.nextField()) {
         switch (field) {
           case "blob" -> blob = in.base64(Limits.BLOB_BYTES);
@@ -129,7 +159,7 @@ public final class UsersApi {
             throw HttpError.by(Refusal.NOT_FOUND);
           }
           JsonWriter json = new JsonWriter(jsonBytes(identity));
-          RecordJsonWriter.identity(json, identity);
+          ApiJson.writeIdentity(json, identity);
           call.answer(200, json);
         });
   }
@@ -147,7 +177,7 @@ public final class UsersApi {
           JsonWriter json =
               new JsonWriter(64 + updated.stream().mapToInt(UsersApi::jsonBytes).sum());
           json.object().name("identities").array();
-          updated.forEach(identity -> RecordJsonWriter.identity(json, identity));
+          updated.forEach(identity -> ApiJson.writeIdentity(json, identity));
           call.answer(200, json.endArray().end());
         });
   }

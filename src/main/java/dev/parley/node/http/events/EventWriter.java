@@ -5,8 +5,10 @@ import static java.util.Objects.requireNonNull;
 import dev.parley.node.bus.events.Event;
 import dev.parley.node.bus.events.EventPage.Resync;
 import dev.parley.node.bus.events.LiveEvents.Delivery;
-import dev.parley.node.http.api.RecordJsonWriter;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.codec.JsonWriter;
+import dev.parley.protocol.json.ApiJson;
 import dev.parley.protocol.records.Identity;
 import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.Message;
@@ -14,6 +16,7 @@ import dev.parley.protocol.records.ReadMark;
 import dev.parley.protocol.records.SignedRecord;
 import dev.parley.protocol.signal.Signal;
 import io.vertx.core.buffer.Buffer;
+import org.jspecify.annotations.Nullable;
 
 /** Writes events as {@code text/event-stream}: a cursor, a kind and a line of JSON. */
 final class EventWriter {
@@ -39,7 +42,7 @@ final class EventWriter {
       return event(delivery.event());
     }
     JsonWriter json = new JsonWriter(RECORD_BYTES);
-    RecordJsonWriter.signal(json, requireNonNull(delivery.signal()));
+    ApiJson.writeSignal(json, requireNonNull(delivery.signal()));
     return write(Signal.KIND, json);
   }
 
@@ -104,16 +107,29 @@ final class EventWriter {
     // A switch expression makes the compiler check that all domains are covered.
     Runnable write =
         switch (record.domain()) {
-          case MESSAGES -> () -> RecordJsonWriter.message(json, (Message) record);
-          case MEMBERS -> () -> RecordJsonWriter.op(json, (MemberOp) record, event.standing());
-          case IDENTITY -> () -> RecordJsonWriter.identity(json, (Identity) record);
+          case MESSAGES -> () -> ApiJson.writeMessage(json, (Message) record);
+          case MEMBERS -> () -> ApiJson.writeOpEvent(json, (MemberOp) record, event.standing());
+          case IDENTITY -> () -> ApiJson.writeIdentity(json, (Identity) record);
           case READS ->
-              () ->
-                  RecordJsonWriter.read(
-                      json, (ReadMark) record, requireNonNull(event.kind()), event.peer());
+              () -> writeRead(json, (ReadMark) record, requireNonNull(event.kind()), event.peer());
           case FILES -> throw new IllegalArgumentException("the record of a file is no event");
         };
     write.run();
     return json;
+  }
+
+  /**
+   * Writes the event of a read mark. It is not the record, since it lacks the signature.
+   *
+   * @param peer the other user of the dialog
+   */
+  private static void writeRead(
+      JsonWriter json, ReadMark mark, ChatKind kind, @Nullable Address peer) {
+    json.object().field("chat_id", mark.chat()).field("kind", kind.toString());
+    if (peer != null) {
+      json.field("peer", peer);
+    }
+    json.field("author", mark.signed().author()).name("position").decimal(mark.position());
+    json.name("hlc").decimal(mark.signed().hlc()).end();
   }
 }

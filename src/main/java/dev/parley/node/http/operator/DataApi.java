@@ -13,8 +13,8 @@ import dev.parley.node.http.authentication.AuthenticatedCall;
 import dev.parley.node.http.authentication.Handlers;
 import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.request.HttpError;
-import dev.parley.node.http.request.JsonReader;
 import dev.parley.node.http.server.SmallBody;
+import dev.parley.protocol.codec.JsonReader;
 import dev.parley.protocol.codec.JsonWriter;
 import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.RecordCodec;
@@ -102,7 +102,7 @@ public final class DataApi {
 
   private static List<SignedRecord> records(byte[] body) {
     List<SignedRecord> records = null;
-    try (JsonReader in = JsonReader.open(body)) {
+    try (JsonReader in = JsonReader.open(body, HttpError::invalid)) {
       for (String name = in.nextField(); name != null; name = in.nextField()) {
         if (!name.equals(RECORDS)) {
           throw in.unknown();

@@ -1,7 +1,8 @@
 package dev.parley.node.http.operator;
 
-import dev.parley.node.http.request.JsonReader;
+import dev.parley.node.http.request.HttpError;
 import dev.parley.node.http.server.HttpCall;
+import dev.parley.protocol.codec.JsonReader;
 
 /** The body of a request for a temporary log level. */
 record LogLevelBody(String level, long minutes) {
@@ -11,7 +12,7 @@ record LogLevelBody(String level, long minutes) {
   static LogLevelBody of(HttpCall call) {
     String level = null;
     Long minutes = null;
-    try (JsonReader in = JsonReader.open(call.body())) {
+    try (JsonReader in = JsonReader.open(call.body(), HttpError::invalid)) {
       for (String name = in.nextField(); name != null; name = in.nextField()) {
         switch (name) {
           case "level" -> {

@@ -9,7 +9,6 @@ import dev.parley.node.bus.Invitation.Offer;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.Refusal;
-import dev.parley.node.http.api.RecordJsonWriter;
 import dev.parley.node.http.authentication.AuthenticatedCall;
 import dev.parley.node.http.authentication.Handlers;
 import dev.parley.node.http.authentication.UserRateLimits;
@@ -186,8 +185,8 @@ public final class InvitationsApi {
 
   private static JsonWriter json(Invitation.Page page) {
     JsonWriter json = new JsonWriter(512 + 1_024 * page.invitations().size()).object();
-    RecordJsonWriter.hashes(json, "heads", page.heads());
-    RecordJsonWriter.hashes(json, "own_adds", page.ownAdds());
+    json.hashes("heads", page.heads());
+    json.hashes("own_adds", page.ownAdds());
     json.name("invitations").array();
     page.invitations().forEach(link -> invitation(json, link));
     json.endArray().name("next");

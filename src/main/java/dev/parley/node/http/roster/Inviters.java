@@ -3,9 +3,9 @@ package dev.parley.node.http.roster;
 import dev.parley.node.bus.Invitation;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.ReaderClient;
-import dev.parley.node.http.api.RecordJsonWriter;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.codec.JsonWriter;
+import dev.parley.protocol.json.ApiJson;
 import dev.parley.protocol.records.Identity;
 import io.vertx.core.Future;
 import java.util.function.Consumer;
@@ -35,7 +35,7 @@ record Inviters(ReaderClient reader, Members members) {
     if (identity == null) {
       json.nullValue();
     } else {
-      RecordJsonWriter.identity(json, identity);
+      ApiJson.writeIdentity(json, identity);
     }
   }
 }

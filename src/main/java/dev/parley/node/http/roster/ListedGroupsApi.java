@@ -11,20 +11,20 @@ import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.http.api.GroupOpsApi;
 import dev.parley.node.http.api.OpResult;
-import dev.parley.node.http.api.OpsBody;
 import dev.parley.node.http.authentication.AuthenticatedCall;
 import dev.parley.node.http.authentication.Handlers;
 import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.request.ErrorCode;
 import dev.parley.node.http.request.HttpError;
-import dev.parley.node.http.request.JsonReader;
 import dev.parley.node.http.request.QueryParameters;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.NodeId;
+import dev.parley.protocol.codec.JsonReader;
 import dev.parley.protocol.codec.JsonWriter;
+import dev.parley.protocol.json.SubmittedOpJson;
 import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.Terms;
 import io.vertx.core.Future;
@@ -124,13 +124,13 @@ public final class ListedGroupsApi {
     Bytes nonce = null;
     String title = null;
     Terms terms = Terms.NONE;
-    try (JsonReader in = JsonReader.open(call.body())) {
+    try (JsonReader in = JsonReader.open(call.body(), HttpError::invalid)) {
       for (String field = in.nextField(); field != null; field = in.nextField()) {
         switch (field) {
           case "kind" -> kind = in.oneOf(List.of(ChatKind.GROUP, ChatKind.CHANNEL));
-          case "nonce" -> nonce = OpsBody.nonce(in);
+          case "nonce" -> nonce = SubmittedOpJson.readNonce(in);
           case "title" -> title = in.string();
-          case "terms" -> terms = OpsBody.terms(in);
+          case "terms" -> terms = SubmittedOpJson.readTerms(in);
           default -> throw in.unknown();
         }
       }
@@ -184,7 +184,7 @@ public final class ListedGroupsApi {
   /** Reads {@code {user?}}, which defaults to the caller. */
   private static Address userToJoin(AuthenticatedCall call) {
     Address user = call.user();
-    try (JsonReader in = JsonReader.open(call.body())) {
+    try (JsonReader in = JsonReader.open(call.body(), HttpError::invalid)) {
       for (String field = in.nextField(); field != null; field = in.nextField()) {
         if (!field.equals("user")) {
           throw in.unknown();

@@ -5,7 +5,6 @@ import dev.parley.crypto.Signatures;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.Refusal;
-import dev.parley.node.http.api.RecordJsonWriter;
 import dev.parley.node.http.authentication.AuthenticatedCall;
 import dev.parley.node.http.authentication.Handlers;
 import dev.parley.node.http.authentication.UserRateLimits;
@@ -16,6 +15,7 @@ import dev.parley.node.http.server.SmallBody;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Signature;
 import dev.parley.protocol.codec.JsonWriter;
+import dev.parley.protocol.json.ApiJson;
 import dev.parley.protocol.records.Identity;
 import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
@@ -99,7 +99,7 @@ public final class RecoveryApi {
       throw HttpError.by(Refusal.NOT_FOUND);
     }
     JsonWriter json = new JsonWriter(IdentitiesSize.jsonBytes(identity.contentBytes()));
-    RecordJsonWriter.identity(json, identity);
+    ApiJson.writeIdentity(json, identity);
     call.answer(200, json);
   }
 }

@@ -1,6 +1,7 @@
 package dev.parley.node.http.server;
 
-import dev.parley.node.http.request.JsonReader;
+import dev.parley.node.http.request.HttpError;
+import dev.parley.protocol.codec.JsonReader;
 
 /** Reads request bodies that have at most one field. */
 public final class SmallBody {
@@ -12,7 +13,7 @@ public final class SmallBody {
 
   /** Requires the body to be an empty object. */
   public static void empty(HttpCall call) {
-    try (JsonReader in = JsonReader.open(call.body())) {
+    try (JsonReader in = JsonReader.open(call.body(), HttpError::invalid)) {
       if (in.nextField() != null) {
         throw in.unknown();
       }
@@ -22,7 +23,7 @@ public final class SmallBody {
   /** Reads a body that has exactly one string field. */
   public static String text(HttpCall call, String field) {
     String value = null;
-    try (JsonReader in = JsonReader.open(call.body())) {
+    try (JsonReader in = JsonReader.open(call.body(), HttpError::invalid)) {
       for (String name = in.nextField(); name != null; name = in.nextField()) {
         if (!name.equals(field)) {
           throw in.unknown();

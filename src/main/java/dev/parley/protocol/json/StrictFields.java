@@ -1,4 +1,4 @@
-package dev.parley.node.export;
+package dev.parley.protocol.json;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
@@ -6,19 +6,22 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import dev.parley.base.MalformedException;
 import dev.parley.base.Utf8;
+import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Limits;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
 /**
- * The fields of one line: a JSON object of strings, integers and short arrays of strings. Each
- * field can be taken once. All methods throw {@link MalformedException}.
+ * The fields of an export's line or of a re-uploaded record: a JSON object of strings, integers and
+ * short arrays of strings. Each field can be taken once. All methods throw {@link
+ * MalformedException}.
  */
-final class LineFields {
+public final class StrictFields implements FieldSource {
 
   /** An upper bound on the fields of a valid line. */
   private static final int MAX_FIELDS = 32;
@@ -33,10 +36,10 @@ final class LineFields {
 
   private final Map<String, Object> values = new HashMap<>();
 
-  private LineFields() {}
+  private StrictFields() {}
 
-  static LineFields parse(byte[] line) {
-    LineFields fields = new LineFields();
+  public static StrictFields parse(byte[] line) {
+    StrictFields fields = new StrictFields();
     try (JsonParser in = JSON.createParser(Utf8.decode(line, 0, line.length, "the line"))) {
       if (in.nextToken() != JsonToken.START_OBJECT) {
         throw notJson();
@@ -87,29 +90,37 @@ final class LineFields {
     return items.toArray(String[]::new);
   }
 
-  boolean has(String name) {
+  @Override
+  public boolean has(String name) {
     return values.containsKey(name);
   }
 
-  String text(String name) {
+  @Override
+  public String text(String name) {
     return take(name, String.class);
   }
 
-  /** A string, converted by a parser that throws at invalid input. */
-  <T> T parsed(String name, Function<String, T> parser) {
+  @Override
+  public <T> T parsed(String name, Function<String, T> parser) {
     return convert(name, text(name), parser);
   }
 
-  <T> List<T> list(String name, Function<String, T> parser) {
+  @Override
+  public <T> List<T> list(String name, Function<String, T> parser) {
     return List.of(take(name, String[].class)).stream()
         .map(item -> convert(name, item, parser))
         .toList();
   }
 
-  /** The constant whose {@code toString} is the field's value. */
-  <T> T oneOf(String name, T[] constants) {
+  @Override
+  public Bytes base64(String name) {
+    return Bytes.of(parsed(name, Base64.getDecoder()::decode));
+  }
+
+  @Override
+  public <E extends Enum<E>> E constant(String name, Class<E> type) {
     String text = text(name);
-    for (T constant : constants) {
+    for (E constant : type.getEnumConstants()) {
       if (constant.toString().equals(text)) {
         return constant;
       }
@@ -117,11 +128,13 @@ final class LineFields {
     throw new MalformedException(name, "is unknown");
   }
 
-  long number(String name) {
+  @Override
+  public long number(String name) {
     return take(name, Long.class);
   }
 
-  int oneByte(String name) {
+  @Override
+  public int oneByte(String name) {
     long value = number(name);
     if (value < 0 || value > 255) {
       throw new MalformedException(name, "must be 0 to 255");

@@ -1,4 +1,4 @@
-package dev.parley.node.http.request;
+package dev.parley.protocol.codec;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
@@ -39,26 +39,33 @@ public final class JsonReader implements AutoCloseable {
                   .build())
           .build();
 
+  /** Creates the exception for an invalid field, in the terms of the reader's caller. */
+  public interface Errors {
+    RuntimeException invalid(String path, String reason);
+  }
+
   private final JsonParser parser;
+  private final Errors errors;
   private String prefix = "";
   private String name = "body";
 
-  private JsonReader(JsonParser parser) {
+  private JsonReader(JsonParser parser, Errors errors) {
     this.parser = parser;
+    this.errors = errors;
   }
 
   /** Opens a body and enters its object. */
-  public static JsonReader open(byte[] body) {
+  public static JsonReader open(byte[] body, Errors errors) {
     // Jackson also accepts UTF-16 and UTF-32; JSON in UTF-8 begins with two ASCII characters.
     if (body.length < 2 || body[0] <= 0 || body[1] == 0) {
-      throw HttpError.invalid("body", "must be a JSON object in UTF-8");
+      throw errors.invalid("body", "must be a JSON object in UTF-8");
     }
     try {
-      JsonReader reader = new JsonReader(JSON.createParser(body));
+      JsonReader reader = new JsonReader(JSON.createParser(body), errors);
       reader.expect(reader.next(), JsonToken.START_OBJECT, "must be a JSON object");
       return reader;
     } catch (IOException e) {
-      throw notJson();
+      throw notJson(errors);
     }
   }
 
@@ -70,7 +77,7 @@ public final class JsonReader implements AutoCloseable {
       return name;
     }
     if (prefix.isEmpty() && next() != null) {
-      throw HttpError.invalid("body", "must be one JSON object and nothing else");
+      throw errors.invalid("body", "must be one JSON object and nothing else");
     }
     return null;
   }
@@ -130,7 +137,7 @@ public final class JsonReader implements AutoCloseable {
     try {
       parser.skipChildren();
     } catch (IOException e) {
-      throw notJson();
+      throw notJson(errors);
     }
   }
 
@@ -165,7 +172,7 @@ public final class JsonReader implements AutoCloseable {
     try {
       return parser.getText();
     } catch (IOException e) {
-      throw notJson();
+      throw notJson(errors);
     }
   }
 
@@ -228,20 +235,25 @@ public final class JsonReader implements AutoCloseable {
     throw invalid("must be padded base64");
   }
 
-  public HttpError unknown() {
+  public RuntimeException unknown() {
     return invalid("is not a field of this request");
   }
 
   /** The error for an invalid value of the current field. */
-  public HttpError invalid(String message) {
-    return HttpError.invalid(prefix + name, message);
+  public RuntimeException invalid(String message) {
+    return invalid(name, message);
+  }
+
+  /** The error for an invalid field of the current object. */
+  public RuntimeException invalid(String field, String message) {
+    return errors.invalid(prefix + field, message);
   }
 
   /** Returns the value of a required field, or throws if it is null. */
   @Contract("null, _ -> fail")
   public <T> T required(@Nullable T value, String field) {
     if (value == null) {
-      throw HttpError.invalid(prefix + field, "is required");
+      throw invalid(field, "is required");
     }
     return value;
   }
@@ -256,7 +268,7 @@ public final class JsonReader implements AutoCloseable {
     try {
       parser.close();
     } catch (IOException impossibleInMemory) {
-      throw notJson();
+      throw notJson(errors);
     }
   }
 
@@ -264,7 +276,7 @@ public final class JsonReader implements AutoCloseable {
     try {
       return parser.nextToken();
     } catch (IOException e) {
-      throw notJson();
+      throw notJson(errors);
     }
   }
 
@@ -272,7 +284,7 @@ public final class JsonReader implements AutoCloseable {
     try {
       return parser.currentName();
     } catch (IOException e) {
-      throw notJson();
+      throw notJson(errors);
     }
   }
 
@@ -282,7 +294,7 @@ public final class JsonReader implements AutoCloseable {
     }
   }
 
-  private static HttpError notJson() {
-    return HttpError.invalid("body", "must be well-formed JSON, without repeated fields");
+  private static RuntimeException notJson(Errors errors) {
+    return errors.invalid("body", "must be well-formed JSON, without repeated fields");
   }
 }
