@@ -12,7 +12,9 @@ import dev.parley.client.events.EventMapper;
 import dev.parley.client.events.EventStream;
 import dev.parley.client.events.LiveEventReader;
 import dev.parley.client.groups.GroupClientImpl;
+import dev.parley.client.groups.GroupMode;
 import dev.parley.client.groups.JoinBudget;
+import dev.parley.client.groups.OpStore;
 import dev.parley.client.http.BlockingHttp;
 import dev.parley.client.http.JsonTrees;
 import dev.parley.client.http.NodeInfo;
@@ -68,8 +70,7 @@ public final class ParleyClientImpl implements ParleyClient {
 
   private final SignedRequests requests;
   private final GroupClientImpl groups;
-
-  private final GroupClientImpl.@Nullable OpStore ops;
+  private final GroupMode mode;
 
   /** Limits the joins that this client confirms. Absent if the user has allowed any number. */
   private final @Nullable JoinBudget joins;
@@ -78,23 +79,29 @@ public final class ParleyClientImpl implements ParleyClient {
   private final Consumer<Message> onStored;
 
   ParleyClientImpl(@Nullable Vertx vertx, SignedRequests requests) {
-    this(vertx, new Procedures(vertx), requests, null, new JoinBudget(), stored -> {});
+    this(
+        vertx,
+        new Procedures(vertx),
+        requests,
+        GroupMode.plaintext(),
+        new JoinBudget(),
+        stored -> {});
   }
 
   private ParleyClientImpl(
       @Nullable Vertx vertx,
       Procedures procedures,
       SignedRequests requests,
-      GroupClientImpl.@Nullable OpStore ops,
+      GroupMode mode,
       @Nullable JoinBudget joins,
       Consumer<Message> onStored) {
     this.vertx = vertx;
     this.procedures = procedures;
     this.onStored = onStored;
     this.requests = requests;
-    this.ops = ops;
+    this.mode = mode;
     this.joins = joins;
-    this.groups = new GroupClientImpl(requests, ops, joins);
+    this.groups = new GroupClientImpl(requests, mode, joins);
   }
 
   public static ParleyClientImpl create(Vertx vertx, ClientOptions options) {
@@ -339,9 +346,13 @@ public final class ParleyClientImpl implements ParleyClient {
     return groups;
   }
 
-  /** Returns a client on the same connections whose {@link #groups} use locally stored ops. */
-  public ParleyClientImpl keeping(GroupClientImpl.OpStore ops) {
-    return new ParleyClientImpl(vertx, procedures, requests, ops, joins, onStored);
+  /**
+   * Returns a client on the same connections whose {@link #groups} serve encryption, with locally
+   * stored ops.
+   */
+  public ParleyClientImpl keeping(OpStore ops) {
+    GroupMode encrypted = GroupMode.encrypted(requests, ops);
+    return new ParleyClientImpl(vertx, procedures, requests, encrypted, joins, onStored);
   }
 
   /**
@@ -352,12 +363,12 @@ public final class ParleyClientImpl implements ParleyClient {
    *     block, and must not throw.
    */
   public ParleyClientImpl reportingTo(Consumer<Message> listener) {
-    return new ParleyClientImpl(vertx, procedures, requests, ops, joins, listener);
+    return new ParleyClientImpl(vertx, procedures, requests, mode, joins, listener);
   }
 
   @Override
   public ParleyClientImpl allowingManyJoins() {
-    return new ParleyClientImpl(vertx, procedures, requests, ops, null, onStored);
+    return new ParleyClientImpl(vertx, procedures, requests, mode, null, onStored);
   }
 
   @Override
@@ -480,7 +491,12 @@ public final class ParleyClientImpl implements ParleyClient {
   /** A client on the same connections that signs with another key, such as that of a link. */
   public ParleyClientImpl signedBy(SigningKey key) {
     return new ParleyClientImpl(
-        vertx, procedures, requests.signedBy(key), null, new JoinBudget(), stored -> {});
+        vertx,
+        procedures,
+        requests.signedBy(key),
+        GroupMode.plaintext(),
+        new JoinBudget(),
+        stored -> {});
   }
 
   /** Signs and sends requests that this class has no method for. */

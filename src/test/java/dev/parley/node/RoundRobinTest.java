@@ -13,6 +13,7 @@ import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.content.Draft;
 import dev.parley.client.groups.GroupClientImpl;
+import dev.parley.client.groups.History;
 import dev.parley.client.network.LinkClient;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.Signatures;
@@ -160,7 +161,7 @@ class RoundRobinTest {
 
     assertThat(ids).hasSize(3);
     assertThat(listed).as("once by each node").isEqualTo(9);
-    GroupClientImpl.History known = await(groups.history(chat, GroupClientImpl.History.NONE));
+    History known = await(groups.history(chat, History.NONE));
     assertThat(await(groups.history(chat, known)).ops()).hasSize(3);
   }
 

@@ -13,7 +13,7 @@ import dev.parley.client.Receipt;
 import dev.parley.client.chat.GroupDetails;
 import dev.parley.client.chat.KeyChangeClient;
 import dev.parley.client.groups.GroupClientImpl;
-import dev.parley.client.groups.GroupClientImpl.Undo;
+import dev.parley.client.groups.Undo;
 import dev.parley.client.network.GroupListing;
 import dev.parley.client.network.NewKey;
 import dev.parley.protocol.Address;

@@ -7,6 +7,7 @@ import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.TimeText;
 import dev.parley.client.groups.GroupClientImpl;
+import dev.parley.client.groups.Undo;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.client.network.NetworkMember;
 import dev.parley.client.network.NewLink;
@@ -89,8 +90,7 @@ final class ReplaceCommand extends Command implements Runnable {
 
   private void undo(Session session, Address admin) {
     GroupClientImpl groups = session.link().client().groups();
-    GroupClientImpl.Undo plan =
-        session.link().await(groups.prepareUndo(session.network().id(), admin));
+    Undo plan = session.link().await(groups.prepareUndo(session.network().id(), admin));
     Set<Address> users = new TreeSet<>(plan.before().users().keySet());
     users.addAll(plan.after().users().keySet());
     for (Address user : users) {

@@ -3,7 +3,7 @@ package dev.parley.client.e2ee;
 import dev.parley.base.MalformedException;
 import dev.parley.client.RefusedException;
 import dev.parley.client.StorageException;
-import dev.parley.client.groups.GroupClientImpl.History;
+import dev.parley.client.groups.History;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.codec.CborOutput;

@@ -1,6 +1,6 @@
 package dev.parley.client.e2ee;
 
-import dev.parley.client.groups.GroupClientImpl.History;
+import dev.parley.client.groups.History;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.MemberOp;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.UntrustedResponseException;
-import dev.parley.client.groups.GroupClientImpl.History;
+import dev.parley.client.groups.History;
 import dev.parley.client.http.Results.MemberImpl;
 import dev.parley.client.network.KeyChanges;
 import dev.parley.protocol.Address;

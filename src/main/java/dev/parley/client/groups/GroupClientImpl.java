@@ -1,6 +1,5 @@
 package dev.parley.client.groups;
 
-import static dev.parley.client.RefusedException.Reason.CONFLICT;
 import static dev.parley.client.RefusedException.Reason.GROUP_FULL;
 
 import dev.parley.base.BoundedMap;
@@ -33,11 +32,8 @@ import dev.parley.protocol.records.Terms;
 import io.vertx.core.Future;
 import io.vertx.core.streams.ReadStream;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Deque;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +43,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Implements {@link GroupClient}, and adds the methods that only Parley itself uses. */
+/**
+ * Implements {@link GroupClient}, and adds the methods that only Parley itself uses. All that
+ * depends on whether the client encrypts is in its {@link GroupMode}.
+ */
 public final class GroupClientImpl implements GroupClient {
 
   private static final int CACHED = 4_096;
@@ -66,100 +65,16 @@ public final class GroupClientImpl implements GroupClient {
   static final int MAX_OPS = 500_000;
 
   private final SignedRequests requests;
+  private final GroupMode mode;
   private final OpSender sender;
-
-  private final @Nullable OpStore store;
 
   /** A cache of chat kinds: a kind never changes, and is signed in every message to the group. */
   private final Map<Hash, ChatKind> kinds = Collections.synchronizedMap(new BoundedMap<>(CACHED));
 
-  /**
-   * A signed but unsent op that removes an admin and reverts the admin's changes.
-   *
-   * @param before the current state of the group
-   * @param after the state after the removal
-   */
-  public record Undo(MemberOp removal, GroupState before, GroupState after) {}
-
-  /**
-   * The ops of a group.
-   *
-   * @param heads the heads that the node reports
-   * @param cursor where the node's list ended; empty if nothing was read
-   */
-  public record History(List<MemberOp> ops, List<Hash> heads, String cursor) {
-
-    public static final History NONE = new History(List.of(), List.of(), "");
-
-    /**
-     * Whether the ops include the heads and all their ancestors. If not, the node withholds some.
-     */
-    public boolean isComplete() {
-      Map<Hash, List<Hash>> prev = new HashMap<>();
-      ops.forEach(op -> prev.put(op.key(), op.prev()));
-      for (Deque<Hash> needed = new ArrayDeque<>(heads); !needed.isEmpty(); ) {
-        // Clears the op's parents, so that it is visited only once.
-        List<Hash> more = prev.replace(needed.pop(), List.of());
-        if (more == null) {
-          return false;
-        }
-        needed.addAll(more);
-      }
-      return true;
-    }
-
-    /** A copy with more ops. They replace those with the same id. */
-    public History with(List<MemberOp> more) {
-      Map<Hash, MemberOp> all = new LinkedHashMap<>();
-      ops.forEach(op -> all.put(op.key(), op));
-      more.forEach(op -> all.put(op.key(), op));
-      return new History(List.copyOf(all.values()), heads, cursor);
-    }
-
-    /** Throws unless the history is complete, since a withheld op may be a removal. */
-    public History requireComplete() {
-      if (!isComplete()) {
-        throw new UntrustedResponseException(
-            "it withholds changes to the group, so the members are not known; try again later, or at another node");
-      }
-      return this;
-    }
-  }
-
-  /**
-   * A device's local store of ops, which prevents a node from rolling back a removal or another
-   * change.
-   */
-  public interface OpStore {
-
-    /**
-     * Returns a group's stored ops plus the node's newer ones. Fails if the node withholds some.
-     */
-    Future<History> read(Hash chat);
-
-    /** Returns a group's stored ops, without a request. */
-    Future<List<MemberOp>> known(Hash chat);
-
-    /** Stores verified ops of one group, provided that its create op is known. */
-    Future<Void> keep(List<MemberOp> ops);
-
-    /** Called after the user has added a member, or has joined. Never fails. */
-    Future<Void> added(Hash chat, Address user);
-
-    /** Returns the HLC timestamp of a user's newest text on this device; 0 if there is none. */
-    Future<Long> newestText(Hash chat, Address user);
-  }
-
-  public GroupClientImpl(
-      SignedRequests requests, @Nullable OpStore store, @Nullable JoinBudget budget) {
+  public GroupClientImpl(SignedRequests requests, GroupMode mode, @Nullable JoinBudget budget) {
     this.requests = requests;
-    this.store = store;
-    this.sender = new OpSender(requests, chat -> members(chat, 1, null), store, budget);
-  }
-
-  /** Whether this client encrypts messages, which is exactly when it has an op store. */
-  private boolean encrypts() {
-    return store != null;
+    this.mode = mode;
+    this.sender = new OpSender(requests, chat -> members(chat, 1, null), mode, budget);
   }
 
   /** Sends the ops that this class has no method for. */
@@ -187,16 +102,42 @@ public final class GroupClientImpl implements GroupClient {
         kind, title, members, history ? Terms.NONE.with(Term.HISTORY, 1) : Terms.NONE, "");
   }
 
-  /**
-   * Creates a group or channel. An encrypted channel allows responses, since its readers must be
-   * able to request keys.
-   */
+  @Override
+  public Future<Receipt> renew(Hash chat, Set<Address> without) {
+    return ops(chat)
+        .compose(ops -> {
+          GroupState state = GroupState.of(ops);
+          Map<Address, Role> members =
+              state.withoutNode().users().entrySet().stream()
+                  .filter(user -> user.getValue().isMember())
+                  .filter(user -> !user.getKey().equals(requests.address()))
+                  .filter(user -> !without.contains(user.getKey()))
+                  .collect(Collectors.toMap(Map.Entry::getKey, user -> user.getValue().role()));
+          return create(
+              state.requireGroup().kind(),
+              state.forClients(ops).requireGroup().title(),
+              members,
+              settings(ops, state),
+              GroupInfo.of(state, ops).description());
+        });
+  }
+
+  private static Terms settings(List<MemberOp> ops, GroupState state) {
+    Terms terms =
+        pictureOf(ops, state)
+            .map(picture -> Terms.NONE.with(Term.PICTURE, Bytes.of(picture)))
+            .orElse(Terms.NONE);
+    terms = state.hasHistory(ops) ? terms.with(Term.HISTORY, 1) : terms;
+    Duration timer = state.timer(ops);
+    return timer.isZero() ? terms : terms.with(Term.TIMER, timer.toSeconds());
+  }
+
   private Future<Receipt> create(
       ChatKind kind, String title, Map<Address, Role> members, Terms given, String description) {
-    if (encrypts() && kind != ChatKind.NETWORK && members.size() >= MAX_MEMBERS) {
+    if (!mode.hasRoomFor(kind, members.size())) {
       return Future.failedFuture(full());
     }
-    Terms terms = encrypts() && kind == ChatKind.CHANNEL ? given.with(Term.RESPONSES) : given;
+    Terms terms = mode.initialTerms(kind, given);
     byte[] random = new byte[Limits.NONCE_BYTES];
     SharedRandom.INSTANCE.nextBytes(random);
     Bytes nonce = Bytes.of(random);
@@ -225,27 +166,9 @@ public final class GroupClientImpl implements GroupClient {
 
   @Override
   public Future<Receipt> add(Hash chat, Address target, Role role) {
-    Future<Change> checked =
-        encrypts()
-            ? ops(chat)
-                .compose(ops -> requests.compute(() -> requireRoom(GroupState.of(ops), target)))
-                .compose(state ->
-                    role == Role.MEMBER && state.membership(target).isAdmin()
-                        ? sender.awaitTextsOf(chat, target).map(Change.demote(target))
-                        : Future.succeededFuture(Change.add(target, role)))
-            // Without the ops, whoever gets the member role may have been an admin.
-            : Future.succeededFuture(
-                role == Role.MEMBER ? Change.demote(target) : Change.add(target, role));
-    return checked
+    return mode.prepareAdd(chat, target, role)
         .compose(change -> sender.send(chat, change))
         .compose(receipt -> added(chat, target).map(receipt));
-  }
-
-  private static GroupState requireRoom(GroupState state, Address newcomer) {
-    if (isFull(state) && !state.membership(newcomer).isMember()) {
-      throw full();
-    }
-    return state;
   }
 
   /** Whether a group or channel has no room for another member. */
@@ -255,37 +178,42 @@ public final class GroupClientImpl implements GroupClient {
             >= MAX_MEMBERS;
   }
 
-  private static RefusedException full() {
+  static RefusedException full() {
     return new RefusedException(GROUP_FULL, "a group can have at most " + MAX_MEMBERS + " members");
   }
 
-  /** See {@link OpStore#added}. */
+  /** See {@link GroupMode#added}. */
   public Future<Void> added(Hash chat, Address user) {
-    return store == null ? Future.succeededFuture() : store.added(chat, user);
+    return mode.added(chat, user);
   }
 
-  /**
-   * Fails unless the locally stored ops make the user a member. A node that is missing the user's
-   * leave reports a successful join without storing one.
-   */
+  /** See {@link GroupMode#verifyJoin}. */
   public Future<Void> verifyJoin(Hash chat) {
-    return encrypts()
-        ? ops(chat).compose(ops -> requests.compute(() -> requireJoined(GroupState.of(ops))))
-        : Future.succeededFuture();
-  }
-
-  private @Nullable Void requireJoined(GroupState state) {
-    if (!state.membership(requests.address()).isMember()) {
-      throw new RefusedException(
-          CONFLICT,
-          "the node accepted the join, but the group's signed changes do not make you a member: try again later");
-    }
-    return null;
+    return mode.verifyJoin(chat);
   }
 
   @Override
   public Future<Receipt> remove(Hash chat, Address target) {
     return sender.send(chat, Change.remove(target, Role.MEMBER));
+  }
+
+  @Override
+  public Future<Receipt> leave(Hash chat) {
+    return remove(chat, requests.address());
+  }
+
+  /**
+   * Prepares to remove an admin and revert all of the admin's changes: removed members are
+   * restored, and added members are removed. Changes by others stay.
+   */
+  public Future<Undo> prepareUndo(Hash chat, Address admin) {
+    return mode.awaitTextsOf(chat, admin)
+        .compose(passed -> ops(chat))
+        .compose(ops -> new UndoPlan(requests, admin, ops).sign());
+  }
+
+  public Future<Receipt> send(Undo undo) {
+    return sender.post(undo.removal(), true);
   }
 
   @Override
@@ -324,15 +252,6 @@ public final class GroupClientImpl implements GroupClient {
                     : same.terms().with(Term.PICTURE, ProfilePicture.prepare(file))));
   }
 
-  @Override
-  public Future<Optional<byte[]>> picture(Hash chat) {
-    return ops(chat).map(ops -> pictureOf(ops, GroupState.of(ops)));
-  }
-
-  private static Optional<byte[]> pictureOf(List<MemberOp> ops, GroupState state) {
-    return state.titleOp(ops).flatMap(op -> ProfilePicture.read(op.terms().bytes(Term.PICTURE)));
-  }
-
   /**
    * Sends a set_title op, which also carries the picture and the timer.
    *
@@ -348,8 +267,12 @@ public final class GroupClientImpl implements GroupClient {
   }
 
   @Override
-  public Future<Receipt> leave(Hash chat) {
-    return remove(chat, requests.address());
+  public Future<Optional<byte[]>> picture(Hash chat) {
+    return ops(chat).map(ops -> pictureOf(ops, GroupState.of(ops)));
+  }
+
+  private static Optional<byte[]> pictureOf(List<MemberOp> ops, GroupState state) {
+    return state.titleOp(ops).flatMap(op -> ProfilePicture.read(op.terms().bytes(Term.PICTURE)));
   }
 
   @Override
@@ -369,9 +292,8 @@ public final class GroupClientImpl implements GroupClient {
 
   /** All ops that decide who is in a group, each verified: {@link GroupState#of} resolves them. */
   public Future<List<MemberOp>> ops(Hash chat) {
-    return store == null
-        ? history(chat, History.NONE).map(history -> history.requireComplete().ops())
-        : store.read(chat).map(History::ops);
+    return mode.ops(
+        chat, () -> history(chat, History.NONE).map(history -> history.requireComplete().ops()));
   }
 
   /**
@@ -408,51 +330,6 @@ public final class GroupClientImpl implements GroupClient {
               : Future.succeededFuture(
                   new History(List.copyOf(read.values()), page.heads(), page.cursor()));
         });
-  }
-
-  /**
-   * Prepares to remove an admin and revert all of the admin's changes: removed members are
-   * restored, and added members are removed. Changes by others stay.
-   */
-  public Future<Undo> prepareUndo(Hash chat, Address admin) {
-    return sender
-        .awaitTextsOf(chat, admin)
-        .compose(passed -> ops(chat))
-        .compose(ops -> new UndoPlan(requests, admin, ops).sign());
-  }
-
-  public Future<Receipt> send(Undo undo) {
-    return sender.post(undo.removal(), true);
-  }
-
-  @Override
-  public Future<Receipt> renew(Hash chat, Set<Address> without) {
-    return ops(chat)
-        .compose(ops -> {
-          GroupState state = GroupState.of(ops);
-          Map<Address, Role> members =
-              state.withoutNode().users().entrySet().stream()
-                  .filter(user -> user.getValue().isMember())
-                  .filter(user -> !user.getKey().equals(requests.address()))
-                  .filter(user -> !without.contains(user.getKey()))
-                  .collect(Collectors.toMap(Map.Entry::getKey, user -> user.getValue().role()));
-          return create(
-              state.requireGroup().kind(),
-              state.forClients(ops).requireGroup().title(),
-              members,
-              settings(ops, state),
-              GroupInfo.of(state, ops).description());
-        });
-  }
-
-  private static Terms settings(List<MemberOp> ops, GroupState state) {
-    Terms terms =
-        pictureOf(ops, state)
-            .map(picture -> Terms.NONE.with(Term.PICTURE, Bytes.of(picture)))
-            .orElse(Terms.NONE);
-    terms = state.hasHistory(ops) ? terms.with(Term.HISTORY, 1) : terms;
-    Duration timer = state.timer(ops);
-    return timer.isZero() ? terms : terms.with(Term.TIMER, timer.toSeconds());
   }
 
   public Future<ChatKind> kindOf(Hash chat) {

@@ -1,6 +1,5 @@
 package dev.parley.client.groups;
 
-import static dev.parley.client.RefusedException.Reason.CONFLICT;
 import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.BoundedMap;
@@ -10,20 +9,15 @@ import dev.parley.client.ApiException;
 import dev.parley.client.ManyJoinsException;
 import dev.parley.client.MemberPage;
 import dev.parley.client.Receipt;
-import dev.parley.client.RefusedException;
-import dev.parley.client.groups.GroupClientImpl.History;
-import dev.parley.client.groups.GroupClientImpl.OpStore;
 import dev.parley.client.http.JsonFields;
 import dev.parley.client.http.JsonTrees;
 import dev.parley.client.http.RequestSigner;
 import dev.parley.client.http.ResponseReader;
 import dev.parley.client.http.SignedRequests;
-import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.Role;
-import dev.parley.protocol.clock.Hlc;
 import dev.parley.protocol.json.SubmittedOpJson;
 import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.OpType;
@@ -55,14 +49,11 @@ public final class OpSender {
   /** A smaller batch size for ops with terms or many parents, to keep requests small. */
   private static final int LARGE_OPS_PER_REQUEST = 25;
 
-  /** How long a removal waits for the node's clock. */
-  private static final long MAX_WAIT_MS = 30_000;
-
   private final SignedRequests requests;
   private final OpVerifier verifier;
   private final Function<Hash, Future<MemberPage>> heads;
 
-  private final @Nullable OpStore store;
+  private final GroupMode mode;
 
   /** Limits the joins that ops confirm. Absent if the user has allowed any number. */
   private final @Nullable JoinBudget budget;
@@ -73,12 +64,12 @@ public final class OpSender {
   OpSender(
       SignedRequests requests,
       Function<Hash, Future<MemberPage>> heads,
-      @Nullable OpStore store,
+      GroupMode mode,
       @Nullable JoinBudget budget) {
     this.requests = requests;
-    this.verifier = new OpVerifier(requests, store);
+    this.verifier = new OpVerifier(requests, mode);
     this.heads = heads;
-    this.store = store;
+    this.mode = mode;
     this.budget = budget;
   }
 
@@ -86,38 +77,11 @@ public final class OpSender {
   public Future<Receipt> send(Hash chat, Change change) {
     Future<Void> texts =
         change.type() == OpType.REMOVE && change.role() == Role.MEMBER
-            ? awaitTextsOf(chat, requireNonNull(change.target()))
+            ? mode.awaitTextsOf(chat, requireNonNull(change.target()))
             : Future.succeededFuture();
     return texts
         .compose(passed -> ownAdds(chat, change))
         .compose(own -> OpAttempts.run(new OverHttp(chat, own), change, this::spend));
-  }
-
-  /**
-   * Waits until the node's clock has passed the newest text of a user whose role ends. The node
-   * dates that op, and readers ignore what follows it without the role.
-   */
-  Future<Void> awaitTextsOf(Hash chat, Address removed) {
-    if (store == null) {
-      return Future.succeededFuture();
-    }
-    return requests
-        .requireOwnTime()
-        .compose(agrees -> store.newestText(chat, removed))
-        .compose(hlc ->
-            hlc == 0 ? Future.succeededFuture(0L) : requests.aheadOfNodeMs(Hlc.physicalMs(hlc)))
-        .compose(aheadMs ->
-            aheadMs > MAX_WAIT_MS
-                ? Future.failedFuture(textsAhead(aheadMs))
-                : requests.pause(aheadMs));
-  }
-
-  private static RefusedException textsAhead(long aheadMs) {
-    return new RefusedException(
-        CONFLICT,
-        "this would hide messages that are dated "
-            + aheadMs / 1_000
-            + " seconds ahead of the node's clock; try again then, and have that clock checked");
   }
 
   /**
@@ -298,23 +262,8 @@ public final class OpSender {
         .map(receipts -> receipts.get(0));
   }
 
-  /**
-   * Sends one op. The removal of another user must also take effect in the local store, since the
-   * node could hide it later.
-   */
   Future<Receipt> post(MemberOp op, boolean undo) {
-    boolean isRemoval =
-        op.type() == OpType.REMOVE && !op.isLeave() && op.kind() != ChatKind.NETWORK;
-    // Link revocations skip the local check, since they must work even if the group's ops cannot be
-    // loaded.
-    if (store == null || !isRemoval || op.role() == Role.INVITATION) {
-      return post(List.of(op), undo);
-    }
-    return store
-        .read(op.chat())
-        // Requires all ancestors, without which the locally stored op would have no effect.
-        .map(known -> new History(known.ops(), op.prev(), "").requireComplete())
-        .compose(complete -> post(List.of(op), undo));
+    return mode.checkBeforeSending(op).compose(checked -> post(List.of(op), undo));
   }
 
   private record Posted(Receipt receipt, List<MemberOp> ops) {}
@@ -340,11 +289,7 @@ public final class OpSender {
                 new Posted(ResponseReader.opReceipt(json, ops), ResponseReader.stamped(json, ops)))
         .onSuccess(posted -> ops.forEach(verifier::trust))
         .onSuccess(first -> newest.put(last.chat(), last.key()))
-        .compose(posted -> keep(posted.ops).map(posted.receipt));
-  }
-
-  private Future<Void> keep(List<MemberOp> ops) {
-    return store == null || ops.isEmpty() ? Future.succeededFuture() : store.keep(ops);
+        .compose(posted -> mode.keep(posted.ops).map(posted.receipt));
   }
 
   /** Signs an op again for the receiving node, if necessary. Its id does not change. */

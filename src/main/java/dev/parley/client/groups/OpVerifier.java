@@ -2,7 +2,6 @@ package dev.parley.client.groups;
 
 import dev.parley.base.BoundedMap;
 import dev.parley.client.UntrustedResponseException;
-import dev.parley.client.groups.GroupClientImpl.OpStore;
 import dev.parley.client.http.ResponseReader;
 import dev.parley.client.http.SignedRequests;
 import dev.parley.protocol.Hash;
@@ -17,7 +16,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Verifies op ids from a node before the user signs them: an op with a missing ancestor never takes
@@ -40,15 +38,15 @@ final class OpVerifier {
   private record OpId(Hash chat, Hash id) {}
 
   private final SignedRequests requests;
-  private final @Nullable OpStore store;
+  private final GroupMode mode;
 
   /** The ops that are verified together with all their ancestors. */
   private final Set<OpId> complete =
       Collections.synchronizedSet(Collections.newSetFromMap(new BoundedMap<>(CACHED)));
 
-  OpVerifier(SignedRequests requests, @Nullable OpStore store) {
+  OpVerifier(SignedRequests requests, GroupMode mode) {
     this.requests = requests;
-    this.store = store;
+    this.mode = mode;
   }
 
   /** Records a stored op of the user, whose ancestors were verified before it was signed. */
@@ -61,8 +59,7 @@ final class OpVerifier {
     if (ids.stream().allMatch(id -> complete.contains(new OpId(chat, id)))) {
       return Future.succeededFuture(ids);
     }
-    Future<List<MemberOp>> known =
-        store == null ? Future.succeededFuture(List.of()) : store.known(chat);
+    Future<List<MemberOp>> known = mode.known(chat);
     Walk walk = new Walk(chat, ids);
     return known
         .compose(ops -> requests.compute(() -> walk.visit(ops)))
@@ -134,13 +131,12 @@ final class OpVerifier {
      * Stores the downloaded ancestors, without which the user's op would have no effect locally.
      */
     private Future<Void> finish() {
-      Future<Void> kept =
-          store == null || downloaded.isEmpty() ? Future.succeededFuture() : store.keep(downloaded);
-      return kept.andThen(result -> {
-        if (result.succeeded()) {
-          visited.stream().limit(CACHED).forEach(id -> complete.add(new OpId(chat, id)));
-        }
-      });
+      return mode.keep(downloaded)
+          .andThen(result -> {
+            if (result.succeeded()) {
+              visited.stream().limit(CACHED).forEach(id -> complete.add(new OpId(chat, id)));
+            }
+          });
     }
   }
 }

@@ -3,7 +3,6 @@ package dev.parley.client.groups;
 import static java.util.Objects.requireNonNull;
 
 import dev.parley.client.UntrustedResponseException;
-import dev.parley.client.groups.GroupClientImpl.Undo;
 import dev.parley.client.http.SignedRequests;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;

@@ -9,7 +9,7 @@ import dev.parley.client.MemberPage;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.UntrustedResponseException;
-import dev.parley.client.groups.GroupClientImpl;
+import dev.parley.client.groups.History;
 import dev.parley.client.http.JsonFields;
 import dev.parley.client.http.ResponseReader;
 import dev.parley.client.http.SignedRequests;
@@ -177,7 +177,7 @@ final class ListReader {
 
   /** Downloads the verified ops of the roster, including the leaves that name a successor. */
   List<MemberOp> rosterOps(Hash network) {
-    return await(client.groups().history(network, GroupClientImpl.History.NONE))
+    return await(client.groups().history(network, History.NONE))
         .with(successors(network))
         .requireComplete()
         .ops();

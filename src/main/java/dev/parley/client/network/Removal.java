@@ -12,7 +12,7 @@ import dev.parley.client.Receipt;
 import dev.parley.client.RefusedException;
 import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.groups.Change;
-import dev.parley.client.groups.GroupClientImpl.History;
+import dev.parley.client.groups.History;
 import dev.parley.client.groups.OpSender;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;

@@ -5,7 +5,7 @@ import static dev.parley.client.Procedures.await;
 import dev.parley.client.ApiException;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.EncryptedClient;
-import dev.parley.client.groups.GroupClientImpl;
+import dev.parley.client.groups.History;
 import dev.parley.client.network.LinkClient;
 import dev.parley.client.network.LinkPreview;
 import dev.parley.client.network.LinkRefusedException;
@@ -124,7 +124,7 @@ final class LostJoins {
                 .filter(op -> op.type() == OpType.ADD && op.target().equals(self))
                 .map(MemberOp::key)
                 .filter(add -> !known.authorized().contains(add))
-                .filter(add -> !new GroupClientImpl.History(ops, List.of(add), "").isComplete()))
+                .filter(add -> !new History(ops, List.of(add), "").isComplete()))
         .toList();
   }
 

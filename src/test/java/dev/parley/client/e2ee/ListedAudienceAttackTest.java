@@ -3,7 +3,7 @@ package dev.parley.client.e2ee;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.groups.Change;
-import dev.parley.client.groups.GroupClientImpl.History;
+import dev.parley.client.groups.History;
 import dev.parley.client.http.RequestSigner;
 import dev.parley.crypto.ListedGroupOps;
 import dev.parley.crypto.SigningKey;

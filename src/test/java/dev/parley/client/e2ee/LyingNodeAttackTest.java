@@ -13,6 +13,8 @@ import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.e2ee.KeyStatus.Ready;
 import dev.parley.client.e2ee.KeyStatus.Unpublished;
 import dev.parley.client.groups.GroupClientImpl;
+import dev.parley.client.groups.History;
+import dev.parley.client.groups.Undo;
 import dev.parley.client.http.JsonTrees;
 import dev.parley.client.http.RequestSigner;
 import dev.parley.protocol.Address;
@@ -164,7 +166,7 @@ class LyingNodeAttackTest {
     Hash group = await(groups.create(ChatKind.GROUP, "Tea", others)).chat();
     AtomicReference<JsonObject> earlier = new AtomicReference<>();
     node.change("/groups/" + group + "/ops", page -> earlier.updateAndGet(none -> page));
-    await(groups.history(group, GroupClientImpl.History.NONE));
+    await(groups.history(group, History.NONE));
     node.change("/groups/" + group + "/ops", page -> earlier.get());
     await(groups.remove(group, mallory.address()));
     return group;
@@ -198,7 +200,7 @@ class LyingNodeAttackTest {
     Hash group = groupWithHiddenRemoval();
     GroupClientImpl groups = alice.client().plain().groups();
 
-    GroupClientImpl.Undo undo = await(groups.prepareUndo(group, bob.address()));
+    Undo undo = await(groups.prepareUndo(group, bob.address()));
     await(groups.send(undo));
 
     assertThat(undo.after().membership(mallory.address()).isMember()).isFalse();
@@ -233,7 +235,7 @@ class LyingNodeAttackTest {
     Hash group = group();
     await(alice.client().plain().groups().add(group, mallory.address(), Role.MEMBER));
     String add =
-        await(alice.client().plain().groups().history(group, GroupClientImpl.History.NONE))
+        await(alice.client().plain().groups().history(group, History.NONE))
             .heads()
             .get(0)
             .toString();
