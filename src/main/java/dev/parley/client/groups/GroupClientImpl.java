@@ -66,7 +66,9 @@ public final class GroupClientImpl implements GroupClient {
 
   private final SignedRequests requests;
   private final GroupMode mode;
+  private final OpRequests opRequests;
   private final OpSender sender;
+  private final OpChains chains;
 
   /** A cache of chat kinds: a kind never changes, and is signed in every message to the group. */
   private final Map<Hash, ChatKind> kinds = Collections.synchronizedMap(new BoundedMap<>(CACHED));
@@ -74,12 +76,19 @@ public final class GroupClientImpl implements GroupClient {
   public GroupClientImpl(SignedRequests requests, GroupMode mode, @Nullable JoinBudget budget) {
     this.requests = requests;
     this.mode = mode;
-    this.sender = new OpSender(requests, chat -> members(chat, 1, null), mode, budget);
+    this.opRequests = new OpRequests(requests, mode, chat -> members(chat, 1, null));
+    this.sender = new OpSender(requests, opRequests, mode, budget);
+    this.chains = new OpChains(requests, opRequests);
   }
 
   /** Sends the ops that this class has no method for. */
   public OpSender sender() {
     return sender;
+  }
+
+  /** Sends the changes that take several ops. */
+  public OpChains chains() {
+    return chains;
   }
 
   @Override
@@ -148,7 +157,7 @@ public final class GroupClientImpl implements GroupClient {
     if (!description.isEmpty()) {
       changes.add(Change.configure(GroupInfo.termsOf(description)));
     }
-    return sender.create(
+    return chains.create(
         signed ->
             MemberOp.of(
                 chat,
@@ -213,7 +222,7 @@ public final class GroupClientImpl implements GroupClient {
   }
 
   public Future<Receipt> send(Undo undo) {
-    return sender.post(undo.removal(), true);
+    return opRequests.post(undo.removal(), true);
   }
 
   @Override

@@ -8,7 +8,7 @@ import dev.parley.client.ManyJoinsException;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.RefusedException;
 import dev.parley.client.groups.Change;
-import dev.parley.client.groups.OpSender;
+import dev.parley.client.groups.Parents;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -139,13 +139,10 @@ public final class Housekeeping {
   }
 
   private void send(Task task) {
-    OpSender sender = client.groups().sender();
     // Sends the removal of somebody who has left as an undo, the only form that a node accepts.
     boolean isUndo = task.change().type() == OpType.REMOVE && task.change().role() == Role.MEMBER;
-    await(
-        isUndo
-            ? sender.sendAfterHeadsOnly(chat, task.change())
-            : sender.send(chat, task.change(), task.after()));
+    Parents parents = isUndo ? new Parents.HeadsOnly() : new Parents.Latest(task.after());
+    await(client.groups().sender().send(chat, task.change(), parents));
   }
 
   private List<Task> tasks() {

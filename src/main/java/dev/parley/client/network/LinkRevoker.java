@@ -6,6 +6,7 @@ import dev.parley.client.ApiException;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.groups.Change;
 import dev.parley.client.groups.OpSender;
+import dev.parley.client.groups.Parents;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
@@ -73,7 +74,7 @@ final class LinkRevoker {
     if (removeInvitees) {
       ChatKind kind = await(client.groups().members(chat, 1, null)).kind();
       Change removal = Change.remove(link.address(), Role.INVITATION);
-      await(sender.sendAfter(chat, kind, prev(link, lists.ownAdds(chat)), removal, true));
+      await(sender.send(chat, removal, new Parents.Exactly(kind, prev(link, lists.ownAdds(chat)))));
     } else {
       await(sender.send(chat, Change.turnOff(link.address())));
     }

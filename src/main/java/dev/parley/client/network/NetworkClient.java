@@ -402,7 +402,7 @@ public final class NetworkClient {
       Network network = lists.requireNetwork();
       Purge whole = purge.withChats(lists.unusedGroups(purge.authors()));
       List<Change> ops = whole.split().stream().map(Change::purge).toList();
-      return await(client.groups().sender().sendAll(network.id(), ops));
+      return await(client.groups().chains().append(network.id(), ops));
     });
   }
 
@@ -460,7 +460,7 @@ public final class NetworkClient {
         throw new RefusedException(NOT_FOUND, "no such purge or account deletion is in force");
       }
       List<Change> ops = Purge.cancelling(copy).stream().map(Change::purge).toList();
-      return await(client.groups().sender().sendAll(lists.requireNetwork().id(), ops));
+      return await(client.groups().chains().append(lists.requireNetwork().id(), ops));
     });
   }
 }

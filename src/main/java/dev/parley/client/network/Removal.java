@@ -14,6 +14,7 @@ import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.groups.Change;
 import dev.parley.client.groups.History;
 import dev.parley.client.groups.OpSender;
+import dev.parley.client.groups.Parents;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
@@ -370,7 +371,7 @@ final class Removal {
    * the heads descend from its join.
    */
   private void invalidateNode(Address node) {
-    await(sender.sendAfterHeadsOnly(network.id(), Change.remove(node, Role.NODE)));
+    await(sender.send(network.id(), Change.remove(node, Role.NODE), new Parents.HeadsOnly()));
     if (lists.requireNetwork().hasNode(node)) {
       // Removes the node again, since it has another add that was not an ancestor of the heads.
       removeNode(node);

@@ -8,6 +8,7 @@ import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.groups.Change;
+import dev.parley.client.groups.Parents;
 import dev.parley.client.network.Link;
 import dev.parley.client.network.LinkOptions;
 import dev.parley.client.network.NetworkClient;
@@ -224,7 +225,7 @@ class StolenDeviceAttackTest {
     await(
         ada.groups()
             .sender()
-            .sendAfter(link.chat(), ChatKind.NETWORK, List.of(link.add()), undo, true));
+            .send(link.chat(), undo, new Parents.Exactly(ChatKind.NETWORK, List.of(link.add()))));
     await(ben.encrypted().readKeyChanges());
     assertThat(texts(ben, doors)).isEmpty();
     assertThat(texts(ben, closed)).containsExactly("in private");
