@@ -1,11 +1,11 @@
 package dev.parley.client;
 
-import dev.parley.base.Stable;
+import dev.parley.base.Preview;
 import dev.parley.protocol.Address;
 import java.util.List;
 
 /** A message that a {@code ChatClient} has sent. */
-@Stable
+@Preview
 public interface Sent {
 
   Receipt receipt();

@@ -1,11 +1,11 @@
 package dev.parley.client;
 
 import dev.parley.base.ParleyException;
-import dev.parley.base.Stable;
+import dev.parley.base.Preview;
 import org.jspecify.annotations.Nullable;
 
 /** The device's database cannot be read or written. The message says why, and what to do. */
-@Stable
+@Preview
 public final class StorageException extends ParleyException {
 
   private static final long serialVersionUID = 1;

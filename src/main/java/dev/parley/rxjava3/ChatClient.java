@@ -5,7 +5,7 @@ import static dev.parley.rxjava3.Adapters.flowable;
 import static dev.parley.rxjava3.Adapters.maybe;
 import static dev.parley.rxjava3.Adapters.single;
 
-import dev.parley.base.Stable;
+import dev.parley.base.Preview;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.ConversationPage.Conversation;
@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * {@link dev.parley.client.chat.ChatClient} for RxJava 3: encrypts, verifies, quotes and blocks.
  */
-@Stable
+@Preview
 public final class ChatClient {
 
   private final dev.parley.client.chat.ChatClient delegate;

@@ -3,7 +3,7 @@ package dev.parley.rxjava3;
 import static dev.parley.rxjava3.Adapters.completable;
 import static dev.parley.rxjava3.Adapters.single;
 
-import dev.parley.base.Stable;
+import dev.parley.base.Preview;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.Outbox.Entry;
 import dev.parley.client.chat.Outbox.Listener;
@@ -14,7 +14,7 @@ import io.reactivex.rxjava3.core.Single;
 import java.util.List;
 
 /** {@link dev.parley.client.chat.Outbox} for RxJava 3: a persistent queue of outgoing messages. */
-@Stable
+@Preview
 public final class Outbox {
 
   private final dev.parley.client.chat.Outbox delegate;

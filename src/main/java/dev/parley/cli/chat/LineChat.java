@@ -42,7 +42,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The interactive {@code parley chat}, and an example of the library's stable API. The console's
+ * The interactive {@code parley chat}, and an example of the library's public API. The console's
  * thread handles typed lines, and a second thread prints the client's events. The event stream
  * reconnects by itself, and the {@link Outbox} keeps typed texts until a node has them.
  */

@@ -1,7 +1,7 @@
 package dev.parley.client.chat;
 
+import dev.parley.base.Preview;
 import dev.parley.base.SecretFile;
-import dev.parley.base.Stable;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.e2ee.OwnKeys;
 import dev.parley.client.e2ee.SecretCopy;
@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * secret, and {@code parley_node} the URL of the node. It is replaced atomically when one of them
  * changes, so a crash leaves the old file or the new one.
  */
-@Stable
+@Preview
 public final class Account {
 
   public static final String PASSPHRASE_VARIABLE = "PARLEY_PASSPHRASE";

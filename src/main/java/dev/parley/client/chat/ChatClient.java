@@ -1,7 +1,7 @@
 package dev.parley.client.chat;
 
 import dev.parley.base.MalformedException;
-import dev.parley.base.Stable;
+import dev.parley.base.Preview;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.ConversationPage.Conversation;
@@ -49,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  * chat.incoming().handler(message -> chat.reply(message, "You said: " + message.text()));
  * }</pre>
  */
-@Stable
+@Preview
 public interface ChatClient {
 
   /** Creates a client. It connects with the first request. */

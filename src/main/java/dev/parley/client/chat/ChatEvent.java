@@ -1,12 +1,12 @@
 package dev.parley.client.chat;
 
-import dev.parley.base.Stable;
+import dev.parley.base.Preview;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.Recipient;
 import org.jspecify.annotations.Nullable;
 
 /** An event of {@link ChatClient#events}. Content that blocking hides causes no event. */
-@Stable
+@Preview
 public sealed interface ChatEvent {
 
   /** Returns the cursor for resuming after this event; see {@link LiveEvent#cursor}. */

@@ -3,7 +3,7 @@ package dev.parley.client.chat;
 import static dev.parley.client.RefusedException.Reason.NOT_ALLOWED;
 
 import dev.parley.base.MalformedException;
-import dev.parley.base.Stable;
+import dev.parley.base.Preview;
 import dev.parley.client.Recipient;
 import dev.parley.client.RefusedException;
 import dev.parley.client.content.Attachment;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * A verified and decrypted message, after its edits, reactions and deletes. Its texts are not
  * escaped. Immutable.
  */
-@Stable
+@Preview
 public final class ChatMessage implements Comparable<ChatMessage> {
 
   /**

@@ -1,6 +1,6 @@
 package dev.parley.client.chat;
 
-import dev.parley.base.Stable;
+import dev.parley.base.Preview;
 import dev.parley.client.MessagePage.Rejected;
 import dev.parley.protocol.ReadPosition;
 import java.util.List;
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * A page of messages with their edits, reactions and deletes applied. Messages of blocked users are
  * filtered out, so any page may be short or empty.
  */
-@Stable
+@Preview
 public interface ChatPage {
 
   /** Returns the messages, with the control messages between clients, but without the changes. */

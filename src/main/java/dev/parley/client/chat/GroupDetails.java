@@ -1,6 +1,6 @@
 package dev.parley.client.chat;
 
-import dev.parley.base.Stable;
+import dev.parley.base.Preview;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The state of a group or channel, computed from its verified ops. */
-@Stable
+@Preview
 public interface GroupDetails {
 
   ChatKind kind();

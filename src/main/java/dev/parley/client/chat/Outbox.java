@@ -1,7 +1,7 @@
 package dev.parley.client.chat;
 
 import dev.parley.base.ParleyException;
-import dev.parley.base.Stable;
+import dev.parley.base.Preview;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.content.Content;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * outbox.start().compose(started -> outbox.add(group, Outgoing.of("The backup is done")));
  * }</pre>
  */
-@Stable
+@Preview
 public interface Outbox {
 
   /** A queued text or change. */

@@ -1,6 +1,6 @@
 package dev.parley.client.chat;
 
-import dev.parley.base.Stable;
+import dev.parley.base.Preview;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.content.Attachment;
 import dev.parley.client.content.Content;
@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A text to send, with its options. */
-@Stable
+@Preview
 public final class Outgoing {
 
   private final String text;

@@ -1,6 +1,6 @@
 package dev.parley.client.chat;
 
-import dev.parley.base.Stable;
+import dev.parley.base.Preview;
 import dev.parley.client.content.Mention;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The message that a reply answers. A reply carries only its id: the author and the text are from
  * the message itself, which this device has verified in the same chat.
  */
-@Stable
+@Preview
 public interface Quote {
 
   Hash id();

@@ -1,10 +1,10 @@
 package dev.parley.client.chat;
 
-import dev.parley.base.Stable;
+import dev.parley.base.Preview;
 import org.jspecify.annotations.Nullable;
 
 /** A page from the local storage, read after an attempt to sync with the node. */
-@Stable
+@Preview
 public interface ReadResult<T> {
 
   T page();

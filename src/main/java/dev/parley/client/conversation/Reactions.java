@@ -1,11 +1,11 @@
 package dev.parley.client.conversation;
 
-import dev.parley.base.Stable;
+import dev.parley.base.Preview;
 import dev.parley.protocol.Address;
 import java.util.List;
 
 /** The reactions to one text. */
-@Stable
+@Preview
 public interface Reactions {
 
   /** How many different emoji are shown. */

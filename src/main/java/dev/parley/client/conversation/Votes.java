@@ -1,11 +1,11 @@
 package dev.parley.client.conversation;
 
-import dev.parley.base.Stable;
+import dev.parley.base.Preview;
 import dev.parley.protocol.Address;
 import java.util.List;
 
 /** The votes in one poll. */
-@Stable
+@Preview
 public interface Votes {
 
   /** For each option, who has chosen it; the oldest vote comes first. */

@@ -1,10 +1,10 @@
 package dev.parley.client.e2ee;
 
 import dev.parley.base.ParleyException;
-import dev.parley.base.Stable;
+import dev.parley.base.Preview;
 
 /** This device cannot encrypt, because it does not have the user's keys. */
-@Stable
+@Preview
 public final class MissingKeysException extends ParleyException {
 
   private static final long serialVersionUID = 1;

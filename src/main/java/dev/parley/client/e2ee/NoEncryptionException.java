@@ -1,11 +1,11 @@
 package dev.parley.client.e2ee;
 
 import dev.parley.base.ParleyException;
-import dev.parley.base.Stable;
+import dev.parley.base.Preview;
 import dev.parley.protocol.Address;
 
 /** A message to a dialog was not sent, because the other user has no key for encrypted messages. */
-@Stable
+@Preview
 public final class NoEncryptionException extends ParleyException {
 
   private static final long serialVersionUID = 1;

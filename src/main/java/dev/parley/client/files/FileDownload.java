@@ -1,6 +1,6 @@
 package dev.parley.client.files;
 
-import dev.parley.base.Stable;
+import dev.parley.base.Preview;
 import dev.parley.client.Recipient;
 import dev.parley.client.content.Attachment;
 import dev.parley.protocol.Address;
@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A file of a message, for {@link FileClient} to fetch. Creating it fetches nothing. */
-@Stable
+@Preview
 public final class FileDownload {
 
   final Recipient chat;

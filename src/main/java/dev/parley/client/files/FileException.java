@@ -1,10 +1,10 @@
 package dev.parley.client.files;
 
 import dev.parley.base.ParleyException;
-import dev.parley.base.Stable;
+import dev.parley.base.Preview;
 
 /** A file cannot be sent or fetched. The message is meant for the user. */
-@Stable
+@Preview
 public final class FileException extends ParleyException {
 
   private static final long serialVersionUID = 1;

@@ -1,9 +1,9 @@
 package dev.parley.client.files;
 
-import dev.parley.base.Stable;
+import dev.parley.base.Preview;
 
 /** The progress of an upload or a download. */
-@Stable
+@Preview
 public interface FileProgress {
 
   enum Stage {

@@ -1,7 +1,7 @@
 package dev.parley.client.files;
 
 import dev.parley.base.MalformedException;
-import dev.parley.base.Stable;
+import dev.parley.base.Preview;
 import dev.parley.client.content.Attachment;
 import dev.parley.client.content.AttachmentImpl;
 import dev.parley.client.files.FileException.Reason;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * resumes. Metadata such as the location is removed from pictures. Videos and sounds are recognized
  * by their first bytes.
  */
-@Stable
+@Preview
 public final class FileUpload {
 
   /** The size limit of a picture, whose metadata is stripped in memory. */

@@ -1,12 +1,12 @@
 package dev.parley.client.network;
 
 import dev.parley.base.ParleyException;
-import dev.parley.base.Stable;
+import dev.parley.base.Preview;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** An invite link was rejected. The message tells the user why, and whom to ask. */
-@Stable
+@Preview
 public final class LinkRefusedException extends ParleyException {
 
   public enum Reason {

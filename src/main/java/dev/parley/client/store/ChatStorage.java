@@ -1,6 +1,6 @@
 package dev.parley.client.store;
 
-import dev.parley.base.Stable;
+import dev.parley.base.Preview;
 import dev.parley.client.e2ee.OwnKeys;
 import dev.parley.crypto.SigningKey;
 import java.nio.file.Path;
@@ -13,7 +13,7 @@ import java.nio.file.Path;
  * <p>A file takes up to a gigabyte, and a storage in memory 64 MB. Above that, the largest chat
  * loses its oldest messages.
  */
-@Stable
+@Preview
 public interface ChatStorage {
 
   /**
