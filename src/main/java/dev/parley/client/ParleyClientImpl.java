@@ -383,11 +383,6 @@ public final class ParleyClientImpl implements ParleyClient {
                 .map(made));
   }
 
-  /** Publishes the user's identity, at most 8 KiB. */
-  public Future<Receipt> putIdentity(Bytes blob) {
-    return putIdentity(blob, 0);
-  }
-
   /**
    * Publishes the user's identity in place of a known one, even if that was signed on a device
    * whose clock is ahead.

@@ -68,16 +68,6 @@ public final class Wallet {
     SecretFile.create(file, encrypt(key, passphrase, cost.n, cost.p));
   }
 
-  /**
-   * Reads a wallet, including one written by another program.
-   *
-   * @throws UnusableKeyException if the passphrase is wrong, or the file is not a wallet that can
-   *     be opened safely
-   */
-  public static SigningKey read(Path file, char[] passphrase) throws IOException {
-    return decrypt(HexSecretFile.content(file, MAX_FILE_LENGTH), passphrase);
-  }
-
   /** Returns the JSON of a wallet with the scrypt parameters n and p. */
   static byte[] encrypt(SigningKey key, char[] passphrase, int n, int p) {
     try {

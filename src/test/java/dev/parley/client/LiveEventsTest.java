@@ -61,7 +61,7 @@ class LiveEventsTest {
       assertThat(read.reader()).isEqualTo(bob.address());
       assertThat(read.position()).isEqualTo(sent.hlc());
 
-      await(bob.putIdentity(Bytes.of(new byte[] {7})));
+      await(bob.putIdentity(Bytes.of(new byte[] {7}), 0));
       assertThat(events.next(NewIdentityImpl.class).identity().author()).isEqualTo(bob.address());
 
       Receipt group =

@@ -279,7 +279,7 @@ class ParleyClientTest {
   @Test
   void an_identity_is_published_and_verified() {
     Bytes blob = Bytes.of("{\"name\":\"Alice\"}".getBytes(StandardCharsets.UTF_8));
-    await(alice.putIdentity(blob));
+    await(alice.putIdentity(blob, 0));
 
     assertThat(await(bob.identity(alice.address())).orElseThrow().blob()).isEqualTo(blob);
     assertThat(await(alice.identity(bob.address()))).isEmpty();
@@ -287,7 +287,7 @@ class ParleyClientTest {
 
   @Test
   void an_invalid_message_is_not_sent() {
-    assertThat(failure(alice.putIdentity(Bytes.of(new byte[8193]))))
+    assertThat(failure(alice.putIdentity(Bytes.of(new byte[8193]), 0)))
         .isInstanceOf(MalformedException.class)
         .hasMessage("blob must be at most 8192 bytes");
   }

@@ -60,7 +60,8 @@ class WalletTest {
     Path file = directory.resolve("new/wallet.json");
     Wallet.create(file, key, PASSPHRASE, Wallet.Cost.LIGHT);
 
-    assertThat(Wallet.read(file, PASSPHRASE).privateKey()).isEqualTo(key.privateKey());
+    assertThat(Wallet.decrypt(Files.readAllBytes(file), PASSPHRASE).privateKey())
+        .isEqualTo(key.privateKey());
     assertThat(Files.readString(file)).contains(key.address().toHex());
   }
 
@@ -165,10 +166,10 @@ class WalletTest {
   }
 
   @Test
-  void a_huge_file_is_not_read() throws Exception {
+  void a_huge_file_is_not_parsed() throws Exception {
     Path file = Files.write(directory.resolve("wallet.json"), new byte[1 << 20]);
 
-    assertThatThrownBy(() -> Wallet.read(file, PASSPHRASE))
+    assertThatThrownBy(() -> Wallet.decrypt(Files.readAllBytes(file), PASSPHRASE))
         .isInstanceOf(UnusableKeyException.class)
         .hasMessageContaining("too large");
   }

@@ -11,9 +11,14 @@ import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.RefusedException;
+import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.ChatClientImpl;
+import dev.parley.client.content.Draft;
 import dev.parley.client.content.IdentityBlob;
+import dev.parley.client.devices.MapEntry;
 import dev.parley.client.devices.SharedSettings;
+import dev.parley.client.devices.WebSettings;
+import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
@@ -25,6 +30,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -257,7 +263,9 @@ class ChatHostTest {
     await(annas.block(host.address(ben)));
     assertThat(await(host.unread(anna))).isEqualTo(1);
 
-    await(annas.devices().mute(group, SharedSettings.ALWAYS));
+    MapEntry muted = new WebSettings(InstantSource.system()).muted(group, SharedSettings.ALWAYS);
+    Draft settings = Draft.control(ReadMessage.SHARED_SETTINGS, MapEntry.encode(List.of(muted)));
+    await(annas.encrypted().send(test.peer(anna), settings, WriteConcern.COMMITTED));
     assertThat(await(host.unread(anna))).isZero();
 
     await(annas.unblock(host.address(ben)));

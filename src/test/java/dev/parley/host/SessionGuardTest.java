@@ -138,7 +138,7 @@ class SessionGuardTest {
                   thief.send(mallory, Draft.text("forged"), WriteConcern.COMMITTED),
                   thief.putFile(mallory, test.node.networkId(), 1),
                   thief.markRead(mallory, 1),
-                  thief.putIdentity(test.account("anna").secret())))
+                  thief.putIdentity(test.account("anna").secret(), 0)))
           .allSatisfy(call -> assertThat(failure(call)).hasMessageContaining("401"));
     }
     assertThat(await(test.client("anna").messages(mallory, MessageFilter.latest(1))).messages())

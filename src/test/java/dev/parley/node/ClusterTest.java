@@ -293,7 +293,7 @@ class ClusterTest {
 
   @Test
   void present_and_missing_identities_are_read_across_the_cluster() {
-    await(alice.putIdentity(Bytes.of(new byte[] {1, 2, 3})));
+    await(alice.putIdentity(Bytes.of(new byte[] {1, 2, 3}), 0));
 
     assertThat(await(bob.identity(alice.address())).orElseThrow().blob())
         .isEqualTo(Bytes.of(new byte[] {1, 2, 3}));

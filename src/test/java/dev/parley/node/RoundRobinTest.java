@@ -111,7 +111,7 @@ class RoundRobinTest {
     await(LinkClient.of(alice).join(link));
     for (int i = 0; i < 6; i++) {
       Bytes blob = Bytes.of(new byte[] {(byte) i});
-      await(alice.putIdentity(blob));
+      await(alice.putIdentity(blob, 0));
       assertThat(await(alice.identity(alice.address())).orElseThrow().blob()).isEqualTo(blob);
 
       Recipient group =

@@ -99,7 +99,7 @@ final class SampleDirectory {
     network.join(network.first(), network.link(Terms.NONE.with(Term.USES, 5)));
     ParleyClientImpl ada = network.client(network.first(), ADA);
     ParleyClientImpl ben = network.client(network.first(), BEN);
-    await(ben.putIdentity(BENS_IDENTITY));
+    await(ben.putIdentity(BENS_IDENTITY, 0));
 
     Receipt first = send(ada, new Recipient.Peer(BEN.address()), "read");
     await(ben.markRead(new Recipient.Peer(ADA.address()), first.hlc()));

@@ -75,7 +75,7 @@ class NetworkIT {
       Receipt message = await(client.send(to, Draft.text("from " + from), WriteConcern.COMMITTED));
       Hash group = await(client.groups().create(ChatKind.GROUP, "of " + from)).chat();
       await(client.groups().add(group, bob.address(), Role.MEMBER));
-      await(client.putIdentity(Bytes.of(new byte[] {1, (byte) from})));
+      await(client.putIdentity(Bytes.of(new byte[] {1, (byte) from}), 0));
       await(client.markRead(to, message.hlc()));
 
       for (int at = 0; at < 3; at++) {

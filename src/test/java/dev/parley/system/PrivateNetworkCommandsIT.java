@@ -69,7 +69,7 @@ class PrivateNetworkCommandsIT {
   private void claimName(SigningKey key, String name) {
     ParleyClientImpl client = ParleyClientImpl.blocking(ClientOptions.of(URI.create(url), key));
     Bytes old = await(client.identity(key.address())).orElseThrow().blob();
-    await(client.putIdentity(IdentityBlob.parse(old).orElseThrow().withName(name).encode()));
+    await(client.putIdentity(IdentityBlob.parse(old).orElseThrow().withName(name).encode(), 0));
     await().until(() -> ok(network("members")).contains('"' + name + '"'));
     await(client.close());
   }

@@ -177,8 +177,4 @@ final class DemosOutput {
   void say(String text) {
     printer.accept(text);
   }
-
-  boolean json() {
-    return json;
-  }
 }

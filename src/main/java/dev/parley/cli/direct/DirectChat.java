@@ -39,7 +39,7 @@ final class DirectChat {
 
     record Output(String line) implements Event {}
 
-    record Closed(DirectSession session, DirectEnd end) implements Event {}
+    record Closed(DirectEnd end) implements Event {}
   }
 
   private final LineConsole screen;
@@ -70,7 +70,7 @@ final class DirectChat {
   /** Adds a new session. Thread-safe. */
   void join(DirectSession joined) {
     events.add(new Event.Joined(joined));
-    joined.closed().onComplete(end -> events.add(new Event.Closed(joined, end.result())));
+    joined.closed().onComplete(end -> events.add(new Event.Closed(end.result())));
   }
 
   /** Runs until the user quits; returns the exit code. */

@@ -59,10 +59,6 @@ public final class ByteReader {
     return in.getLong();
   }
 
-  public int position() {
-    return in.position();
-  }
-
   public Bytes rest() {
     return bytes(in.remaining());
   }

@@ -7,7 +7,6 @@ import dev.parley.base.Utf8;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Procedures;
-import dev.parley.client.Recipient;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.e2ee.MissingKeysException;
 import dev.parley.client.events.LiveEventRecords.NewMessageImpl;
@@ -16,7 +15,6 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import io.vertx.core.Future;
 import java.nio.ByteBuffer;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -34,6 +32,8 @@ public final class DevicesClient {
 
   /** The minimum interval between background syncs. */
   private static final long MIN_INTERVAL_MS = 5_000;
+
+  private static final int DEVICE_ID_BYTES = 16;
 
   private final ParleyClientImpl client;
   private final Procedures procedures;
@@ -123,72 +123,9 @@ public final class DevicesClient {
             state.set(EntryKind.BLOCKED, user, isBlocked ? EntryKind.YES : Bytes.EMPTY, nowMs())));
   }
 
-  /** Gives a person a name that only the user sees; an empty one removes it. */
-  public Future<Void> setNickname(Address user, String name) {
-    return change(state -> state.set(EntryKind.NAME, user, name(name), nowMs()));
-  }
-
   /** Records whether the user has verified somebody's safety number. */
   public Future<Void> setVerified(Address user, boolean isVerified) {
     return change(state -> state.set(EntryKind.VERIFIED, user, nowIf(isVerified), nowMs()));
-  }
-
-  /** Mutes a chat until a time, such as {@link SharedSettings#ALWAYS}, and unarchives it. */
-  public Future<Void> mute(Recipient chat, Instant until) {
-    return change(state -> {
-      long untilMs =
-          until.isAfter(SharedSettings.ALWAYS)
-              ? MapEntry.LATEST
-              : Math.max(0, until.toEpochMilli());
-      state.set(EntryKind.MUTED, SharedSettings.key(chat), EntryKind.u64(untilMs), nowMs());
-      // Clears the archive flag, so that muting does not re-archive a chat that a new message
-      // has implicitly unarchived.
-      state.clear(EntryKind.ARCHIVED, SharedSettings.key(chat), nowMs());
-    });
-  }
-
-  public Future<Void> unmute(Recipient chat) {
-    return change(
-        state -> state.set(EntryKind.MUTED, SharedSettings.key(chat), Bytes.EMPTY, nowMs()));
-  }
-
-  /** Pins a chat to the top of the list, or unpins it. Pinning also unarchives it. */
-  public Future<Void> setPinned(Recipient chat, boolean isPinned) {
-    return change(state -> {
-      state.set(EntryKind.PINNED, SharedSettings.key(chat), nowIf(isPinned), nowMs());
-      if (isPinned) {
-        state.clear(EntryKind.ARCHIVED, SharedSettings.key(chat), nowMs());
-      }
-    });
-  }
-
-  /** Archives and unpins a chat, as of the HLC timestamp of its newest message. */
-  public Future<Void> archive(Recipient chat, long newestHlc) {
-    return change(state -> {
-      state.set(EntryKind.ARCHIVED, SharedSettings.key(chat), EntryKind.u64(newestHlc), nowMs());
-      state.clear(EntryKind.PINNED, SharedSettings.key(chat), nowMs());
-    });
-  }
-
-  public Future<Void> unarchive(Recipient chat) {
-    return change(
-        state -> state.set(EntryKind.ARCHIVED, SharedSettings.key(chat), Bytes.EMPTY, nowMs()));
-  }
-
-  public Future<Void> setReadReceipts(boolean isOn) {
-    return change(state ->
-        state.set(
-            EntryKind.SETTING,
-            SharedSettings.READ_RECEIPTS,
-            isOn ? Bytes.EMPTY : SharedSettings.FALSE,
-            nowMs()));
-  }
-
-  /**
-   * Registers this device in the user's device list, or renames it. Unnamed devices are not listed.
-   */
-  public Future<Void> nameThisDevice(String name) {
-    return change(state -> nameDevice(state, name));
   }
 
   /**
@@ -206,17 +143,16 @@ public final class DevicesClient {
   private void nameDevice(MapState state, String name) {
     if (name.isBlank()) {
       throw new MalformedException("name", "must not be empty");
-    } else if (state.device.isEmpty()) {
-      byte[] id = new byte[OwnDevice.ID_BYTES];
-      SharedRandom.INSTANCE.nextBytes(id);
-      state.deviceId = Bytes.of(id);
     }
-    long added = state.device.isEmpty() ? nowMs() : EntryKind.u64(state.device);
+    byte[] id = new byte[DEVICE_ID_BYTES];
+    SharedRandom.INSTANCE.nextBytes(id);
+    state.deviceId = Bytes.of(id);
+
     Bytes text = name(name);
     state.device =
         Bytes.of(
             ByteBuffer.allocate(Long.BYTES + text.length())
-                .putLong(added)
+                .putLong(nowMs())
                 .put(text.view())
                 .array());
     state.set(EntryKind.DEVICE, state.deviceId, state.device, nowMs());

@@ -36,7 +36,7 @@ final class MapState {
 
   Bytes device = Bytes.EMPTY;
 
-  /** The concatenated ids of the newer devices about which the user has been notified. */
+  /** Unused, but the stored format has a place for it. */
   Bytes noticed = Bytes.EMPTY;
 
   /** The digest of the user's encryption key when the own dialog was last read; initially empty. */
@@ -86,13 +86,6 @@ final class MapState {
       }
     }
     return true;
-  }
-
-  /** Removes an entry that has a value. */
-  void clear(EntryKind kind, Bytes key, long nowMs) {
-    if (!value(kind, key).isEmpty()) {
-      set(kind, key, Bytes.EMPTY, nowMs);
-    }
   }
 
   /** Merges an entry if it wins by last-write-wins, and the size limits allow it. */

@@ -14,7 +14,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -118,15 +117,6 @@ public final class SharedSettings {
   /** Whether others may learn what the user has read, and when the user types. */
   public boolean readReceipts() {
     return !state.value(EntryKind.SETTING, READ_RECEIPTS).equals(FALSE);
-  }
-
-  /** Returns the user's devices: this one first if it is listed, then the most recently seen. */
-  public List<OwnDevice> devices() {
-    return state.rows(EntryKind.DEVICE).stream()
-        .filter(row -> row.entry().key().length() == OwnDevice.ID_BYTES)
-        .map(row -> OwnDevice.of(row, state))
-        .sorted(Comparator.comparing(OwnDevice::isThis).thenComparing(OwnDevice::seen).reversed())
-        .toList();
   }
 
   /** Whether this device has changes that it could not send yet. */

@@ -6,7 +6,6 @@ import dev.parley.base.MalformedException;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.MemberPage;
-import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Procedures;
@@ -23,7 +22,6 @@ import dev.parley.client.events.LiveEventRecords.GroupChangeImpl;
 import dev.parley.client.events.LiveEventRecords.NewIdentityImpl;
 import dev.parley.client.events.LiveEventRecords.NewMessageImpl;
 import dev.parley.client.http.Results.MemberPageImpl;
-import dev.parley.client.http.Results.MessagePageImpl;
 import dev.parley.client.http.Results.SentImpl;
 import dev.parley.client.network.KeyChanges;
 import dev.parley.client.network.SignedPurge;
@@ -216,11 +214,6 @@ public final class EncryptedClient {
     return procedures.call(() -> sender.send(to, compose, delivery));
   }
 
-  /** Sends a message that every node can read, such as one to a client without encryption. */
-  public Future<Sent> sendUnencrypted(Recipient to, Draft draft, WriteConcern concern) {
-    return sendUnencrypted(to, draft, concern, signed -> {});
-  }
-
   /**
    * Sends an unencrypted message, and reports each signed attempt; see {@link Delivery#onSigned}.
    */
@@ -332,17 +325,6 @@ public final class EncryptedClient {
    */
   public long connection() {
     return exchange.connection();
-  }
-
-  /** Lists and decrypts messages of a chat. */
-  public Future<ReadPage> messages(Recipient with, MessageFilter filter) {
-    return procedures.call(() -> {
-      await(keys.status());
-      MessagePageImpl page = await(client.recordPage(with, filter));
-      roster.find();
-      MessageReader.Opened opened = reader.read(with, page.records());
-      return new ReadPage(page, opened.messages(), opened.strangers());
-    });
   }
 
   /**

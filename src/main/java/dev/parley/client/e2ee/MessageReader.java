@@ -7,7 +7,6 @@ import dev.parley.base.BoundedMap;
 import dev.parley.base.MalformedException;
 import dev.parley.base.Utf8;
 import dev.parley.client.MessageFilter;
-import dev.parley.client.MessagePage.Rejected;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.SkippedMessages;
@@ -15,7 +14,6 @@ import dev.parley.client.content.Content;
 import dev.parley.client.content.Draft;
 import dev.parley.client.content.Drafts;
 import dev.parley.client.http.Results.MessagePageImpl;
-import dev.parley.client.http.Results.RejectedImpl;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.clock.Hlc;
 import dev.parley.protocol.records.Message;
@@ -64,9 +62,8 @@ final class MessageReader {
    *
    * @param all one message for each record that is not addressed to particular users
    * @param messages those that are authorized and were meant for the user
-   * @param strangers see {@link ReadPage}
    */
-  record Opened(List<ReadMessage> all, List<ReadMessage> messages, List<Rejected> strangers) {}
+  record Opened(List<ReadMessage> all, List<ReadMessage> messages) {}
 
   /** Reads a chat's newest page for its keys and its key requests. */
   void readNewest(Recipient with) {
@@ -144,19 +141,12 @@ final class MessageReader {
     if (involvesKeys) {
       exchange.afterReading(with, requireNonNull(audience), applicable);
     }
-    List<Rejected> strangers =
-        messages.stream().filter(one -> !accepts(one, group)).map(MessageReader::reject).toList();
-    return new Opened(all, applicable, strangers);
+    return new Opened(all, applicable);
   }
 
   /** Decrypts a message with the locally stored keys, without a request. */
   ReadMessage readOffline(Message message) {
     return open(message, exchange.keyrings.get(message.chat()), 0);
-  }
-
-  private static Rejected reject(Message message) {
-    return new RejectedImpl(
-        message.key().toHex(), "its author " + message.author() + " may not write here");
   }
 
   /**

@@ -281,14 +281,6 @@ public final class OwnKeys {
   }
 
   /**
-   * Replaces the user's keys without showing a mnemonic, so the new keys cannot be recovered from
-   * words.
-   */
-  public Future<KeyStatus> reset() {
-    return reset(unseen -> {});
-  }
-
-  /**
    * Replaces the user's keys with ones derived from a second twelve-word mnemonic, which the user's
    * other devices then need. This recovers from a lost secret, but not from a theft. Other users
    * grant the keys of recent messages again.

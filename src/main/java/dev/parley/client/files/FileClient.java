@@ -7,8 +7,6 @@ import dev.parley.client.ApiException;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
-import dev.parley.client.Sent;
-import dev.parley.client.WriteConcern;
 import dev.parley.client.content.Attachment;
 import dev.parley.client.content.AttachmentImpl;
 import dev.parley.client.content.Content;
@@ -65,25 +63,9 @@ public final class FileClient {
   }
 
   /**
-   * Uploads 1 to 32 files, and then sends one message with them. After a temporary failure, sending
-   * the same uploads again resumes them. After any other failure they are withdrawn.
-   *
-   * @param text may be empty
-   * @return also fails as {@link EncryptedClient#send} does
-   */
-  public Future<Sent> send(
-      Recipient to, List<FileUpload> files, Content.Text text, WriteConcern concern) {
-    return send(
-        to,
-        files,
-        text,
-        true,
-        items -> encrypted.send(to, text.withFiles(items).toDraft(), concern));
-  }
-
-  /**
-   * Uploads files, and lets the caller send their message, for example to add a timer and the
-   * reference to the previous text.
+   * Uploads 1 to 32 files, and lets the caller send their message, for example to add a timer and
+   * the reference to the previous text. After a temporary failure, sending the same uploads again
+   * resumes them. After any other failure they are withdrawn.
    */
   public <T> Future<T> send(
       Recipient to,
@@ -167,11 +149,6 @@ public final class FileClient {
       reader.report(bytes.position(), to - from);
     }
     return bytes.array();
-  }
-
-  /** A whole file as a stream; see {@link #stream(FileDownload, long, long)}. */
-  public ReadStream<Buffer> stream(FileDownload file) {
-    return stream(file, 0, file.file().size());
   }
 
   /**

@@ -38,7 +38,6 @@ import org.jspecify.annotations.Nullable;
  * signed ops. The rules are in the protocol documentation, under "Key revocation". Immutable.
  */
 public final class KeyChanges {
-  public static final KeyChanges NONE = of(List.of());
 
   /**
    * How long before its removal from the roster an old key may have left a group as part of its

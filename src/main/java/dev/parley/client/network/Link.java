@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  * @param needsApproval whether invitees wait for an admin's approval. Such a link never expires.
  * @param replaces the lost key whose owner the link is for
  * @param group in the network's list, the group that the link leads to
- * @param ended when the link stopped being live; 0 if it is live, or if that is unknown
  * @param joined at most 100 of its invitees
  */
 public record Link(
@@ -38,7 +37,6 @@ public record Link(
     @Nullable Address replaces,
     @Nullable Hash group,
     State state,
-    long ended,
     List<Address> joined) {
 
   public static final long NO_LIMIT = Long.MAX_VALUE;

@@ -211,7 +211,6 @@ final class NetworkResponses {
         replaces(json),
         group == null ? null : Hash.parse(group),
         JsonFields.constant(Link.State.class, text(json, "state"), "state"),
-        number(json, "ended", 0),
         strings(json, "joined").stream().map(Address::parse).toList());
   }
 

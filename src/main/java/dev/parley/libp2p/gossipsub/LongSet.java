@@ -61,12 +61,6 @@ final class LongSet {
     return size + (hasZero ? 1 : 0);
   }
 
-  void clear() {
-    table = new long[0];
-    size = 0;
-    hasZero = false;
-  }
-
   private void grow() {
     long[] larger = new long[Math.max(SMALLEST, 2 * table.length)];
     Arrays.stream(table).filter(value -> value != 0).forEach(v -> larger[find(larger, v)] = v);

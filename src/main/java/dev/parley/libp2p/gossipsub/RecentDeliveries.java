@@ -40,8 +40,4 @@ final class RecentDeliveries {
   void expire(long now) {
     byHash.values().removeIf(delivery -> delivery.until < now);
   }
-
-  int size() {
-    return byHash.size();
-  }
 }

@@ -29,10 +29,6 @@ final class TopicCounters {
     inMesh = false;
   }
 
-  boolean inMesh() {
-    return inMesh;
-  }
-
   void firstDelivery(TopicScoring scoring) {
     firstDeliveries = Math.min(scoring.firstDeliveries().cap(), firstDeliveries + 1);
     meshDelivery(scoring);

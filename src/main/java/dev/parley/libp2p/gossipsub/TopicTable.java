@@ -56,8 +56,4 @@ final class TopicTable {
   Collection<JoinedTopic> all() {
     return byName.values();
   }
-
-  int size() {
-    return byName.size();
-  }
 }

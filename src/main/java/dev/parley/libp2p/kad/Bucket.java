@@ -54,10 +54,6 @@ final class Bucket {
     return contacts.size() >= size;
   }
 
-  boolean isEmpty() {
-    return contacts.isEmpty();
-  }
-
   boolean isCrowded(IpNetwork subnet) {
     return count(contacts, subnet) >= perNeighbourhood;
   }

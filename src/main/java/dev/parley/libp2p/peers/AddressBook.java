@@ -27,8 +27,6 @@ public interface AddressBook {
 
   void failed(PeerId peer, Multiaddr address);
 
-  void forget(PeerId peer);
-
   /** Every peer with an address that has not expired. */
   List<PeerId> peers();
 }

@@ -88,8 +88,7 @@ public final class BoundedAddressBook implements AddressBook {
     }
   }
 
-  @Override
-  public void forget(PeerId peer) {
+  void forget(PeerId peer) {
     KnownPeer forgotten = peers.remove(peer);
     addressCount -= forgotten == null ? 0 : forgotten.size();
   }

@@ -75,10 +75,6 @@ final class StreamOutput {
     }
   }
 
-  boolean hasEnded() {
-    return ended;
-  }
-
   boolean isFinished() {
     return endIsSent;
   }

@@ -32,11 +32,6 @@ public final class RosterWatch {
     timer = vertx.isClustered() ? vertx.setPeriodic(ASK_EVERY_MS, tick -> refresh()) : -1;
   }
 
-  /** The newest known roster; null until the store has responded. Thread-safe. */
-  public @Nullable RosterSummary current() {
-    return current;
-  }
-
   /** Reloads the roster from the store. Call it once at startup. */
   public Future<RosterSummary> refresh() {
     return reader.roster().map(this::take);

@@ -18,10 +18,6 @@ import org.jspecify.annotations.Nullable;
 public record NodeDescription(
     NodeId id, String version, long releasedMs, Map<String, Integer> listening, @Nullable URI url) {
 
-  public NodeDescription(NodeId id, String version, Map<String, Integer> listening) {
-    this(id, version, 0, listening, null);
-  }
-
   /** The event bus addresses of the writer, the reader and the network. */
   public Addresses addresses() {
     return Addresses.of(id);

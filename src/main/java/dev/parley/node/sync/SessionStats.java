@@ -12,8 +12,6 @@ final class SessionStats {
   /** Receives what a session finds out about the peer. */
   interface Listener {
 
-    Listener NONE = new Listener() {};
-
     /** Called with the time that the peer has reported. */
     default void peerClock(long peerMs) {}
 

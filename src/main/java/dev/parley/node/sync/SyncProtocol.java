@@ -74,11 +74,6 @@ final class SyncProtocol {
     private int served;
   }
 
-  /** Creates a protocol that runs CPU-bound work inline, without worker threads. */
-  SyncProtocol(Host host, Replica replica) {
-    this(host, replica, WorkerPool.INLINE, (peer, records) -> {});
-  }
-
   /**
    * @param received receives the outcome of the records that a peer has pushed
    */

@@ -30,10 +30,6 @@ public final class Hlc {
     return hlc >>> 16;
   }
 
-  public static int logical(long hlc) {
-    return (int) (hlc & MAX_LOGICAL);
-  }
-
   /** Reads the decimal string that JSON uses, since a JSON number would lose bits. */
   public static long parse(String text, String field) {
     if (text.isEmpty() || text.length() > 19 || !text.chars().allMatch(c -> c >= '0' && c <= '9')) {

@@ -107,10 +107,6 @@ public final class CborOutput {
     return write(CBORGenerator::writeNull);
   }
 
-  public int size() {
-    return bytes.size() + generator.getOutputBuffered();
-  }
-
   /** Ends all open maps and arrays, and the output. */
   public byte[] toArray() {
     write(CBORGenerator::close);

@@ -197,11 +197,6 @@ public record GroupState(
     return !limitedOps.contains(link) && ops.apply(link).terms().has(Term.APPROVAL);
   }
 
-  /** Whether this is a channel in which all members may respond. */
-  public boolean allowsResponses() {
-    return group != null && group.allowsResponses();
-  }
-
   /** A user's current and past roles in the group. */
   public Membership membership(Address user) {
     return users.getOrDefault(user, Membership.NONE);

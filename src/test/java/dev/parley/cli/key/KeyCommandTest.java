@@ -45,7 +45,7 @@ class KeyCommandTest {
     Result made = shell().run("key", "new", "--light", "--key", key);
 
     assertThat(made.code()).isZero();
-    SigningKey kept = Wallet.read(Path.of(key), "secret".toCharArray());
+    SigningKey kept = Wallet.decrypt(Files.readAllBytes(Path.of(key)), "secret".toCharArray());
     assertThat(made.lines().get(0)).isEqualTo(kept.address().toString());
     assertThat(Mnemonic.parse(made.lines().get(1)).key(0).address()).isEqualTo(kept.address());
   }
@@ -149,7 +149,8 @@ class KeyCommandTest {
     Path file = Files.writeString(directory.resolve("passphrase"), "from file\nrest");
     String[] words = {"key", "new", "--light", "--key", key, "--passphrase-file", file.toString()};
     shell().run(words);
-    assertThat(Wallet.read(Path.of(key), "from file".toCharArray())).isNotNull();
+    assertThat(Wallet.decrypt(Files.readAllBytes(Path.of(key)), "from file".toCharArray()))
+        .isNotNull();
   }
 
   @Test

@@ -32,7 +32,6 @@ class LinkFormatTest {
             null,
             null,
             Link.State.USED_UP,
-            0,
             List.of());
 
     assertThat(LinkFormat.lines(link, null, Map.of()).get(0))

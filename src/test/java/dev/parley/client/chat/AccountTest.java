@@ -135,7 +135,7 @@ class AccountTest {
     await(keys.publish());
     assertThat(status(copy())).isInstanceOf(KeyStatus.Ready.class);
 
-    await(keys.reset());
+    await(keys.reset(words -> {}));
 
     assertThat(status(copy())).isInstanceOf(KeyStatus.Ready.class);
   }
@@ -145,7 +145,7 @@ class AccountTest {
     OwnKeys keys = connect(file).encrypted().keys();
     await(keys.publish());
     byte[] older = Files.readAllBytes(home.resolve("bot.json.db"));
-    await(keys.reset());
+    await(keys.reset(words -> {}));
     Files.write(home.resolve("bot.json.db"), older);
 
     open(file).storage();
@@ -159,7 +159,7 @@ class AccountTest {
     OwnKeys keys = connect(file).encrypted().keys();
     await(keys.publish());
     byte[] older = Files.readAllBytes(file);
-    await(keys.reset());
+    await(keys.reset(words -> {}));
 
     Files.write(file, older);
 

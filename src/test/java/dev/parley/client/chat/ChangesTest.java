@@ -16,6 +16,7 @@ import dev.parley.client.content.Content;
 import dev.parley.client.content.Markup;
 import dev.parley.client.content.Mention;
 import dev.parley.client.conversation.ReactionsImpl.CountImpl;
+import dev.parley.client.e2ee.Decrypted;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.client.files.FileUpload;
 import dev.parley.client.store.TestStorage;
@@ -315,8 +316,7 @@ class ChangesTest {
 
     await(alice.chat.delete(bob.dialog, List.of(id)));
 
-    assertThat(
-            await(bob.chat.encrypted().messages(alice.dialog, MessageFilter.latest(50))).messages())
+    assertThat(Decrypted.latest(bob.chat.encrypted(), alice.dialog, 50))
         .extracting(read -> read.content().type())
         .containsExactly(Content.Type.DELETE, Content.Type.DELETE, Content.Type.TEXT);
     assertThat(bob.reads(alice.dialog))
@@ -332,8 +332,7 @@ class ChangesTest {
     await(bob.chat.react(alice.dialog, timed, "👍"));
     alice.says(bob.dialog, "goes too");
 
-    List<ReadMessage> read =
-        await(bob.chat.encrypted().messages(alice.dialog, MessageFilter.latest(3))).messages();
+    List<ReadMessage> read = Decrypted.latest(bob.chat.encrypted(), alice.dialog, 3);
 
     assertThat(read.get(1).record().directive().until())
         .isPositive()

@@ -9,6 +9,7 @@ import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatUsers.User;
 import dev.parley.client.content.Content;
+import dev.parley.client.e2ee.Decrypted;
 import dev.parley.client.e2ee.LyingNode;
 import dev.parley.client.events.LiveEventRecords.NewMessageImpl;
 import dev.parley.protocol.records.Message;
@@ -29,11 +30,7 @@ class ChatFeedTest {
       Recipient crew = alice.createsGroup(bob);
 
       alice.says(crew, "needs the key");
-      Message text =
-          await(alice.chat.encrypted().messages(crew, MessageFilter.latest(1)))
-              .messages()
-              .get(0)
-              .record();
+      Message text = Decrypted.latest(alice.chat.encrypted(), crew, 1).get(0).record();
       Message grant =
           await(
                   bob.chat

@@ -15,8 +15,8 @@ import dev.parley.client.chat.ChatUsers.User;
 import dev.parley.client.content.Draft;
 import dev.parley.client.devices.DevicesClient;
 import dev.parley.client.devices.MapEntry;
-import dev.parley.client.devices.OwnDevice;
 import dev.parley.client.devices.SharedSettings;
+import dev.parley.client.devices.WebSettings;
 import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -79,12 +79,16 @@ class DevicesAgreeTest {
   void a_new_device_gets_every_choice_and_the_later_change_wins() {
     DevicesClient laptop = ada.chat.devices();
     Instant until = all.clock.instant().plusSeconds(3_600);
-    await(laptop.setNickname(ben.address, "Benny"));
+    WebSettings web = new WebSettings(all.clock);
+    ada.sendsEntries(
+        ada.chat,
+        ada.dialog,
+        web.nickname(ben.address, "Benny"),
+        web.muted(ben.dialog, until),
+        web.pinned(ben.dialog),
+        web.noReadReceipts());
+    await(laptop.listThisDevice("Laptop"));
     await(laptop.setVerified(ben.address, true));
-    await(laptop.mute(ben.dialog, until));
-    await(laptop.setPinned(ben.dialog, true));
-    await(laptop.setReadReceipts(false));
-    await(laptop.nameThisDevice("Laptop"));
 
     ChatClientImpl phone = ada.start(ada.newStorage());
     SharedSettings seen = synced(phone);
@@ -94,17 +98,18 @@ class DevicesAgreeTest {
     assertThat(seen.isMuted(ben.dialog, until)).isFalse();
     assertThat(seen.pinnedAt(ben.dialog)).isPresent();
     assertThat(seen.readReceipts()).isFalse();
-    assertThat(seen.devices()).extracting(OwnDevice::name).containsExactly("Laptop");
+    assertThat(WebSettings.deviceNames(seen)).containsExactly("Laptop");
 
     all.clock.advance(Duration.ofSeconds(1));
-    await(phone.devices().archive(ben.dialog, 5));
-    await(phone.devices().nameThisDevice("Phone"));
+    ada.sendsEntries(phone, ada.dialog, web.archived(ben.dialog, 5), web.unpinned(ben.dialog));
+    assertThatThrownBy(() -> await(phone.devices().listThisDevice("x".repeat(257))))
+        .hasMessageContaining("256 bytes");
+    await(phone.devices().listThisDevice("Phone"));
+    synced(phone);
     seen = synced(ada.chat);
     assertThat(seen.isArchived(ben.dialog, 5, until)).isTrue();
     assertThat(seen.isArchived(ben.dialog, 6, until)).isFalse();
-    assertThat(seen.devices()).extracting(OwnDevice::isNew).containsExactly(false, true);
-    assertThatThrownBy(() -> await(laptop.setNickname(ben.address, "x".repeat(257))))
-        .hasMessageContaining("256 bytes");
+    assertThat(WebSettings.deviceNames(seen)).containsExactlyInAnyOrder("Laptop", "Phone");
   }
 
   @Test

@@ -9,6 +9,7 @@ import dev.parley.client.chat.ChatUsers.User;
 import dev.parley.client.content.Draft;
 import dev.parley.client.devices.MapEntry;
 import dev.parley.client.devices.SharedSettings;
+import dev.parley.client.devices.WebSettings;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.client.store.TestStorage;
@@ -74,12 +75,14 @@ class ForgedSettingsAttackTest {
 
   @Test
   void a_replaced_secret_is_ignored_and_the_map_is_sent_with_the_new_one() {
-    await(ada.chat.devices().setNickname(ben.address, "Benny"));
+    ada.sendsEntries(
+        ada.chat, ada.dialog, new WebSettings(all.clock).nickname(ben.address, "Benny"));
+    synced(ada.chat);
     ChatClientImpl thief = ada.start(ada.newStorage());
     ChatStorageImpl unaware = ada.newStorage();
     // It could be any time: a thief can backdate a message, and leave out its conditions.
     ada.sendsEntries(thief, ada.dialog, block(ben.address, 0));
-    await(ada.chat.encrypted().keys().reset());
+    await(ada.chat.encrypted().keys().reset(words -> {}));
 
     await(ada.start(unaware).devices().sync().otherwiseEmpty());
     assertThat(unaware.shared().entries()).isEmpty();

@@ -168,7 +168,7 @@ class ProfilePictureAttackTest {
     // More than a MiB.
     for (int i = 0; i < 130; i++) {
       ParleyClientImpl user = client.signedBy(SigningKey.random());
-      await(user.putIdentity(Bytes.of(new byte[Limits.BLOB_BYTES])));
+      await(user.putIdentity(Bytes.of(new byte[Limits.BLOB_BYTES]), 0));
       users.add(user.address());
     }
     assertThat(await(client.identities(users))).containsOnlyKeys(users);

@@ -7,6 +7,7 @@ import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.content.Content;
+import dev.parley.client.e2ee.Decrypted;
 import dev.parley.client.network.PrivateNetworkUsers;
 import dev.parley.client.store.TestStorage;
 import dev.parley.crypto.SigningKey;
@@ -78,7 +79,7 @@ class PurgedDeletesTest {
   }
 
   private List<Content> deletesAtNode() {
-    return await(ada.encrypted().messages(group, MessageFilter.latest(50))).messages().stream()
+    return Decrypted.latest(ada.encrypted(), group, 50).stream()
         .map(message -> message.content())
         .filter(Content.Delete.class::isInstance)
         .toList();

@@ -116,7 +116,7 @@ class EncryptedClientTest {
   @Test
   void a_renewed_key_keeps_the_name() {
     await(alice.client().setName("Alice"));
-    await(alice.client().keys().reset());
+    await(alice.client().keys().reset(words -> {}));
 
     assertThat(await(carol.client().names(List.of(alice.address())))).containsValue("Alice");
   }
@@ -135,7 +135,7 @@ class EncryptedClientTest {
   @Test
   void a_name_does_not_replace_an_identity_of_another_format() {
     Bytes foreign = Bytes.of(new byte[] {1, 2, 3});
-    await(alice.client().plain().putIdentity(foreign));
+    await(alice.client().plain().putIdentity(foreign, 0));
 
     assertThatThrownBy(() -> await(alice.client().setName("Alice")))
         .hasRootCauseMessage("identity has a format that this client doesn't know");

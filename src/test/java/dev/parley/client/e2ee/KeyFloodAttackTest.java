@@ -162,7 +162,7 @@ class KeyFloodAttackTest {
 
     for (Bytes blob : blobs) {
       IntStream.range(0, FLOOD / 10)
-          .forEach(i -> await(mallory.client().plain().putIdentity(blob)));
+          .forEach(i -> await(mallory.client().plain().putIdentity(blob, 0)));
       await(ada.groups().setTitle(group, "New key"));
 
       assertThat(ada.send(group, "honest").excluded()).containsExactly(mallory.address());

@@ -17,6 +17,7 @@ import dev.parley.client.groups.History;
 import dev.parley.client.groups.Undo;
 import dev.parley.client.http.JsonTrees;
 import dev.parley.client.http.RequestSigner;
+import dev.parley.client.http.Results.MessagePageImpl;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
@@ -261,7 +262,7 @@ class LyingNodeAttackTest {
 
     ReadPage page = readWithMessageOfMallory(new Recipient.Group(group), ChatKind.GROUP);
     assertThat(page.messages()).extracting(it -> it.message().text()).containsExactly("true");
-    assertThat(page.strangers()).hasSize(1);
+    assertThat(page.served().records()).extracting(Message::text).containsOnlyOnce("false");
   }
 
   @Test
@@ -269,7 +270,7 @@ class LyingNodeAttackTest {
     ReadPage page = readWithMessageOfMallory(bob.recipient(), ChatKind.GROUP);
 
     assertThat(page.messages()).isEmpty();
-    assertThat(page.rejected()).hasSize(1);
+    assertThat(page.served().rejected()).hasSize(1);
   }
 
   @Test
@@ -283,8 +284,11 @@ class LyingNodeAttackTest {
 
     ReadPage page = readWithMessageOfMallory(new Recipient.Group(channel), ChatKind.CHANNEL);
     assertThat(page.messages()).isEmpty();
-    assertThat(page.strangers()).hasSize(1);
+    assertThat(page.served().records()).extracting(Message::text).containsOnlyOnce("false");
   }
+
+  /** The node's response, and the messages of it that a user sees. */
+  private record ReadPage(MessagePageImpl served, List<ReadMessage> messages) {}
 
   /** Alice reads a chat, to which her node adds a message that Mallory has just signed. */
   private ReadPage readWithMessageOfMallory(Recipient with, ChatKind kind) {
@@ -300,14 +304,16 @@ class LyingNodeAttackTest {
           page.getJsonArray("messages").add(JsonTrees.of(ApiJson::writeMessage, foreign));
           return page;
         });
-    return await(alice.client().messages(with, MessageFilter.latest(10)));
+    MessagePageImpl served =
+        await(alice.client().plain().recordPage(with, MessageFilter.latest(10)));
+    return new ReadPage(served, await(alice.client().open(with, served.records())));
   }
 
   @Test
   void an_old_identity_does_not_replace_a_newer_one() {
     String path = "/identity/" + bob.address();
     Identity old = await(alice.client().plain().identity(bob.address())).orElseThrow();
-    await(bob.client().keys().reset());
+    await(bob.client().keys().reset(words -> {}));
     alice.send(bob.recipient(), "one");
 
     node.change(path, identity -> JsonTrees.of(ApiJson::writeIdentity, old));
@@ -322,7 +328,7 @@ class LyingNodeAttackTest {
   @Test
   void the_users_identity_is_published_again_when_the_node_serves_an_older_one() {
     Identity old = identityOf(alice);
-    await(alice.client().keys().reset());
+    await(alice.client().keys().reset(words -> {}));
     Identity reset = identityOf(alice);
     node.change(
         "/identity/" + alice.address(), identity -> JsonTrees.of(ApiJson::writeIdentity, old));
@@ -336,7 +342,7 @@ class LyingNodeAttackTest {
   @Test
   void nothing_is_published_again_while_the_node_is_catching_up() {
     Identity old = identityOf(alice);
-    await(alice.client().keys().reset());
+    await(alice.client().keys().reset(words -> {}));
     Identity reset = identityOf(alice);
     node.change(
         "/identity/" + alice.address(), identity -> JsonTrees.of(ApiJson::writeIdentity, old));
@@ -349,7 +355,7 @@ class LyingNodeAttackTest {
   @Test
   void a_device_with_a_copy_of_the_new_secret_uses_it_once_the_node_shows_the_reset() {
     Identity old = identityOf(bob);
-    await(bob.client().keys().reset());
+    await(bob.client().keys().reset(words -> {}));
     DeviceStore store = DeviceStore.inMemory();
     List<JsonObject> copies = new ArrayList<>();
     SecretCopy.keep(bob.store(), bob.key(), null, copies::add);

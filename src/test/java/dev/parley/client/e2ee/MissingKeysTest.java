@@ -336,7 +336,7 @@ class MissingKeysTest {
     CLOCK.advance(Duration.ofDays(31));
     ben.send(ada.recipient(), "recent");
     TestDevice phone = TestDevice.of(node.url(), CLOCK, ben.key(), DeviceStore.inMemory());
-    await(phone.client().keys().reset());
+    await(phone.client().keys().reset(words -> {}));
 
     phone.texts(ada.recipient());
     assertThat(await(phone.client().flushKeyExchange())).containsExactly(ada.recipient());

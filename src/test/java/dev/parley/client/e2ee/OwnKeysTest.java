@@ -114,7 +114,7 @@ class OwnKeysTest {
   @Test
   void replacing_an_identity_of_another_format_needs_confirmation() {
     Bytes other = Bytes.of("my page is example.org".getBytes(StandardCharsets.UTF_8));
-    await(alice.client().plain().putIdentity(other));
+    await(alice.client().plain().putIdentity(other, 0));
 
     assertThat(alice.check()).isEqualTo(new Unpublished(false));
     assertThat(await(alice.client().keys().publish())).isInstanceOf(Ready.class);
@@ -183,7 +183,7 @@ class OwnKeysTest {
     alice.check();
     InstantSource ahead = InstantSource.offset(clock, Duration.ofSeconds(20));
     TestDevice phone = TestDevice.of(node.url(), ahead, alice.key(), DeviceStore.inMemory());
-    await(phone.client().keys().reset());
+    await(phone.client().keys().reset(words -> {}));
     Mnemonic last = reset(alice);
 
     assertThat(announced(alice).key()).contains(UserSecret.of(last).publicKey());
@@ -194,7 +194,7 @@ class OwnKeysTest {
     alice.check();
     TestDevice phone = second(alice);
     await(phone.client().keys().importMnemonic(words));
-    await(alice.client().keys().reset());
+    await(alice.client().keys().reset(words -> {}));
     Mnemonic last = reset(phone);
 
     assertThat(phone.check()).isInstanceOf(Ready.class);
@@ -205,7 +205,7 @@ class OwnKeysTest {
 
   @Test
   void a_first_key_that_could_not_be_published_is_published_at_the_next_use() {
-    await(alice.client().plain().putIdentity(IdentityBlob.EMPTY.withName("Alice").encode()));
+    await(alice.client().plain().putIdentity(IdentityBlob.EMPTY.withName("Alice").encode(), 0));
     try (LyingNode failing = new LyingNode(node)) {
       failing.fail("/identity");
       assertThatThrownBy(alice.restarted(failing.url(), clock)::check)

@@ -137,7 +137,8 @@ record TestDevice(SigningKey key, DeviceStore store, EncryptedClient client) {
   }
 
   Sent sendUnencrypted(Recipient to, String text) {
-    return await(client.sendUnencrypted(to, Draft.text(text), WriteConcern.COMMITTED));
+    return await(
+        client.sendUnencrypted(to, Draft.text(text), WriteConcern.COMMITTED, signed -> {}));
   }
 
   GroupClientImpl groups() {
@@ -198,8 +199,7 @@ record TestDevice(SigningKey key, DeviceStore store, EncryptedClient client) {
 
   /** All messages of a chat, the oldest first. */
   List<ReadMessage> read(Recipient with) {
-    List<ReadMessage> messages =
-        new ArrayList<>(await(client.messages(with, MessageFilter.latest(500))).messages());
+    List<ReadMessage> messages = new ArrayList<>(Decrypted.latest(client, with, 500));
     Collections.reverse(messages);
     return messages;
   }

@@ -190,7 +190,8 @@ class FileClientTest {
 
   @Test
   void a_paused_stream_fetches_only_a_few_pieces_ahead() {
-    ReadStream<Buffer> stream = ben.files().stream(sendLong());
+    FileDownload whole = sendLong();
+    ReadStream<Buffer> stream = ben.files().stream(whole, 0, whole.file().size());
     Buffer received = Buffer.buffer();
     AtomicBoolean hasEnded = new AtomicBoolean();
 

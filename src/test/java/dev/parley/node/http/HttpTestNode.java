@@ -18,7 +18,6 @@ import dev.parley.node.files.FileDirectory;
 import dev.parley.node.files.FilesVerticle;
 import dev.parley.node.http.operator.OperatorOptions;
 import dev.parley.node.http.roster.AccessControlOptions;
-import dev.parley.node.http.roster.JoinListener;
 import dev.parley.node.http.server.FormerUrls;
 import dev.parley.node.http.server.PeerAcceptor;
 import dev.parley.node.http.server.RateLimit;
@@ -36,6 +35,7 @@ import dev.parley.protocol.NodeId;
 import dev.parley.protocol.records.SignedRecord;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
@@ -166,10 +166,11 @@ public final class HttpTestNode implements AutoCloseable {
             PushOptions.DEFAULT,
             TurnOptions.NONE,
             OperatorOptions.NONE,
-            AccessControlOptions.NONE,
+            new AccessControlOptions(null, Future::succeededFuture, PeerAcceptor.NONE, Pool.NONE),
             FormerUrls.none());
     ApiWiring api =
-        new ApiWiring(vertx, all, new NodeDescription(id, "test", Map.of()), clock, meters);
+        new ApiWiring(
+            vertx, all, new NodeDescription(id, "test", 0, Map.of(), null), clock, meters);
     return await(HttpService.open(vertx, options, meters, api));
   }
 
@@ -306,10 +307,10 @@ public final class HttpTestNode implements AutoCloseable {
 
   private HttpService serve(
       HttpOptions options, PushOptions push, TurnOptions turn, PrometheusMeterRegistry registry) {
-    NodeDescription node = new NodeDescription(id, "test", Map.of());
+    NodeDescription node = new NodeDescription(id, "test", 0, Map.of(), null);
     InstantSource clock = () -> time.instant().plus(later.get());
     AccessControlOptions accessControl =
-        new AccessControlOptions(key, JoinListener.NONE, PeerAcceptor.NONE, Pool.NONE);
+        new AccessControlOptions(key, Future::succeededFuture, PeerAcceptor.NONE, Pool.NONE);
     ApiOptions all =
         new ApiOptions(options, push, turn, operators, accessControl, FormerUrls.none());
     api = new ApiWiring(vertx, all, node, clock, registry);

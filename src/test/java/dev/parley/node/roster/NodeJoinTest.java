@@ -135,7 +135,7 @@ class NodeJoinTest {
   @Test
   void a_directory_in_which_a_user_has_written_cannot_join_and_keeps_the_link_unused() {
     Parley local = network.start("used");
-    await(network.client(local, SigningKey.random()).putIdentity(Bytes.of(new byte[] {1})));
+    await(network.client(local, SigningKey.random()).putIdentity(Bytes.of(new byte[] {1}), 0));
     network.stop("used");
     JoinLink link = network.link(FOR_A_NODE);
 

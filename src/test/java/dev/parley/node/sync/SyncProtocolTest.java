@@ -13,6 +13,8 @@ import dev.parley.libp2p.request.RequestOptions;
 import dev.parley.libp2p.request.Requests;
 import dev.parley.libp2p.sim.SimSwarm;
 import dev.parley.node.bus.SyncResponse;
+import dev.parley.node.replication.verification.Replica;
+import dev.parley.node.replication.verification.WorkerPool;
 import dev.parley.node.sync.wire.SyncCodec;
 import dev.parley.node.sync.wire.SyncRequest;
 import dev.parley.protocol.records.Domain;
@@ -44,13 +46,13 @@ class SyncProtocolTest {
     cluster.start(2);
     annHost = cluster.node(0).host();
     bobHost = cluster.node(1).host();
-    annSync = new SyncProtocol(annHost, ann);
+    annSync = protocol(annHost, ann);
     cluster.await(annHost.connect(cluster.node(1).address()));
   }
 
   @Test
   void two_hosts_converge() {
-    new SyncProtocol(bobHost, bob);
+    protocol(bobHost, bob);
     for (int i = 0; i < 3_000; i++) {
       (i % 3 == 0 ? ann : bob).add(RangeSyncTest.message(i, NOW - MINUTE - i * 1_000L));
     }
@@ -63,7 +65,7 @@ class SyncProtocolTest {
 
   @Test
   void an_empty_host_streams_the_records_of_another() {
-    new SyncProtocol(bobHost, bob);
+    protocol(bobHost, bob);
     for (int i = 0; i < 20_000; i++) {
       bob.add(RangeSyncTest.message(i, NOW - MINUTE - i * 6_000L));
     }
@@ -74,7 +76,7 @@ class SyncProtocolTest {
 
   @Test
   void thirty_streams_at_once_are_all_answered() {
-    new SyncProtocol(bobHost, bob);
+    protocol(bobHost, bob);
     // Without its own limit for outbound streams.
     annSync.close();
     Buffer request = Buffer.buffer(SyncCodec.encode(new SyncRequest.Cutoff(Domain.FILES)));
@@ -92,7 +94,7 @@ class SyncProtocolTest {
 
   @Test
   void sessions_leave_no_streams_behind() {
-    new SyncProtocol(bobHost, bob);
+    protocol(bobHost, bob);
     for (int i = 0; i < 20; i++) {
       cluster.await(compare());
     }
@@ -103,7 +105,7 @@ class SyncProtocolTest {
 
   @Test
   void requests_on_one_stream_are_answered_in_their_order() {
-    new SyncProtocol(bobHost, bob);
+    protocol(bobHost, bob);
     Stream stream = cluster.await(annHost.open(bobHost.peerId(), SyncProtocol.ID));
     List<SyncRequest<?>> requests =
         List.of(
@@ -128,7 +130,7 @@ class SyncProtocolTest {
 
   @Test
   void digests_before_a_hello_are_an_error_and_the_stream_stays_usable() {
-    new SyncProtocol(bobHost, bob);
+    protocol(bobHost, bob);
     Stream stream = cluster.await(annHost.open(bobHost.peerId(), SyncProtocol.ID));
     StreamChannel channel = new StreamChannel(stream, annHost.loop());
     Future<SyncResponse.Digests> early =
@@ -187,5 +189,9 @@ class SyncProtocolTest {
   private static Reason reason(Future<?> future) {
     assertThat(future.failed()).isTrue();
     return ((Libp2pException) future.cause()).reason();
+  }
+
+  private static SyncProtocol protocol(Host host, Replica replica) {
+    return new SyncProtocol(host, replica, WorkerPool.INLINE, (peer, records) -> {});
   }
 }

@@ -15,7 +15,7 @@ class HlcTest {
     long hlc = Hlc.of(1_767_225_600_123L, 0xabcd);
 
     assertThat(Hlc.physicalMs(hlc)).isEqualTo(1_767_225_600_123L);
-    assertThat(Hlc.logical(hlc)).isEqualTo(0xabcd);
+    assertThat(hlc & Hlc.MAX_LOGICAL).isEqualTo(0xabcd);
     assertThat(hlc).isEqualTo(1_767_225_600_123L * 65_536 + 0xabcd);
   }
 

@@ -52,7 +52,6 @@ class CborOutputTest {
       out.key("k").nil();
       expected.text("k").nil();
     }
-    assertThat(out.size()).isEqualTo(expected.size());
     assertThat(out.toArray()).isEqualTo(expected.toArray());
   }
 

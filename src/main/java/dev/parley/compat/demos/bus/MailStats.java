@@ -9,16 +9,8 @@ import java.util.List;
  * @param letters stored messages, waiting or in a history; approximate
  * @param waiting messages in queues; approximate
  * @param logged entries of the audit log since its beginning
- * @param diskBytes the size of its files
- * @param queued changes that wait for the writer
  * @param writable false while the disk is full or failing
  * @param warnings problems for the operator
  */
 public record MailStats(
-    long letters,
-    long waiting,
-    long logged,
-    long diskBytes,
-    int queued,
-    boolean writable,
-    List<Warning> warnings) {}
+    long letters, long waiting, long logged, boolean writable, List<Warning> warnings) {}

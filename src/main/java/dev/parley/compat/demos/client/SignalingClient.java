@@ -110,11 +110,6 @@ public final class SignalingClient {
         .compose(frame -> call(new FencedCall(frame, peer, id, key.away())));
   }
 
-  /** Makes the server send a test question to the listener. */
-  public Future<Void> askForQuestion() {
-    return call(new FencedCall(SignalingFrames.debugQuestion(), "", fence(), false)).mapEmpty();
-  }
-
   /** Responds to a server's question. Most servers reject the response. */
   public Future<Void> answer(String question, Object response) {
     String frame = SignalingFrames.response(question, response);

@@ -88,10 +88,6 @@ final class SignalingFrames {
         new JsonObject().put("targetId", peer).put("message", message).put("messageId", id));
   }
 
-  static String debugQuestion() {
-    return frame("debug_question", new JsonObject());
-  }
-
   static String response(String question, Object response) {
     return frame(
         "peer_response", new JsonObject().put("questionId", question).put("response", response));

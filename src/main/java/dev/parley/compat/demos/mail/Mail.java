@@ -96,7 +96,7 @@ public final class Mail implements AutoCloseable {
     MailVerticle writer =
         new MailVerticle(options.store(), addresses, database, writes, queued, logged, health);
     clocks = expiryClock.listen(vertx, addresses);
-    MailReads reads = new MailReads(database, queued, logged, health);
+    MailReads reads = new MailReads(database, logged, health);
     return vertx
         .deployVerticle(writer, Workers.options(MailBus.writer(addresses), 1))
         .onSuccess(deployments::add)

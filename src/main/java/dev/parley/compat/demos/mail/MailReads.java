@@ -23,7 +23,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
@@ -44,13 +43,11 @@ final class MailReads {
   }
 
   private final Database database;
-  private final AtomicInteger queued;
   private final AtomicLong logged;
   private final StoreHealth health;
 
-  MailReads(Database database, AtomicInteger queued, AtomicLong logged, StoreHealth health) {
+  MailReads(Database database, AtomicLong logged, StoreHealth health) {
     this.database = database;
-    this.queued = queued;
     this.logged = logged;
     this.health = health;
   }
@@ -184,8 +181,6 @@ final class MailReads {
         database.property(LETTERS, "rocksdb.estimate-num-keys"),
         database.property(QUEUE, "rocksdb.estimate-num-keys"),
         logged.get(),
-        database.diskBytes(),
-        queued.get(),
         health.isWritable(),
         health.warnings().with(database.damage()));
   }

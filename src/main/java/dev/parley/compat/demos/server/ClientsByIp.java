@@ -74,10 +74,6 @@ final class ClientsByIp {
                 && visitor.registrations.isOver(now));
   }
 
-  int size() {
-    return visitors.size();
-  }
-
   private static Object network(String ipv6) {
     byte[] address = NetUtil.createByteArrayFromIpAddressString(ipv6);
     return address == null || address.length <= IPV6_PREFIX

@@ -54,11 +54,6 @@ public final class FilesClient {
     return ask(new FileRequest.State(file));
   }
 
-  /** Reads a file's piece list from the local disk. */
-  public Future<@Nullable Bytes> list(LiveFile file) {
-    return piece(file, FileRequest.LIST);
-  }
-
   /** Reads a piece of a file from the local disk. */
   public Future<@Nullable Bytes> piece(LiveFile file, int index) {
     return this.<FileBytes>ask(new FileRequest.Read(file, index)).map(FileBytes::bytes);

@@ -105,10 +105,6 @@ public final class Operators {
     return code == null ? null : code.toString();
   }
 
-  @Nullable LogControl log() {
-    return options.log();
-  }
-
   /** Whether the one-time operator code can still be redeemed. */
   synchronized boolean isOpen() {
     return code != null && attemptsOfAll < MAX_ATTEMPTS_OF_ALL;

@@ -48,11 +48,6 @@ public final class Siblings {
     return state.addresses();
   }
 
-  /** Whether a node is a sibling. This node is not its own sibling. */
-  public boolean contains(NodeId node) {
-    return !node.equals(self) && find(node.toString()) != null;
-  }
-
   /** Replaces the set of siblings with the network's current nodes. */
   public void replace(Collection<Address> nodes) {
     Set<Address> others =

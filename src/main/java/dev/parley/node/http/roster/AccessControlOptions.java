@@ -13,9 +13,4 @@ import org.jspecify.annotations.Nullable;
  * @param pool the other nodes behind the same load balancer
  */
 public record AccessControlOptions(
-    @Nullable SigningKey key, JoinListener joins, PeerAcceptor peers, Pool pool) {
-
-  /** The options of a node that is not private, and has no peers. */
-  public static final AccessControlOptions NONE =
-      new AccessControlOptions(null, JoinListener.NONE, PeerAcceptor.NONE, Pool.NONE);
-}
+    @Nullable SigningKey key, JoinListener joins, PeerAcceptor peers, Pool pool) {}

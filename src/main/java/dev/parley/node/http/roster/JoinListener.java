@@ -6,8 +6,6 @@ import io.vertx.core.Future;
 @FunctionalInterface
 public interface JoinListener {
 
-  JoinListener NONE = () -> Future.succeededFuture();
-
   /**
    * Called on any event loop after a user has joined the roster by an invite link, and again on a
    * retry. The HTTP response waits for the returned future.

@@ -123,10 +123,6 @@ public final class OpenConnections {
     }
   }
 
-  int size() {
-    return all.size();
-  }
-
   private void forget(Client client) {
     if (all.remove(client)) {
       metrics.connections().decrementAndGet();

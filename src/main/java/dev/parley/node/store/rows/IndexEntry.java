@@ -46,9 +46,4 @@ public record IndexEntry(byte[] keyPrefix, Address author, int bytes, long hlc, 
         .putLong(fingerprint)
         .array();
   }
-
-  /** The fingerprint alone, without copying the rest. */
-  static long fingerprint(byte[] value) {
-    return Keys.longAt(value, value.length - 8);
-  }
 }

@@ -35,11 +35,6 @@ public final class Symbols {
     return sums.length;
   }
 
-  /** How many elements a symbol contains. */
-  public int count(int index) {
-    return counts[index];
-  }
-
   /**
    * Adds an element to a symbol or removes it.
    *
