@@ -11,18 +11,15 @@ import dev.parley.compat.demos.server.signaling.SignalingServerOptions;
 import dev.parley.compat.direct.DirectOptions;
 import dev.parley.libp2p.HostOptions;
 import dev.parley.libp2p.gossipsub.GossipOptions;
-import dev.parley.libp2p.identify.IdentifyOptions;
 import dev.parley.libp2p.kad.KademliaOptions;
 import dev.parley.libp2p.keys.KeyType;
 import dev.parley.libp2p.keys.PrivateKey;
-import dev.parley.libp2p.peers.RememberOptions;
 import dev.parley.libp2p.pubsub.TopicOptions;
 import dev.parley.libp2p.request.RequestOptions;
 import dev.parley.libp2p.yamux.YamuxOptions;
 import dev.parley.node.config.NodeOptions;
 import dev.parley.node.http.operator.OperatorOptions;
 import dev.parley.node.store.db.StoreOptions;
-import dev.parley.node.sync.SyncOptions;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
@@ -59,13 +56,10 @@ class OptionsTest {
             HostOptions.of(PrivateKey.generate(KeyType.ED25519, new Random(1))),
             DirectOptions.DEFAULT,
             GossipOptions.DEFAULT,
-            IdentifyOptions.DEFAULT,
             KademliaOptions.DEFAULT,
             LinkOptions.PERSON,
             OperatorOptions.NONE,
-            RememberOptions.DEFAULT,
             RequestOptions.DEFAULT,
-            SyncOptions.DEFAULT,
             TopicOptions.DEFAULT,
             YamuxOptions.DEFAULT)
         .forEach(record -> collect(record, found));

@@ -10,7 +10,6 @@ package dev.parley.libp2p;
  *     limit: a burst of twice this many connects, then this many every 4 seconds
  * @param pendingInbound how many accepted links may be in their handshake
  * @param streamsPerConnection how many streams a peer may hold open on one connection
- * @param connectionMemory how many bytes a connection may hold in buffers, both directions together
  * @param hostMemory how many unread and unsent bytes the streams of all connections may hold; by
  *     default a tenth of the heap
  */
@@ -21,12 +20,13 @@ public record ConnectionLimits(
     int perAddress,
     int pendingInbound,
     int streamsPerConnection,
-    int connectionMemory,
     long hostMemory) {
 
+  /** How many bytes a connection may hold in buffers, both directions together. */
+  public static final int CONNECTION_MEMORY = 16 << 20;
+
   public static final ConnectionLimits DEFAULT =
-      new ConnectionLimits(
-          100, 300, 1_000, 32, 128, 512, 16 << 20, Runtime.getRuntime().maxMemory() / 10);
+      new ConnectionLimits(100, 300, 1_000, 32, 128, 512, Runtime.getRuntime().maxMemory() / 10);
 
   public ConnectionLimits {
     if (lowWater > highWater || highWater > hardLimit || perAddress < 1 || pendingInbound < 1) {
@@ -46,7 +46,6 @@ public record ConnectionLimits(
         perAddress,
         pendingInbound,
         streamsPerConnection,
-        connectionMemory,
         hostMemory);
   }
 
@@ -58,7 +57,6 @@ public record ConnectionLimits(
         perAddress,
         pendingInbound,
         streamsPerConnection,
-        connectionMemory,
         hostMemory);
   }
 }

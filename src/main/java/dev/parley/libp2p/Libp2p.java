@@ -58,7 +58,7 @@ public final class Libp2p {
 
   private static Future<Host> onSockets(
       VertxLoop loop, HostOptions options, Function<Host, Future<?>> prepare) {
-    Transport transport = new SocketTransports(loop, options.limits());
+    Transport transport = new SocketTransports(loop);
     Security security = new Noise(options.key(), List.of(YamuxSession.PROTOCOL), loop);
     HostOptions listening = options.withListen(TcpTransport.withoutDoubles(options.listen()));
     return start(loop, transport, security, listening, prepare)

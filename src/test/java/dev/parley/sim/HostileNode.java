@@ -7,10 +7,10 @@ import dev.parley.libp2p.gossipsub.GossipSub;
 import dev.parley.libp2p.pubsub.PubSub;
 import dev.parley.libp2p.pubsub.Topic;
 import dev.parley.node.gossip.RecordGossip;
+import dev.parley.node.peers.SimulatedPeers;
 import dev.parley.node.replication.verification.RecordVerifier;
 import dev.parley.node.replication.verification.WorkerPool;
 import dev.parley.node.sync.Sync;
-import dev.parley.node.sync.SyncOptions;
 import dev.parley.protocol.RawCbor;
 import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.RecordCodec;
@@ -46,7 +46,7 @@ final class HostileNode {
   static HostileNode prepare(
       World world, SimMachine machine, Host host, Signatures signatures, WorkerPool workers) {
     LyingStore lies = new LyingStore(machine.records(), host.loop().random());
-    new Sync(host, new RecordVerifier(lies, signatures, workers), SyncOptions.DEFAULT);
+    new Sync(host, new RecordVerifier(lies, signatures, workers), SimulatedPeers.TICK_MILLIS);
     PubSub pubsub =
         GossipSub.start(host, GossipOptions.ANONYMOUS.withMessageId(RecordGossip::messageId));
     HostileNode hostility = new HostileNode(world, machine, host, lies, pubsub);

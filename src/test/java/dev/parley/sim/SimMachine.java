@@ -29,7 +29,6 @@ import dev.parley.node.store.Store;
 import dev.parley.node.store.db.StoreOptions;
 import dev.parley.node.store.group.RosterTracker;
 import dev.parley.node.store.purge.UndoFiles;
-import dev.parley.node.sync.SyncOptions;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.NodeId;
 import dev.parley.protocol.records.SignedRecord;
@@ -131,7 +130,8 @@ final class SimMachine implements MachineStore.Listener {
       return;
     }
     peers =
-        SimulatedPeers.prepare(starting, verifier, GossipOptions.ANONYMOUS, SyncOptions.DEFAULT);
+        SimulatedPeers.prepare(
+            starting, verifier, GossipOptions.ANONYMOUS, SimulatedPeers.TICK_MILLIS);
     if (world.roster != null) {
       peers.sync().beforeEachSession(guard(starting, verifier)::compareRoster);
     }

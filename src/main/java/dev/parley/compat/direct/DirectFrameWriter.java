@@ -1,6 +1,5 @@
 package dev.parley.compat.direct;
 
-import dev.parley.compat.direct.DirectOptions.Limits;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
@@ -8,19 +7,20 @@ import io.vertx.core.net.NetSocket;
 /** Encrypts and sends frames, with a limit on the bytes queued for a slow peer. */
 final class DirectFrameWriter {
 
+  /** The bytes queued for a slow reader, beyond which sending fails. */
+  private static final int MAX_UNREAD = 1024 * 1024;
+
   private final NetSocket socket;
   private final NaclBox box;
   private final NonceSequence nonces;
-  private final Limits limits;
   private long sent;
   private long queued;
   private boolean ended;
 
-  DirectFrameWriter(NetSocket socket, NaclBox box, NonceSequence nonces, Limits limits) {
+  DirectFrameWriter(NetSocket socket, NaclBox box, NonceSequence nonces) {
     this.socket = socket;
     this.box = box;
     this.nonces = nonces;
-    this.limits = limits;
   }
 
   Future<Void> write(int kind, byte[] text) {
@@ -30,7 +30,7 @@ final class DirectFrameWriter {
     if (text.length > DirectSession.MAX_TEXT) {
       return Future.failedFuture(tooLong(text.length));
     }
-    if (queued > limits.unread()) {
+    if (queued > MAX_UNREAD) {
       return Future.failedFuture(new DirectException("the other side does not read: not sent"));
     }
     byte[] frame = box.frame(nonces.nonce(kind, sent++), text);

@@ -30,17 +30,14 @@ public record DirectOptions(Optional<SigningKey> identity, Deadlines deadlines, 
   /**
    * The resource limits of direct sessions.
    *
-   * @param damaged the corrupt frames after which a session ends
-   * @param unread the bytes queued for a slow reader, beyond which sending fails
    * @param unmarked the frames without sequence numbers after which a session ends
    * @param sessions the concurrent sessions of a server; further ones are rejected
-   * @param keyExchanges the concurrent key exchanges; beyond it the oldest is dropped
    */
-  public record Limits(int damaged, int unread, int unmarked, int sessions, int keyExchanges) {
-    public static final Limits DEFAULT = new Limits(100, 1024 * 1024, 1 << 16, 64, 16);
+  public record Limits(int unmarked, int sessions) {
+    public static final Limits DEFAULT = new Limits(1 << 16, 64);
 
     public Limits withSessions(int sessions) {
-      return new Limits(damaged, unread, unmarked, sessions, keyExchanges);
+      return new Limits(unmarked, sessions);
     }
   }
 

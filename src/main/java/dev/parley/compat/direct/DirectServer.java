@@ -17,6 +17,9 @@ public final class DirectServer {
 
   private static final Logger LOG = LoggerFactory.getLogger(DirectServer.class);
 
+  /** The maximum of concurrent key exchanges; beyond it the oldest is dropped. */
+  private static final int MAX_KEY_EXCHANGES = 16;
+
   private final Vertx vertx;
   private final NetServer server;
   private final DirectOptions options;
@@ -65,7 +68,7 @@ public final class DirectServer {
       socket.close();
       return;
     }
-    if (exchanging.size() >= options.limits().keyExchanges()) {
+    if (exchanging.size() >= MAX_KEY_EXCHANGES) {
       // Evict the oldest handshake, since honest clients send their key within a round trip.
       exchanging.remove().close();
     }

@@ -36,13 +36,15 @@ public final class DirectSession {
   private static final int TOLD_THEN = 25;
   private static final long CLOSE_TIMEOUT_MILLIS = 2_000;
 
+  /** The number of corrupt frames after which a session ends. */
+  private static final int MAX_DAMAGED = 100;
+
   private final Vertx vertx;
   private final Context context;
   private final NetSocket socket;
   private final DirectFrameReader reader;
   private final DirectFrameWriter writer;
   private final FrameClassifier classifier;
-  private final DirectOptions options;
   private final DirectHello hello;
   private final String safetyCode;
   private final Promise<DirectEnd> closed = Promise.promise();
@@ -70,9 +72,8 @@ public final class DirectSession {
     this.context = vertx.getOrCreateContext();
     this.socket = socket;
     this.reader = reader;
-    this.options = options;
     NonceSequence marks = new NonceSequence(box, own, theirs);
-    writer = new DirectFrameWriter(socket, box, marks, options.limits());
+    writer = new DirectFrameWriter(socket, box, marks);
     classifier =
         new FrameClassifier(
             box, marks, new NonceSequence(box, theirs, own), options.limits().unmarked());
@@ -264,7 +265,7 @@ public final class DirectSession {
   private void damaged(Flaw flaw) {
     damaged++;
     unreported++;
-    if (damaged > options.limits().damaged()) {
+    if (damaged > MAX_DAMAGED) {
       shut(DirectEnd.TOO_MUCH_DAMAGE);
     } else if (damaged <= TOLD_ONE_BY_ONE || damaged % TOLD_THEN == 0) {
       emit(new DirectEvent.Damaged(flaw.text(), unreported - 1));

@@ -16,6 +16,9 @@ final class Colocation {
 
   private static final int NETWORK_LENGTH = 8;
 
+  /** The number of peers with one address that is still normal. */
+  private static final int THRESHOLD = 10;
+
   private final ScoreOptions options;
   private final Map<String, Integer> peers = new HashMap<>();
 
@@ -64,7 +67,7 @@ final class Colocation {
     if (group == null) {
       return 0;
     }
-    int surplus = peers.getOrDefault(group, 0) - options.colocationThreshold();
+    int surplus = peers.getOrDefault(group, 0) - THRESHOLD;
     return surplus > 0 ? options.colocationWeight() * surplus * surplus : 0;
   }
 }

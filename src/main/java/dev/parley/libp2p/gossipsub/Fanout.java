@@ -8,6 +8,9 @@ import java.util.Set;
 /** The fanout peers of a topic: they get this host's messages while it isn't subscribed itself. */
 final class Fanout {
 
+  /** How long the peers are kept after the last message. */
+  private static final long LIFETIME_MILLIS = 60_000;
+
   private final JoinedTopic topic;
   private final MeshContext context;
   private final Set<Peer> peers = new LinkedHashSet<>(0);
@@ -37,7 +40,7 @@ final class Fanout {
     if (peers.isEmpty()) {
       return;
     }
-    if (context.loop().now() - lastPublished > context.timing().fanout()) {
+    if (context.loop().now() - lastPublished > LIFETIME_MILLIS) {
       peers.clear();
       return;
     }
@@ -62,6 +65,6 @@ final class Fanout {
   private boolean isSuitable(Peer peer) {
     return peer.protocol.hasMesh()
         && !peer.direct
-        && context.scores().score(peer.stats) >= context.thresholds().publish();
+        && context.scores().score(peer.stats) >= Scores.PUBLISH_THRESHOLD;
   }
 }

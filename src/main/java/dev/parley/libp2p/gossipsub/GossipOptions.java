@@ -18,7 +18,6 @@ public record GossipOptions(
     Function<PubSubMessage, byte[]> messageId,
     List<PeerId> direct,
     MeshOptions mesh,
-    TimingOptions timing,
     GossipLimits limits,
     ScoreOptions scores) {
 
@@ -29,7 +28,6 @@ public record GossipOptions(
           MessageIds::publisherAndSequence,
           List.of(),
           MeshOptions.DEFAULT,
-          TimingOptions.DEFAULT,
           GossipLimits.DEFAULT,
           ScoreOptions.DEFAULT);
 
@@ -42,14 +40,14 @@ public record GossipOptions(
   }
 
   public GossipOptions withSigning(SigningPolicy signing) {
-    return new GossipOptions(signing, messageId, direct, mesh, timing, limits, scores);
+    return new GossipOptions(signing, messageId, direct, mesh, limits, scores);
   }
 
   public GossipOptions withMessageId(Function<PubSubMessage, byte[]> messageId) {
-    return new GossipOptions(signing, messageId, direct, mesh, timing, limits, scores);
+    return new GossipOptions(signing, messageId, direct, mesh, limits, scores);
   }
 
   public GossipOptions withScores(ScoreOptions scores) {
-    return new GossipOptions(signing, messageId, direct, mesh, timing, limits, scores);
+    return new GossipOptions(signing, messageId, direct, mesh, limits, scores);
   }
 }

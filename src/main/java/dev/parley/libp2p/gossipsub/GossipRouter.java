@@ -22,6 +22,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class GossipRouter {
 
+  /** How long ids stay in the seen cache. */
+  static final long SEEN_MILLIS = 120_000;
+
+  /** The capacity of the seen cache; the oldest ids are evicted early. */
+  private static final int SEEN_IDS = 500_000;
+
+  /** How long a message may wait in an outbox. */
+  private static final long STALE_MILLIS = 5_000;
+
   private final PeerId self;
   private final GossipOptions options;
   private final Loop loop;
@@ -51,12 +60,12 @@ final class GossipRouter {
     SipHash idHash = SipHash.withRandomKey(loop.random());
     TopicTable table = new TopicTable(idHash);
     this.scores = new Scores(options.scores(), table, loop);
-    this.seen = new SeenCache(options.timing().seen(), options.limits().seenIds(), loop.now());
-    this.cache = new MessageCache(options.mesh(), options.limits());
+    this.seen = new SeenCache(SEEN_MILLIS, SEEN_IDS, loop.now());
+    this.cache = new MessageCache(options.limits());
     this.outboxes =
         new OutboxBudget(options.limits().budgetBytes(), table, peers.values(), counters);
     this.sender = new MessageDispatcher(options, outboxes, scores, counters, loop);
-    this.gossip = new LazyPush(options, cache, seen, scores, counters, loop, sender::wake);
+    this.gossip = new LazyPush(cache, seen, scores, counters, loop, sender::wake);
     this.authenticity = new Authenticity(options.signing(), key, loop);
     this.receiver =
         new MessageReceiver(
@@ -72,19 +81,11 @@ final class GossipRouter {
             counters,
             loop);
     MeshContext setting =
-        new MeshContext(
-            options.mesh(),
-            options.timing(),
-            options.scores().thresholds(),
-            scores,
-            loop,
-            sender::wake,
-            network::discovered);
+        new MeshContext(options.mesh(), scores, loop, sender::wake, network::discovered);
     this.topics = new Topics(this, table, setting, peers.values(), counters);
     this.incoming =
         new RpcHandler(
             new RpcReader(table, idHash),
-            options.scores().thresholds(),
             topics,
             peers.values(),
             receiver,
@@ -106,7 +107,7 @@ final class GossipRouter {
         new PeerOutbox(
             options.limits(),
             outboxes,
-            options.timing().stale(),
+            STALE_MILLIS,
             () -> {
               counters.dropped++;
               scores.slow(stats);

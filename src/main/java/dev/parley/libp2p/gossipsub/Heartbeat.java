@@ -15,6 +15,11 @@ final class Heartbeat {
   /** The heartbeat slowdown factor of an idle router, which only has old state to expire. */
   private static final int IDLE_BEATS = 30;
 
+  static final long INTERVAL_MILLIS = 1_000;
+
+  /** The delay of the first heartbeat. */
+  private static final long FIRST_MILLIS = 100;
+
   private final GossipRouter router;
   private final Loop loop;
   private final GossipOptions options;
@@ -28,7 +33,7 @@ final class Heartbeat {
     this.options = options;
     this.directDue = loop.now();
     this.alarm = loop.alarm(this::ring);
-    alarm.within(options.timing().firstHeartbeat());
+    alarm.within(FIRST_MILLIS);
   }
 
   void stop() {
@@ -38,13 +43,13 @@ final class Heartbeat {
   /** Restores the normal heartbeat interval. Call it when a peer connects. */
   void wake() {
     if (isIdle) {
-      alarm.within(options.timing().heartbeat());
+      alarm.within(INTERVAL_MILLIS);
     }
   }
 
   private void ring() {
     isIdle = router.peers().isEmpty() && router.cache().size() == 0;
-    alarm.within(options.timing().heartbeat() * (isIdle ? IDLE_BEATS : 1));
+    alarm.within(INTERVAL_MILLIS * (isIdle ? IDLE_BEATS : 1));
     beat();
   }
 

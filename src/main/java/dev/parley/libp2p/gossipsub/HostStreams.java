@@ -40,7 +40,6 @@ final class HostStreams implements PeerListener, RouterHost {
 
   private final Host host;
   private final GossipRouter router;
-  private final int maxRpcSize;
   private final MessageBudget partialRpcs;
   private final Map<PeerId, PeerStreams> streams = new LinkedHashMap<>();
   private int dials;
@@ -48,7 +47,6 @@ final class HostStreams implements PeerListener, RouterHost {
 
   HostStreams(Host host, GossipOptions options) {
     this.host = host;
-    this.maxRpcSize = options.limits().maxRpcSize();
     this.partialRpcs = new MessageBudget(options.limits().budgetBytes());
     this.router = new GossipRouter(host.key(), host.loop(), options, this);
   }
@@ -78,8 +76,7 @@ final class HostStreams implements PeerListener, RouterHost {
 
   private PeerStreams with(Connection connection) {
     return streams.computeIfAbsent(
-        connection.remotePeer(),
-        peer -> new PeerStreams(host, router, maxRpcSize, partialRpcs, connection));
+        connection.remotePeer(), peer -> new PeerStreams(host, router, partialRpcs, connection));
   }
 
   @Override

@@ -18,11 +18,17 @@ final class LazyPush {
    */
   static final int MAX_ANNOUNCEMENTS = 10;
 
-  private final MeshOptions options;
-  private final double threshold;
+  /** Dlazy: the minimum of peers that get IHAVEs. */
+  private static final int MIN_PEERS = 6;
+
+  /** The fraction of peers that get IHAVEs. */
+  private static final double GOSSIP_FACTOR = 0.25;
+
+  /** The timeout of a requested message. */
+  private static final long PROMISE_MILLIS = 3_000;
 
   /** The maximum time from an IWANT until its IHAVE promise is detected as broken. */
-  private final long excuseMillis;
+  private static final long EXCUSE_MILLIS = PROMISE_MILLIS + Heartbeat.INTERVAL_MILLIS;
 
   private final MessageCache cache;
   private final SeenCache seen;
@@ -33,20 +39,16 @@ final class LazyPush {
   private final Consumer<Peer> wake;
 
   LazyPush(
-      GossipOptions options,
       MessageCache cache,
       SeenCache seen,
       Scores scores,
       PubSubCounters counters,
       Loop loop,
       Consumer<Peer> wake) {
-    this.options = options.mesh();
-    this.threshold = options.scores().thresholds().gossip();
-    this.excuseMillis = options.timing().promise() + options.timing().heartbeat();
     this.cache = cache;
     this.seen = seen;
     this.scores = scores;
-    this.promises = new Promises(options.timing().promise());
+    this.promises = new Promises(PROMISE_MILLIS);
     this.counters = counters;
     this.loop = loop;
     this.wake = wake;
@@ -107,7 +109,7 @@ final class LazyPush {
   }
 
   private boolean isDistrusted(Peer peer) {
-    return scores.score(peer.stats) < threshold;
+    return scores.score(peer.stats) < Scores.GOSSIP_THRESHOLD;
   }
 
   /** Fulfils the IHAVE promises for a message that has arrived. */
@@ -120,7 +122,7 @@ final class LazyPush {
     promises.expire(
         loop.now(),
         peer -> {
-          if (peer.excusedAt < loop.now() - excuseMillis) {
+          if (peer.excusedAt < loop.now() - EXCUSE_MILLIS) {
             counters.brokenPromises++;
             scores.penalize(peer.stats, 1);
           }
@@ -141,7 +143,7 @@ final class LazyPush {
         candidates.add(peer);
       }
     }
-    int count = Math.max(options.lazy(), (int) (options.gossipFactor() * candidates.size()));
+    int count = Math.max(MIN_PEERS, (int) (GOSSIP_FACTOR * candidates.size()));
     for (Peer peer : RandomChoice.some(candidates, count, loop.random())) {
       announce(topic, ids, peer);
     }

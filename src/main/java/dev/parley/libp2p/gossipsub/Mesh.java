@@ -21,6 +21,21 @@ final class Mesh {
   /** The specification's number of peers for opportunistic grafting. */
   private static final int OPPORTUNISTIC_PEERS = 2;
 
+  /** The interval of opportunistic grafting. */
+  private static final long OPPORTUNISTIC_MILLIS = 60_000;
+
+  /** A mesh with a lower median score grafts better peers. */
+  private static final double OPPORTUNISTIC_THRESHOLD = 5;
+
+  /** From this score on, peer exchange is accepted from a peer. */
+  private static final double EXCHANGE_THRESHOLD = 10;
+
+  private static final long PRUNE_BACKOFF_MILLIS = 60_000;
+  private static final long UNSUBSCRIBE_BACKOFF_MILLIS = 10_000;
+
+  /** A GRAFT within this time after a PRUNE counts as a flood. */
+  private static final long GRAFT_FLOOD_MILLIS = 10_000;
+
   private final JoinedTopic topic;
   private final MeshContext context;
   private final MeshOptions options;
@@ -70,9 +85,8 @@ final class Mesh {
 
   /** Called when the topic is left: prunes all peers, with a backoff. */
   void close() {
-    long backoff = context.timing().unsubscribeBackoff();
     for (Peer peer : List.copyOf(peers)) {
-      prune(peer, backoff, List.of());
+      prune(peer, UNSUBSCRIBE_BACKOFF_MILLIS, List.of());
     }
   }
 
@@ -113,7 +127,7 @@ final class Mesh {
       refuse(peer, false);
     } else if (peer.direct || scores.score(peer.stats) < 0) {
       refuse(peer, false);
-    } else if (peers.size() >= options.high() && !peer.outbound) {
+    } else if (peers.size() >= MeshOptions.HIGH && !peer.outbound) {
       refuse(peer, true);
     } else {
       peers.add(peer);
@@ -123,14 +137,14 @@ final class Mesh {
 
   private void punish(Peer peer, long remainingBackoff) {
     scores.penalize(peer.stats, 1);
-    long soon = context.timing().pruneBackoff() - context.timing().graftFlood();
+    long soon = PRUNE_BACKOFF_MILLIS - GRAFT_FLOOD_MILLIS;
     if (remainingBackoff > soon) {
       scores.penalize(peer.stats, 1);
     }
   }
 
   private void refuse(Peer peer, boolean tellOthers) {
-    prune(peer, context.timing().pruneBackoff(), tellOthers ? others(peer) : List.of());
+    prune(peer, PRUNE_BACKOFF_MILLIS, tellOthers ? others(peer) : List.of());
   }
 
   /** Handles a peer's PRUNE: removes it from the mesh, and starts a backoff. */
@@ -142,11 +156,10 @@ final class Mesh {
     peer.parted.set(topic.index());
     long backoff =
         prune.backoffSeconds() == 0
-            ? context.timing().pruneBackoff()
+            ? PRUNE_BACKOFF_MILLIS
             : Backoffs.millis(prune.backoffSeconds());
     backoffs.add(peer.id, now(), backoff);
-    if (options.peerExchange()
-        && scores.score(peer.stats) >= context.thresholds().acceptExchange()) {
+    if (options.peerExchange() && scores.score(peer.stats) >= EXCHANGE_THRESHOLD) {
       prune.peers().forEach(context.discovered());
     }
   }
@@ -158,7 +171,7 @@ final class Mesh {
     if (peers.size() < options.low()) {
       graftSome(options.degree() - peers.size(), peer -> true);
     }
-    if (peers.size() > options.high()) {
+    if (peers.size() > MeshOptions.HIGH) {
       dropSurplus();
     }
     if (peers.size() >= options.low()) {
@@ -183,7 +196,7 @@ final class Mesh {
     List<Peer> ranked = RandomChoice.shuffled(new ArrayList<>(peers), context.loop().random());
     ranked.sort(Comparator.comparingDouble((Peer peer) -> scores.score(peer.stats)).reversed());
     RandomChoice.shuffled(
-        ranked.subList(options.bestKept(), ranked.size()), context.loop().random());
+        ranked.subList(MeshOptions.BEST_KEPT, ranked.size()), context.loop().random());
     List<Peer> kept = new ArrayList<>(ranked.subList(0, options.degree()));
     List<Peer> dropped = new ArrayList<>(ranked.subList(options.degree(), ranked.size()));
     int missing = options.outbound() - outboundCount(kept);
@@ -216,13 +229,13 @@ final class Mesh {
 
   /** Opportunistic grafting: if the median score is low, grafts better peers. */
   private void graftOpportunistically() {
-    if (peers.size() < 2 || now() - lastOpportunity < context.timing().opportunisticGraft()) {
+    if (peers.size() < 2 || now() - lastOpportunity < OPPORTUNISTIC_MILLIS) {
       return;
     }
     lastOpportunity = now();
     double[] sorted = peers.stream().mapToDouble(p -> scores.score(p.stats)).sorted().toArray();
     double median = sorted[sorted.length / 2];
-    if (median < context.thresholds().opportunisticGraft()) {
+    if (median < OPPORTUNISTIC_THRESHOLD) {
       graftSome(OPPORTUNISTIC_PEERS, peer -> scores.score(peer.stats) > median);
     }
   }
@@ -250,7 +263,7 @@ final class Mesh {
 
   /** Returns the margin added to a backoff, since the peer started its timer later. */
   private long slack() {
-    return context.timing().heartbeat();
+    return Heartbeat.INTERVAL_MILLIS;
   }
 
   private void graft(Peer peer) {

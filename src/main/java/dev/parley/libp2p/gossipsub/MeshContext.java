@@ -12,8 +12,6 @@ import java.util.function.Consumer;
  */
 record MeshContext(
     MeshOptions options,
-    TimingOptions timing,
-    ScoreOptions.Thresholds thresholds,
     Scores scores,
     Loop loop,
     Consumer<Peer> wake,

@@ -25,25 +25,28 @@ final class MessageCache {
 
   private static final int MAX_SETTLED = 32;
 
+  /** For how many heartbeats a message is announced. */
+  private static final int GOSSIP_WINDOWS = 3;
+
+  /** For how many heartbeats a message stays in the cache. */
+  private static final int CACHE_WINDOWS = 5;
+
   private final int maxMessages;
   private final long maxBytes;
-  private final int gossipWindows;
   private final Map<MessageId, EncodedMessage> byId = new HashMap<>();
   private final Map<Request, Integer> requests = new BoundedMap<>(MAX_REQUESTS);
   private final Deque<EncodedMessage> inOrder = new ArrayDeque<>();
 
   /** The number of messages in each of the last heartbeats, the current one first. */
-  private final int[] windows;
+  private final int[] windows = new int[CACHE_WINDOWS];
 
   private long bytes;
 
   private record Request(long idHash, int peerNumber) {}
 
-  MessageCache(MeshOptions options, GossipLimits limits) {
+  MessageCache(GossipLimits limits) {
     maxMessages = limits.cacheMessages();
     maxBytes = limits.cacheBytes();
-    gossipWindows = options.gossipWindows();
-    windows = new int[options.cacheWindows()];
   }
 
   void put(EncodedMessage message) {
@@ -96,7 +99,7 @@ final class MessageCache {
 
   private int recent() {
     int recent = 0;
-    for (int i = 0; i < gossipWindows; i++) {
+    for (int i = 0; i < GOSSIP_WINDOWS; i++) {
       recent += windows[i];
     }
     return Math.min(recent, Math.max(1, maxMessages / 2));
@@ -112,7 +115,7 @@ final class MessageCache {
       latest.next();
     }
     List<EncodedMessage> settled = new ArrayList<>();
-    for (int i = 0; windows.length > 1 && i < Math.min(windows[1], MAX_SETTLED); i++) {
+    for (int i = 0; i < Math.min(windows[1], MAX_SETTLED); i++) {
       settled.add(latest.next());
     }
     return settled;

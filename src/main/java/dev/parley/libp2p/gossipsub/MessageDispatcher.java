@@ -15,7 +15,6 @@ final class MessageDispatcher {
 
   private final GossipOptions options;
   private final OutboxBudget budget;
-  private final double publishThreshold;
   private final Scores scores;
   private final PubSubCounters counters;
   private final Loop loop;
@@ -29,7 +28,6 @@ final class MessageDispatcher {
       Loop loop) {
     this.options = options;
     this.budget = budget;
-    this.publishThreshold = options.scores().thresholds().publish();
     this.scores = scores;
     this.counters = counters;
     this.loop = loop;
@@ -104,7 +102,7 @@ final class MessageDispatcher {
   }
 
   private boolean isTrusted(Peer peer) {
-    return peer.direct || scores.score(peer.stats) >= publishThreshold;
+    return peer.direct || scores.score(peer.stats) >= Scores.PUBLISH_THRESHOLD;
   }
 
   /** Forwards a message to peers that don't have it. */

@@ -21,6 +21,9 @@ final class MessageReceiver {
    */
   private static final int INVALID_IDS = 20_000;
 
+  /** The timeout of a validation. */
+  private static final long VALIDATION_MILLIS = 30_000;
+
   private final PeerId self;
   private final Function<PubSubMessage, byte[]> idFunction;
   private final int idontwantThreshold;
@@ -55,7 +58,7 @@ final class MessageReceiver {
     this.idHash = idHash;
     this.authenticity = authenticity;
     this.seen = seen;
-    this.invalid = new SeenCache(options.timing().seen(), INVALID_IDS, loop.now());
+    this.invalid = new SeenCache(GossipRouter.SEEN_MILLIS, INVALID_IDS, loop.now());
     this.cache = cache;
     this.gossip = gossip;
     this.sender = sender;
@@ -63,8 +66,7 @@ final class MessageReceiver {
     this.counters = counters;
     this.loop = loop;
     this.validations =
-        new PendingValidations(
-            options.limits(), options.timing().validation(), loop, this::decided);
+        new PendingValidations(options.limits(), VALIDATION_MILLIS, loop, this::decided);
   }
 
   PendingValidations validations() {

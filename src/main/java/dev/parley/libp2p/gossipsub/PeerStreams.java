@@ -55,7 +55,6 @@ final class PeerStreams implements PeerLink {
 
   private final Host host;
   private final GossipRouter router;
-  private final int maxRpcSize;
   private final MessageBudget partialRpcs;
   private final PeerId id;
   private final Peer peer;
@@ -74,15 +73,10 @@ final class PeerStreams implements PeerLink {
   private boolean paused;
   private boolean closed;
 
-  PeerStreams(
-      Host host,
-      GossipRouter router,
-      int maxRpcSize,
-      MessageBudget partialRpcs,
-      Connection connection) {
+  PeerStreams(Host host, GossipRouter router, MessageBudget partialRpcs, Connection connection) {
+
     this.host = host;
     this.router = router;
-    this.maxRpcSize = maxRpcSize;
     this.partialRpcs = partialRpcs;
     this.id = connection.remotePeer();
     this.peer =
@@ -197,7 +191,8 @@ final class PeerStreams implements PeerLink {
   /** Accepts an inbound stream; it replaces the last one of the same connection. */
   void accept(Stream stream) {
     Connection connection = stream.connection();
-    FramedStream framed = new FramedStream(stream, Prefix.VARINT, maxRpcSize).within(partialRpcs);
+    FramedStream framed =
+        new FramedStream(stream, Prefix.VARINT, GossipLimits.MAX_RPC).within(partialRpcs);
     FramedStream last = inbound.put(connection, framed);
     if (last != null) {
       last.stream().reset();

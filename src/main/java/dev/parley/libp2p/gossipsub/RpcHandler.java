@@ -38,8 +38,9 @@ final class RpcHandler {
 
   private static final Logger LOG = LoggerFactory.getLogger(RpcHandler.class);
 
+  private static final long BAN_MILLIS = 600_000;
+
   private final RpcReader reader;
-  private final ScoreOptions.Thresholds thresholds;
   private final Topics topics;
   private final Collection<Peer> peers;
   private final MessageReceiver receiver;
@@ -58,7 +59,6 @@ final class RpcHandler {
 
   RpcHandler(
       RpcReader reader,
-      ScoreOptions.Thresholds thresholds,
       Topics topics,
       Collection<Peer> peers,
       MessageReceiver receiver,
@@ -68,7 +68,6 @@ final class RpcHandler {
       RouterHost network,
       Loop loop) {
     this.reader = reader;
-    this.thresholds = thresholds;
     this.topics = topics;
     this.peers = peers;
     this.receiver = receiver;
@@ -110,7 +109,7 @@ final class RpcHandler {
    */
   private void ignored(Peer peer) {
     counters.refused++;
-    if (scores.scoreWithoutColocation(peer.stats) < thresholds.graylist()) {
+    if (scores.scoreWithoutColocation(peer.stats) < Scores.GRAYLIST_THRESHOLD) {
       scores.penalize(peer.stats, IGNORED_POINTS);
       banIfHostile(peer);
     }
@@ -152,7 +151,7 @@ final class RpcHandler {
   }
 
   private boolean isGraylisted(Peer peer) {
-    return !peer.direct && scores.score(peer.stats) < thresholds.graylist();
+    return !peer.direct && scores.score(peer.stats) < Scores.GRAYLIST_THRESHOLD;
   }
 
   private void control(Peer peer, Rpc rpc) {
@@ -196,13 +195,9 @@ final class RpcHandler {
   void banIfHostile(Peer peer) {
     if (!peer.gone
         && !peer.direct
-        && scores.scoreWithoutColocation(peer.stats) < thresholds.ban()) {
-      LOG.info("{} is disconnected for {} minutes: {}", peer, minutes(), peer.fault);
-      network.ban(peer.id, thresholds.banMillis(), "pubsub score");
+        && scores.scoreWithoutColocation(peer.stats) < Scores.BAN_THRESHOLD) {
+      LOG.info("{} is disconnected for {} minutes: {}", peer, BAN_MILLIS / 60_000, peer.fault);
+      network.ban(peer.id, BAN_MILLIS, "pubsub score");
     }
-  }
-
-  private long minutes() {
-    return Math.max(1, thresholds.banMillis() / 60_000);
   }
 }

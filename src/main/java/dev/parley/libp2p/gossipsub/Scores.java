@@ -27,6 +27,38 @@ final class Scores {
    */
   private static final double MAX_SLOWNESS = 200;
 
+  /** Below this score, no gossip is exchanged with a peer. */
+  static final double GOSSIP_THRESHOLD = -10;
+
+  /** Below this score, the host's own messages are not sent to a peer. */
+  static final double PUBLISH_THRESHOLD = -50;
+
+  /** Below this score, all RPCs of a peer are ignored. */
+  static final double GRAYLIST_THRESHOLD = -80;
+
+  /**
+   * Below this score, a peer is disconnected and banned. P6 doesn't count here, since it proves
+   * nothing about a single peer.
+   */
+  static final double BAN_THRESHOLD = -200;
+
+  /** The highest score from all topics together. */
+  private static final double TOPIC_CAP = 100;
+
+  /** P7: the weight of broken promises and rules beyond the threshold, squared. */
+  private static final double BEHAVIOUR_WEIGHT = -10;
+
+  private static final double BEHAVIOUR_THRESHOLD = 3;
+  private static final double BEHAVIOUR_DECAY = 0.97;
+
+  /** The weight of messages that were dropped because the peer read too slowly. */
+  private static final double SLOWNESS_WEIGHT = -0.2;
+
+  private static final double SLOWNESS_DECAY = 0.9;
+
+  /** How long the score of a disconnected peer is kept. */
+  private static final long RETAIN_MILLIS = 3_600_000;
+
   private final ScoreOptions options;
   private final TopicTable topics;
   private final Loop loop;
@@ -76,7 +108,7 @@ final class Scores {
     boolean bad = scoreWithoutColocation(stats) < 0 || stats.behaviour > 0;
     colocation.leave(stats.address);
     stats.address = null;
-    if (bad && options.retainMillis() > 0) {
+    if (bad) {
       retain(stats);
     }
   }
@@ -168,7 +200,7 @@ final class Scores {
         sum += stats.in(topic).score(topic.options().scoring(), loop.now());
       }
     }
-    return options.topicCap() > 0 ? Math.min(sum, options.topicCap()) : sum;
+    return Math.min(sum, TOPIC_CAP);
   }
 
   private double application(PeerStats stats) {
@@ -181,12 +213,12 @@ final class Scores {
   }
 
   private double behaviour(PeerStats stats) {
-    double surplus = Math.max(0, stats.behaviour - options.behaviourThreshold());
-    return options.behaviourWeight() * surplus * surplus;
+    double surplus = Math.max(0, stats.behaviour - BEHAVIOUR_THRESHOLD);
+    return BEHAVIOUR_WEIGHT * surplus * surplus;
   }
 
   private double slowness(PeerStats stats) {
-    return options.slownessWeight() * stats.slowness;
+    return SLOWNESS_WEIGHT * stats.slowness;
   }
 
   private long silence(PeerStats stats) {
@@ -200,12 +232,12 @@ final class Scores {
     for (; now - lastDecay >= DECAY_MILLIS; lastDecay += DECAY_MILLIS) {
       connected.values().forEach(this::decay);
     }
-    retained.values().removeIf(stats -> now - stats.disconnectedAt > options.retainMillis());
+    retained.values().removeIf(stats -> now - stats.disconnectedAt > RETAIN_MILLIS);
   }
 
   private void decay(PeerStats stats) {
-    stats.behaviour = TopicCounters.decay(stats.behaviour, options.behaviourDecay());
-    stats.slowness = TopicCounters.decay(stats.slowness, options.slownessDecay());
+    stats.behaviour = TopicCounters.decay(stats.behaviour, BEHAVIOUR_DECAY);
+    stats.slowness = TopicCounters.decay(stats.slowness, SLOWNESS_DECAY);
     for (JoinedTopic topic : topics.all()) {
       if (topic.index() < stats.topics.length && stats.topics[topic.index()] != null) {
         stats.in(topic).decay(topic.options().scoring());

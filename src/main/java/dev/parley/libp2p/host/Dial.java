@@ -25,6 +25,12 @@ final class Dial {
   /** The maximum number of concurrent attempts per dial: IPv4, IPv6, and one more. */
   private static final int MAX_AT_ONCE = 3;
 
+  /** The timeout of a dial, including all addresses and the handshake. */
+  private static final long TIMEOUT_MILLIS = 10_000;
+
+  /** The delay before the next address is tried in parallel. */
+  private static final long STAGGER_MILLIS = 250;
+
   /** Opens and upgrades the connections of a dial, and is notified of the results. */
   interface Attempts {
 
@@ -42,7 +48,6 @@ final class Dial {
   private final @Nullable PeerId expected;
   private final Attempts attempts;
   private final Loop loop;
-  private final long staggerMillis;
   private final Deque<Multiaddr> untried = new ArrayDeque<>();
   private final Set<Multiaddr> tried = new LinkedHashSet<>();
   private final Set<RawConnection> upgrading = new LinkedHashSet<>();
@@ -53,26 +58,20 @@ final class Dial {
   private int running;
   private Throwable lastFailure;
 
-  Dial(
-      @Nullable PeerId expected,
-      List<Multiaddr> addresses,
-      Attempts attempts,
-      Loop loop,
-      long stagger) {
+  Dial(@Nullable PeerId expected, List<Multiaddr> addresses, Attempts attempts, Loop loop) {
     this.expected = expected;
     this.attempts = attempts;
     this.loop = loop;
-    this.staggerMillis = stagger;
     this.untried.addAll(addresses);
     this.lastFailure = new Libp2pException(Reason.UNREACHABLE, "no address to dial");
   }
 
   /** Starts dialling. The first connection to be upgraded wins, and all others are closed. */
-  Future<Upgraded> start(long timeoutMillis) {
-    deadline = loop.now() + timeoutMillis;
+  Future<Upgraded> start() {
+    deadline = loop.now() + TIMEOUT_MILLIS;
     timeout =
         loop.schedule(
-            timeoutMillis,
+            TIMEOUT_MILLIS,
             () -> fail(new Libp2pException(Reason.TIMEOUT, "the dial took too long")));
     next();
     return promise.future();
@@ -101,7 +100,7 @@ final class Dial {
       return;
     }
     running++;
-    nextAfter(staggerMillis);
+    nextAfter(STAGGER_MILLIS);
     Multiaddr address = untried.poll();
     tried.add(address);
     attempts
@@ -123,7 +122,7 @@ final class Dial {
       return Future.failedFuture(new Libp2pException(Reason.CLOSED, "another address was faster"));
     }
     // The transport has connected, so wait longer before trying the next address.
-    nextAfter(8 * staggerMillis);
+    nextAfter(8 * STAGGER_MILLIS);
     upgrading.add(link);
     return attempts
         .upgrade(link, expected, deadline - loop.now())

@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 /** Dials peers: one dial for each peer at a time, a limited number in parallel, with backoff. */
 final class Dialer implements Dial.Attempts {
 
+  /** How many addresses of a peer are tried. */
+  private static final int MAX_ADDRESSES = 8;
+
   /** A dial and the promise of its callers; {@code peer} is null if any peer is accepted. */
   private record Wanted(@Nullable PeerId peer, Dial dial, Promise<Connection> connected) {}
 
@@ -80,7 +83,7 @@ final class Dialer implements Dial.Attempts {
         book.addresses(peer).stream()
             .filter(address -> transport.reaches(address) && gater.allows(address))
             .filter(address -> !own.contains(address) && failures.mayTry(address))
-            .limit(options.addresses())
+            .limit(MAX_ADDRESSES)
             .toList();
     if (usable.isEmpty()) {
       return refused(Reason.UNREACHABLE, "no address to dial is known for " + peer);
@@ -132,7 +135,7 @@ final class Dialer implements Dial.Attempts {
     if (queue.size() >= options.queued()) {
       return refused(Reason.LIMIT, "too many dials are waiting");
     }
-    Dial dial = new Dial(peer, usable, this, loop, options.staggerMillis());
+    Dial dial = new Dial(peer, usable, this, loop);
     Wanted wanted = new Wanted(peer, dial, Promise.promise());
     queue.put(key, wanted);
     startNext();
@@ -151,7 +154,7 @@ final class Dialer implements Dial.Attempts {
     running.put(key, wanted);
     wanted
         .dial
-        .start(options.timeoutMillis())
+        .start()
         .compose(guests::add)
         .onComplete(
             connection -> succeeded(key, wanted, connection),

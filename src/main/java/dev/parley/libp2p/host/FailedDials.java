@@ -26,6 +26,9 @@ final class FailedDials {
   /** The maximum number of tracked IP addresses. Evicting the oldest resets its failure count. */
   private static final int MAX_MACHINES = 4_096;
 
+  /** The backoff after a failed dial, which doubles with each failure. */
+  private static final long FIRST_BACKOFF_MILLIS = 5_000;
+
   private record Failures(int count, long last) {}
 
   private final Loop loop;
@@ -35,7 +38,7 @@ final class FailedDials {
 
   FailedDials(Loop loop, DialOptions options) {
     this.loop = loop;
-    Backoff backoff = new Backoff(options.firstBackoffMillis(), options.longestBackoffMillis());
+    Backoff backoff = new Backoff(FIRST_BACKOFF_MILLIS, options.longestBackoffMillis());
     peers = new DialBackoff<>(loop, backoff);
     addresses = new DialBackoff<>(loop, backoff);
   }

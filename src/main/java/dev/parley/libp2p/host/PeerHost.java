@@ -2,6 +2,7 @@ package dev.parley.libp2p.host;
 
 import dev.parley.libp2p.AdmissionPolicy;
 import dev.parley.libp2p.Connection;
+import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.ConnectionRules;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.HostOptions;
@@ -15,7 +16,6 @@ import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.StreamLimits;
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.identify.Identify;
-import dev.parley.libp2p.identify.IdentifyOptions;
 import dev.parley.libp2p.identify.Ping;
 import dev.parley.libp2p.keys.PeerId;
 import dev.parley.libp2p.keys.PrivateKey;
@@ -92,11 +92,7 @@ public final class PeerHost implements Host, Connections.Watcher {
             surroundings,
             book,
             options.dialling());
-    identify =
-        new Identify(
-            this,
-            IdentifyOptions.DEFAULT.withAgentVersion(options.agentVersion()),
-            this::identified);
+    identify = new Identify(this, options.agentVersion(), this::identified);
     ping = new Ping(this);
     sweep = loop.every(SWEEP_MILLIS, this::sweep);
   }
@@ -107,7 +103,7 @@ public final class PeerHost implements Host, Connections.Watcher {
   private YamuxOptions yamux() {
     return YamuxOptions.DEFAULT
         .withMaxStreams(2 * options.limits().streamsPerConnection())
-        .withConnectionMemory(options.limits().connectionMemory());
+        .withConnectionMemory(ConnectionLimits.CONNECTION_MEMORY);
   }
 
   /** Starts a host; to be called on its loop. It listens once it is prepared. */

@@ -49,9 +49,17 @@ public final class Identify {
   /** How often a connected peer's addresses are refreshed within their time to live. */
   private static final int RENEWALS = 4;
 
+  /** The timeout of a request. */
+  private static final long TIMEOUT_MILLIS = 5_000;
+
+  /** How long changes are collected before a push. */
+  private static final long PUSH_DELAY_MILLIS = 1_000;
+
+  /** How long a peer's addresses outlive its connection. */
+  private static final long ADDRESS_LIFETIME_MILLIS = 3_600_000;
+
   private final Host host;
   private final Loop loop;
-  private final IdentifyOptions options;
   private final BiConsumer<Connection, PeerInfo> identified;
   private final LocalPeerInfo own;
   private final IdentifyVerifier verifier;
@@ -64,18 +72,18 @@ public final class Identify {
   /**
    * Registers the protocol handlers; the host must be ready for that.
    *
+   * @param agentVersion the program and its version
    * @param identified called after the address book was updated, for the first response and each
    *     change
    */
-  public Identify(Host host, IdentifyOptions options, BiConsumer<Connection, PeerInfo> identified) {
+  public Identify(Host host, String agentVersion, BiConsumer<Connection, PeerInfo> identified) {
     this.host = host;
     this.loop = host.loop();
-    this.options = options;
     this.identified = identified;
-    this.own = new LocalPeerInfo(host, options);
+    this.own = new LocalPeerInfo(host, agentVersion);
     this.verifier = new IdentifyVerifier(loop::wallClock);
     this.observed = new ObservedAddresses(loop, peer -> host.connection(peer) != null);
-    this.renewal = loop.every(options.addressLifetimeMillis() / RENEWALS, this::renew);
+    this.renewal = loop.every(ADDRESS_LIFETIME_MILLIS / RENEWALS, this::renew);
     host.handle(PROTOCOL, LIMITS, this::answer);
     host.handle(PUSH_PROTOCOL, PUSH_LIMITS, this::pushed);
   }
@@ -92,7 +100,7 @@ public final class Identify {
   /** Schedules a push, since the host's protocols or addresses have changed. */
   public void changed() {
     if (push == null && !closed) {
-      push = loop.schedule(options.pushDelayMillis(), this::pushToAll);
+      push = loop.schedule(PUSH_DELAY_MILLIS, this::pushToAll);
     }
   }
 
@@ -129,7 +137,7 @@ public final class Identify {
     peer.asked++;
     peer.connection
         .open(List.of(PROTOCOL))
-        .compose(stream -> IdentifyReader.read(stream, loop, options.timeoutMillis()))
+        .compose(stream -> IdentifyReader.read(stream, loop, TIMEOUT_MILLIS))
         .map(message -> verifier.answer(peer.connection, message))
         .onComplete(info -> answered(peer, info), failure -> notIdentified(peer, failure));
   }
@@ -143,7 +151,7 @@ public final class Identify {
     LOG.debug("{} did not answer identify: {}", peer.connection.remotePeer(), failure.toString());
     boolean hopeless = failure instanceof MalformedException || isUnsupported(failure);
     if (!hopeless && peer.asked < MAX_ATTEMPTS && !isOver(peer)) {
-      loop.schedule(peer.asked * options.timeoutMillis(), () -> ask(peer));
+      loop.schedule(peer.asked * TIMEOUT_MILLIS, () -> ask(peer));
     }
   }
 
@@ -160,7 +168,7 @@ public final class Identify {
   /** Sends the message; resets the stream after a timeout. */
   private Future<Void> send(Stream stream, byte[] message) {
     Promise<Void> over = Promise.promise();
-    Loop.Timer timeout = loop.schedule(options.timeoutMillis(), stream::reset);
+    Loop.Timer timeout = loop.schedule(TIMEOUT_MILLIS, stream::reset);
     stream.exceptionHandler(failure -> {});
     stream.closeHandler(cause -> {
       timeout.cancel();
@@ -183,7 +191,7 @@ public final class Identify {
       stream.reset();
       return;
     }
-    IdentifyReader.read(stream, loop, options.timeoutMillis())
+    IdentifyReader.read(stream, loop, TIMEOUT_MILLIS)
         .map(message -> verifier.push(peer.connection, message, peer.info))
         .onComplete(
             info -> onIdentified(peer, info),
@@ -212,10 +220,8 @@ public final class Identify {
     host.addressBook()
         .addFromPeer(
             info.peer(),
-            options.believePrivateAddresses()
-                ? info.addresses()
-                : Reach.plausible(info.addresses(), peer.connection.remoteAddress()),
-            options.addressLifetimeMillis());
+            Reach.plausible(info.addresses(), peer.connection.remoteAddress()),
+            ADDRESS_LIFETIME_MILLIS);
   }
 
   private void renew() {

@@ -24,17 +24,25 @@ final class LocalPeerInfo {
   /** The maximum number of announced addresses, which other implementations all accept. */
   private static final int MAX_ADDRESSES = 16;
 
+  /** The protocol version of the public libp2p network. */
+  private static final String PROTOCOL_VERSION = "ipfs/0.1.0";
+
+  private static final int MAX_VERSION = 128;
+
   private final Host host;
-  private final IdentifyOptions options;
+  private final String agentVersion;
   private @Nullable List<Multiaddr> addresses;
   private @Nullable List<String> protocols;
   @LateInit private IdentifyMessage message;
   private long seq;
   private int version;
 
-  LocalPeerInfo(Host host, IdentifyOptions options) {
+  LocalPeerInfo(Host host, String agentVersion) {
+    if (agentVersion.length() > MAX_VERSION) {
+      throw new IllegalArgumentException("a version has at most " + MAX_VERSION + " characters");
+    }
     this.host = host;
-    this.options = options;
+    this.agentVersion = agentVersion;
   }
 
   /** Returns a version that increments whenever the host's addresses or protocols change. */
@@ -83,8 +91,8 @@ final class LocalPeerInfo {
     built.publicKey = host.key().publicKey().encoded();
     built.listenAddresses.addAll(told);
     built.protocols.addAll(spoken);
-    built.protocolVersion = options.protocolVersion();
-    built.agentVersion = options.agentVersion();
+    built.protocolVersion = PROTOCOL_VERSION;
+    built.agentVersion = agentVersion;
     built.signedPeerRecord = new PeerRecord(host.peerId(), seq, told).seal(host.key()).encoded();
     return built;
   }

@@ -21,6 +21,9 @@ public final class Kademlia {
    */
   private static final StreamLimits STREAMS = new StreamLimits(32, 64);
 
+  /** The specification's k: the size of a bucket, of a response and of a lookup's result. */
+  static final int K = 20;
+
   private final Host host;
   private final KademliaOptions options;
   private final KademliaKey self;
@@ -41,12 +44,12 @@ public final class Kademlia {
     this.host = host;
     this.options = options;
     self = KademliaKey.of(host.peerId());
-    table = new RoutingTable(self, options.k(), options.ipLimits());
-    closestPeers = new ClosestPeers(host, options.k());
+    table = new RoutingTable(self, K, options.ipLimits());
+    closestPeers = new ClosestPeers(host, K);
     ReportedAddresses hearsay = new ReportedAddresses(host.peerId(), options, counters);
     SubnetCounts subnets = new SubnetCounts(options.ipLimits());
     client = new KademliaClient(host, options, hearsay, counters);
-    Responder responder = new Responder(host, options, table, hearsay);
+    Responder responder = new Responder(host, table, hearsay);
     server = new KademliaServer(host.loop(), options.requests(), responder, counters);
     admission =
         new TableAdmission(

@@ -35,6 +35,9 @@ final class KademliaClient {
   /** How long a peer may keep the stream open after its response. */
   private static final long LINGER_MILLIS = 5_000;
 
+  /** The timeout of one query, including the dial. */
+  static final long QUERY_TIMEOUT_MILLIS = 10_000;
+
   private final Host host;
   private final KademliaOptions options;
   private final ReportedAddresses reported;
@@ -98,7 +101,7 @@ final class KademliaClient {
 
     Request(byte[] name) {
       this.name = name;
-      timer = host.loop().schedule(options.lookups().queryTimeoutMillis(), this::timedOut);
+      timer = host.loop().schedule(QUERY_TIMEOUT_MILLIS, this::timedOut);
     }
 
     private void timedOut() {

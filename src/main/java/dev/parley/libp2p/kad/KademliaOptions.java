@@ -5,7 +5,6 @@ package dev.parley.libp2p.kad;
  *
  * @param protocol the protocol's id; networks with different ids are separate
  * @param mode whether this node serves queries
- * @param k the size of a bucket, of a response and of a lookup's result
  * @param lookups limits of a lookup
  * @param requests the rate limit for requests of peers
  * @param ipLimits limits for peers of one subnet
@@ -15,19 +14,16 @@ package dev.parley.libp2p.kad;
 public record KademliaOptions(
     String protocol,
     KademliaMode mode,
-    int k,
     LookupLimits lookups,
     RequestRate requests,
     IpLimits ipLimits,
     long refreshMillis,
     boolean shareLocalAddresses) {
 
-  /** The default options, with the specification's bucket size k. */
   public static final KademliaOptions DEFAULT =
       new KademliaOptions(
           "/p2p-mes/kad/1.0.0",
           KademliaMode.SERVER,
-          20,
           LookupLimits.DEFAULT,
           RequestRate.DEFAULT,
           IpLimits.DEFAULT,
@@ -37,9 +33,6 @@ public record KademliaOptions(
   private static final long LONGEST_REFRESH_MILLIS = 7L * 24 * 3_600_000;
 
   public KademliaOptions {
-    if (k < 1 || k > 100) {
-      throw new IllegalArgumentException("k is 1 to 100");
-    }
     if (refreshMillis < 1_000 || refreshMillis > LONGEST_REFRESH_MILLIS) {
       throw new IllegalArgumentException("the refresh interval is 1 second to 1 week");
     }
@@ -47,21 +40,21 @@ public record KademliaOptions(
 
   public KademliaOptions withProtocol(String protocol) {
     return new KademliaOptions(
-        protocol, mode, k, lookups, requests, ipLimits, refreshMillis, shareLocalAddresses);
+        protocol, mode, lookups, requests, ipLimits, refreshMillis, shareLocalAddresses);
   }
 
   public KademliaOptions withMode(KademliaMode mode) {
     return new KademliaOptions(
-        protocol, mode, k, lookups, requests, ipLimits, refreshMillis, shareLocalAddresses);
+        protocol, mode, lookups, requests, ipLimits, refreshMillis, shareLocalAddresses);
   }
 
   public KademliaOptions withIpLimits(IpLimits ipLimits) {
     return new KademliaOptions(
-        protocol, mode, k, lookups, requests, ipLimits, refreshMillis, shareLocalAddresses);
+        protocol, mode, lookups, requests, ipLimits, refreshMillis, shareLocalAddresses);
   }
 
   public KademliaOptions withShareLocalAddresses(boolean shareLocalAddresses) {
     return new KademliaOptions(
-        protocol, mode, k, lookups, requests, ipLimits, refreshMillis, shareLocalAddresses);
+        protocol, mode, lookups, requests, ipLimits, refreshMillis, shareLocalAddresses);
   }
 }

@@ -23,6 +23,9 @@ final class Lookup {
   /** The parallelism may grow to this multiple of α while peers are slow. */
   private static final int MAX_PARALLELISM_FACTOR = 3;
 
+  /** The specification's α: the number of concurrent queries. */
+  static final int PARALLELISM = 3;
+
   private final Loop loop;
   private final LookupLimits limits;
   private final SubnetCounts subnets;
@@ -55,7 +58,7 @@ final class Lookup {
     this.name = name;
     this.isFound = isFound;
     this.shortlist =
-        new Shortlist(KademliaKey.of(name), options.k(), options.ipLimits().perLookup());
+        new Shortlist(KademliaKey.of(name), Kademlia.K, options.ipLimits().perLookup());
     this.deadline = loop.schedule(limits.totalMillis(), this::finish);
   }
 
@@ -113,8 +116,8 @@ final class Lookup {
 
   private boolean mayAsk() {
     return queries < limits.maxQueries()
-        && inFlight - slow < limits.parallelism()
-        && inFlight < MAX_PARALLELISM_FACTOR * limits.parallelism();
+        && inFlight - slow < PARALLELISM
+        && inFlight < MAX_PARALLELISM_FACTOR * PARALLELISM;
   }
 
   private void ask(Candidate candidate) {

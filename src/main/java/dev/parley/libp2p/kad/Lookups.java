@@ -132,10 +132,10 @@ final class Lookups {
    */
   private List<TableEntry> beginning(KademliaKey target) {
     table.bucket(target, host.loop().now()).lookedUp(host.loop().now());
-    int enough = SPARE_BEGINNINGS * options.k();
+    int enough = SPARE_BEGINNINGS * Kademlia.K;
     List<TableEntry> known = table.closest(target, enough, contact -> !contact.isSuspect());
-    if (known.size() < options.lookups().parallelism()) {
-      known.addAll(table.closest(target, options.k(), TableEntry::isSuspect));
+    if (known.size() < Lookup.PARALLELISM) {
+      known.addAll(table.closest(target, Kademlia.K, TableEntry::isSuspect));
     }
     return known;
   }

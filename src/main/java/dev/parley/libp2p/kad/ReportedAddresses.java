@@ -13,13 +13,11 @@ import java.util.Map;
 final class ReportedAddresses {
 
   private final PeerId self;
-  private final int k;
   private final boolean shareLocal;
   private final KademliaCounters counters;
 
   ReportedAddresses(PeerId self, KademliaOptions options, KademliaCounters counters) {
     this.self = self;
-    this.k = options.k();
     this.shareLocal = options.shareLocalAddresses();
     this.counters = counters;
   }
@@ -29,7 +27,7 @@ final class ReportedAddresses {
     Map<PeerId, PeerAddresses> usable = new LinkedHashMap<>();
     for (KademliaMessage.Peer peer : reported) {
       List<Multiaddr> addresses = dialable(peer.id(), peer.addresses(), source);
-      boolean fits = usable.size() < k || usable.containsKey(peer.id());
+      boolean fits = usable.size() < Kademlia.K || usable.containsKey(peer.id());
       if (peer.id().equals(self) || addresses.isEmpty() || !fits) {
         counters.ignoredPeers++;
         continue;

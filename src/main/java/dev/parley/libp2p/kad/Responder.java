@@ -22,18 +22,16 @@ final class Responder {
   private static final int ADDRESS_OVERHEAD = 3;
 
   private final Host host;
-  private final KademliaOptions options;
   private final RoutingTable table;
   private final ReportedAddresses reported;
   private final int addressBytesPerPeer;
 
-  Responder(Host host, KademliaOptions options, RoutingTable table, ReportedAddresses reported) {
+  Responder(Host host, RoutingTable table, ReportedAddresses reported) {
     this.host = host;
-    this.options = options;
     this.table = table;
     this.reported = reported;
     this.addressBytesPerPeer =
-        (KademliaMessage.MAX_WRITTEN - MESSAGE_OVERHEAD) / options.k() - PEER_OVERHEAD;
+        (KademliaMessage.MAX_WRITTEN - MESSAGE_OVERHEAD) / Kademlia.K - PEER_OVERHEAD;
   }
 
   /**
@@ -56,7 +54,7 @@ final class Responder {
     List<TableEntry> nearest =
         table.closest(
             KademliaKey.of(name),
-            options.k(),
+            Kademlia.K,
             contact ->
                 !contact.isSuspect()
                     && !contact.peer.equals(wanted)
@@ -64,7 +62,7 @@ final class Responder {
     for (TableEntry contact : nearest) {
       addPeer(contact.peer, contact.addresses(), asker, answer);
     }
-    return answer.subList(0, Math.min(answer.size(), options.k()));
+    return answer.subList(0, Math.min(answer.size(), Kademlia.K));
   }
 
   /** Adds the requested peer itself, if this node knows it. */

@@ -189,8 +189,8 @@ final class TableMaintenance {
    * contact, which Sybil nodes around this node may have filled.
    */
   private int bucketsToRefresh() {
-    List<TableEntry> nearest = table.closest(self, options.k(), contact -> !contact.isSuspect());
-    boolean isSmall = nearest.size() < options.k();
+    List<TableEntry> nearest = table.closest(self, Kademlia.K, contact -> !contact.isSuspect());
+    boolean isSmall = nearest.size() < Kademlia.K;
     return isSmall ? 1 : 1 + self.sharedPrefix(nearest.get(nearest.size() - 1).key);
   }
 

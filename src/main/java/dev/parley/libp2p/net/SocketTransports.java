@@ -2,7 +2,6 @@ package dev.parley.libp2p.net;
 
 import dev.parley.base.HttpsProxy;
 import dev.parley.base.MalformedException;
-import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.address.Multiaddr;
@@ -20,14 +19,13 @@ import org.jspecify.annotations.Nullable;
 public final class SocketTransports implements Transport {
 
   private final VertxLoop loop;
-  private final ConnectionLimits limits;
   private final TcpTransport tcp;
   private final Map<String, String> environment;
   private final Callable<SSLContext> tls;
 
   /** Uses the proxy of the process's environment, and the certificates that Java trusts. */
-  public SocketTransports(VertxLoop loop, ConnectionLimits limits) {
-    this(loop, limits, System.getenv(), SSLContext::getDefault);
+  public SocketTransports(VertxLoop loop) {
+    this(loop, System.getenv(), SSLContext::getDefault);
   }
 
   /**
@@ -37,13 +35,9 @@ public final class SocketTransports implements Transport {
    * @param tls says which certificates are trusted; it may block
    */
   public SocketTransports(
-      VertxLoop loop,
-      ConnectionLimits limits,
-      Map<String, String> environment,
-      Callable<SSLContext> tls) {
+      VertxLoop loop, Map<String, String> environment, Callable<SSLContext> tls) {
     this.loop = loop;
-    this.limits = limits;
-    this.tcp = new TcpTransport(loop, limits);
+    this.tcp = new TcpTransport(loop);
     this.environment = environment;
     this.tls = tls;
   }
@@ -80,7 +74,7 @@ public final class SocketTransports implements Transport {
       @Nullable HttpsProxy proxy,
       @Nullable SSLContext loaded,
       long deadline) {
-    return new WebSocketDial(loop, limits, server, proxy, loaded)
+    return new WebSocketDial(loop, server, proxy, loaded)
         .start(tcp, Math.max(1, deadline - loop.now()));
   }
 

@@ -45,13 +45,11 @@ public final class TcpTransport implements Transport {
   private final VertxLoop loop;
   private final NettyContext context;
   private final io.vertx.core.spi.transport.Transport sockets;
-  private final int maxUnsent;
 
-  public TcpTransport(VertxLoop loop, ConnectionLimits limits) {
+  public TcpTransport(VertxLoop loop) {
     this.loop = loop;
     this.context = loop.context();
     this.sockets = context.transport();
-    this.maxUnsent = limits.connectionMemory();
   }
 
   /** Removes IPv4 wildcard addresses that are covered by an IPv6 wildcard with the same port. */
@@ -127,7 +125,8 @@ public final class TcpTransport implements Transport {
   }
 
   private RawConnection link(Channel channel) {
-    TcpLink link = new TcpLink((DuplexChannel) channel, context, maxUnsent);
+    TcpLink link =
+        new TcpLink((DuplexChannel) channel, context, ConnectionLimits.CONNECTION_MEMORY);
     channel.pipeline().addLast(link);
     return link;
   }

@@ -6,7 +6,6 @@ import dev.parley.base.HttpsProxy;
 import dev.parley.base.LateInit;
 import dev.parley.base.TlsFailure;
 import dev.parley.base.failure.SocketFailures;
-import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
@@ -56,7 +55,6 @@ final class WebSocketDial extends ChannelInboundHandlerAdapter {
   private static final int MAX_HEADER_BYTES = 16 << 10;
 
   private final VertxLoop loop;
-  private final ConnectionLimits limits;
   private final WebSocketAddress address;
   private final @Nullable HttpsProxy proxy;
   private final @Nullable SSLContext tls;
@@ -73,12 +71,10 @@ final class WebSocketDial extends ChannelInboundHandlerAdapter {
    */
   WebSocketDial(
       VertxLoop loop,
-      ConnectionLimits limits,
       WebSocketAddress address,
       @Nullable HttpsProxy proxy,
       @Nullable SSLContext tls) {
     this.loop = loop;
-    this.limits = limits;
     this.address = address;
     this.proxy = proxy;
     this.tls = tls;
@@ -233,7 +229,7 @@ final class WebSocketDial extends ChannelInboundHandlerAdapter {
             ? address.at(SocketNames.address((InetSocketAddress) channel.remoteAddress()))
             : address;
     Multiaddr near = Multiaddr.parse(local + (address.tls() ? "/tls/ws" : "/ws"));
-    RawConnection link = WebSocketLink.dialled(channel, loop, limits, near, remote.multiaddr());
+    RawConnection link = WebSocketLink.dialled(channel, loop, near, remote.multiaddr());
     loop.context().dispatch(link, promise::complete);
   }
 

@@ -49,9 +49,8 @@ public final class WebSocketLink extends ChannelLink {
   private final TokenBucket pings;
   private boolean closeSent;
 
-  private WebSocketLink(
-      Channel channel, VertxLoop loop, ConnectionLimits limits, Multiaddr local, Multiaddr remote) {
-    super(channel, loop.context(), limits.connectionMemory(), local, remote);
+  private WebSocketLink(Channel channel, VertxLoop loop, Multiaddr local, Multiaddr remote) {
+    super(channel, loop.context(), ConnectionLimits.CONNECTION_MEMORY, local, remote);
     this.channel = channel;
     this.loop = loop;
     this.pings = new TokenBucket(PINGS_PER_SECOND, PINGS_AT_ONCE, loop.now());
@@ -63,14 +62,13 @@ public final class WebSocketLink extends ChannelLink {
    * HTTP codec.
    */
   public static RawConnection accepted(
-      Channel channel, VertxLoop loop, ConnectionLimits limits, Multiaddr local, Multiaddr remote) {
-    return new WebSocketLink(channel, loop, limits, local, remote).install(false);
+      Channel channel, VertxLoop loop, Multiaddr local, Multiaddr remote) {
+    return new WebSocketLink(channel, loop, local, remote).install(false);
   }
 
   /** Wraps a client-side channel whose upgrade was accepted with status 101. */
-  static RawConnection dialled(
-      Channel channel, VertxLoop loop, ConnectionLimits limits, Multiaddr local, Multiaddr remote) {
-    return new WebSocketLink(channel, loop, limits, local, remote).install(true);
+  static RawConnection dialled(Channel channel, VertxLoop loop, Multiaddr local, Multiaddr remote) {
+    return new WebSocketLink(channel, loop, local, remote).install(true);
   }
 
   private RawConnection install(boolean isClient) {

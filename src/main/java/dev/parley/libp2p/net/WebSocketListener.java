@@ -1,7 +1,6 @@
 package dev.parley.libp2p.net;
 
 import dev.parley.base.netty.NettyContext;
-import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.transport.RawConnection;
 import dev.parley.libp2p.transport.Transport;
@@ -33,7 +32,6 @@ public final class WebSocketListener implements Transport.Listener {
 
   private final NettyContext context;
   private final VertxLoop loop;
-  private final ConnectionLimits limits;
   private final @Nullable Multiaddr address;
   private final Consumer<RawConnection> accepted;
   private final Queue<Upgrade> waiting = new ArrayDeque<>();
@@ -50,13 +48,9 @@ public final class WebSocketListener implements Transport.Listener {
    * @param address where others reach the HTTP server
    */
   public WebSocketListener(
-      VertxLoop loop,
-      ConnectionLimits limits,
-      @Nullable Multiaddr address,
-      Consumer<RawConnection> accepted) {
+      VertxLoop loop, @Nullable Multiaddr address, Consumer<RawConnection> accepted) {
     this.context = loop.context();
     this.loop = loop;
-    this.limits = limits;
     this.address = address;
     this.accepted = accepted;
   }
@@ -117,7 +111,7 @@ public final class WebSocketListener implements Transport.Listener {
             + "\r\n\r\n";
     Multiaddr local = addressOf((InetSocketAddress) channel.localAddress());
     channel.writeAndFlush(Unpooled.copiedBuffer(response, StandardCharsets.US_ASCII));
-    return WebSocketLink.accepted(channel, loop, limits, local, addressOf(upgrade.remote()));
+    return WebSocketLink.accepted(channel, loop, local, addressOf(upgrade.remote()));
   }
 
   private static Multiaddr addressOf(InetSocketAddress socket) {

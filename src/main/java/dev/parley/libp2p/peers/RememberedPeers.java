@@ -43,10 +43,16 @@ public final class RememberedPeers implements PeerListener {
    */
   private static final long LIFETIME_MILLIS = 3_600_000;
 
+  /** The delay between two dials. */
+  private static final long DIAL_PAUSE_MILLIS = 250;
+
+  /** How often the file is written. */
+  private static final long SAVE_MILLIS = 60_000;
+
   private final Host host;
   private final PeersFile file;
   private final Executor disk;
-  private final RememberOptions options;
+  private final int enoughConnections;
   private final Map<PeerId, Entry> entries = new LinkedHashMap<>();
   @LateInit private Loop.Timer tending;
   private Loop.@Nullable Timer dialling;
@@ -54,23 +60,24 @@ public final class RememberedPeers implements PeerListener {
   private boolean writing;
   private boolean closed;
 
-  private RememberedPeers(Host host, PeersFile file, Executor disk, RememberOptions options) {
+  private RememberedPeers(Host host, PeersFile file, Executor disk, int enoughConnections) {
     this.host = host;
     this.file = file;
     this.disk = disk;
-    this.options = options;
+    this.enoughConnections = enoughConnections;
   }
 
   /**
    * Loads and dials the saved peers. Call it on the host's event loop.
    *
    * @param disk runs blocking tasks in order, on another thread
+   * @param enoughConnections the number of connections at which dialling stops
    */
   public static RememberedPeers start(
-      Host host, PeersFile file, Executor disk, RememberOptions options) {
-    RememberedPeers remembered = new RememberedPeers(host, file, disk, options);
+      Host host, PeersFile file, Executor disk, int enoughConnections) {
+    RememberedPeers remembered = new RememberedPeers(host, file, disk, enoughConnections);
     host.addListener(remembered);
-    remembered.tending = host.loop().every(options.saveMillis(), remembered::maintain);
+    remembered.tending = host.loop().every(SAVE_MILLIS, remembered::maintain);
     disk.execute(() -> {
       List<Entry> loaded = file.load();
       host.loop().execute(() -> remembered.loaded(loaded));
@@ -168,7 +175,7 @@ public final class RememberedPeers implements PeerListener {
 
   private void dialNext(Iterator<PeerId> peers) {
     dialling = null;
-    if (closed || !peers.hasNext() || host.connections().size() >= options.enoughConnections()) {
+    if (closed || !peers.hasNext() || host.connections().size() >= enoughConnections) {
       return;
     }
     PeerId peer = peers.next();
@@ -179,7 +186,7 @@ public final class RememberedPeers implements PeerListener {
           .onFailure(
               failure -> LOG.debug("remembered peer {} is gone: {}", peer, failure.toString()));
     }
-    dialling = host.loop().schedule(options.dialPauseMillis(), () -> dialNext(peers));
+    dialling = host.loop().schedule(DIAL_PAUSE_MILLIS, () -> dialNext(peers));
   }
 
   private void remember(Entry entry) {

@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 /** The streams of a session by id, and outbound ones that wait to be announced. */
 final class Streams {
 
+  /** The maximum number of unacknowledged outbound streams; more are announced as ACKs arrive. */
+  private static final int ACCEPT_BACKLOG = 256;
+
   private final YamuxOptions options;
   private final IntObjectHashMap<YamuxStream> byId = new IntObjectHashMap<>();
   private final ArrayDeque<YamuxStream> unannounced = new ArrayDeque<>();
@@ -86,7 +89,7 @@ final class Streams {
   }
 
   private void announce() {
-    while (unacknowledged < options.acceptBacklog() && !unannounced.isEmpty()) {
+    while (unacknowledged < ACCEPT_BACKLOG && !unannounced.isEmpty()) {
       unacknowledged++;
       sender.urgent(unannounced.poll());
     }

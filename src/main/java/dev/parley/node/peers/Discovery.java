@@ -10,7 +10,6 @@ import dev.parley.libp2p.kad.Kademlia;
 import dev.parley.libp2p.kad.KademliaMode;
 import dev.parley.libp2p.peers.PeersFile;
 import dev.parley.libp2p.peers.Reach;
-import dev.parley.libp2p.peers.RememberOptions;
 import dev.parley.libp2p.peers.RememberedPeers;
 import dev.parley.node.bus.Warning;
 import dev.parley.node.config.NetworkOptions;
@@ -106,9 +105,8 @@ final class Discovery implements PeerListener {
       // Without the role of the store, nothing else has created the directory.
       disk.execute(() -> NodeFiles.requireDirectory(data));
       PeersFile file = new PeersFile(data.resolve("peers"));
-      RememberOptions enough =
-          RememberOptions.DEFAULT.withEnoughConnections(ConnectionSummary.ENOUGH_DIALLED);
-      discovery.remembered = RememberedPeers.start(host, file, disk, enough);
+      discovery.remembered =
+          RememberedPeers.start(host, file, disk, ConnectionSummary.ENOUGH_DIALLED);
     }
     return discovery;
   }

@@ -39,7 +39,6 @@ import dev.parley.node.replication.verification.NodeWorkerPool;
 import dev.parley.node.replication.verification.PeerByteLimit;
 import dev.parley.node.replication.verification.RecordVerifier;
 import dev.parley.node.roster.NodeMembership;
-import dev.parley.node.sync.SyncOptions;
 import dev.parley.node.sync.SyncVerticle;
 import dev.parley.protocol.Access;
 import io.vertx.core.Future;
@@ -178,7 +177,7 @@ public final class P2pVerticle extends VerticleBase {
             starting,
             addresses,
             verifier,
-            SyncOptions.DEFAULT.withTickMillis(network.syncInterval().toMillis()),
+            network.syncInterval().toMillis(),
             isSibling,
             privatePeers == null ? peer -> Future.succeededFuture() : privatePeers::compareRoster);
     GossipVerticle gossip =
@@ -211,8 +210,7 @@ public final class P2pVerticle extends VerticleBase {
     VertxLoop loop = (VertxLoop) starting.loop();
     Multiaddr address = webSocket.address(options);
     WebSocketListener listener =
-        starting.listen(
-            accepted -> new WebSocketListener(loop, options.network().limits(), address, accepted));
+        starting.listen(accepted -> new WebSocketListener(loop, address, accepted));
     webSocketPeers = new WebSocketPeers(starting, listener, webSocket);
   }
 

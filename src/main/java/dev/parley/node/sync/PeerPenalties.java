@@ -17,22 +17,25 @@ final class PeerPenalties {
   /** Added to the gossip score for each offence; a negative score excludes from the mesh. */
   private static final double SCORE = -20;
 
+  /** A peer is banned after this many batches with forged records. */
+  static final int MAX_OFFENCES = 3;
+
+  static final long BAN_MILLIS = 3_600_000;
+
   private final Host host;
-  private final SyncOptions options;
   private final Map<PeerId, Integer> counts = new BoundedMap<>(MAX_PEERS);
 
-  PeerPenalties(Host host, SyncOptions options) {
+  PeerPenalties(Host host) {
     this.host = host;
-    this.options = options;
   }
 
   void add(PeerId peer, int forgedRecords) {
     int count = counts.merge(peer, 1, Integer::sum);
     LOG.warn("{} sent {} forged records, offence number {}", peer, forgedRecords, count);
-    if (count >= options.offences()) {
+    if (count >= MAX_OFFENCES) {
       counts.remove(peer);
-      LOG.warn("{} is banned for {} minutes", peer, options.banMillis() / 60_000);
-      host.ban(peer, options.banMillis(), "it sent forged records repeatedly");
+      LOG.warn("{} is banned for {} minutes", peer, BAN_MILLIS / 60_000);
+      host.ban(peer, BAN_MILLIS, "it sent forged records repeatedly");
     }
   }
 

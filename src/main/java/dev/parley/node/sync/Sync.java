@@ -47,7 +47,7 @@ public final class Sync implements PeerListener {
   private final Host host;
   private final Loop loop;
   private final RecordVerifier verifier;
-  private final SyncOptions options;
+  private final long tickMillis;
   private final SyncProtocol protocol;
   private final PeerPenalties penalties;
   private final FirstSync firstSync;
@@ -76,14 +76,18 @@ public final class Sync implements PeerListener {
       peer -> Future.succeededFuture(completeBeforeMs -> {});
   private boolean active;
 
-  /** Registers the sync protocol's handlers. Must be called before the host listens. */
-  public Sync(Host host, RecordVerifier verifier, SyncOptions options) {
+  /**
+   * Registers the sync protocol's handlers. Must be called before the host listens.
+   *
+   * @param tickMillis how often a node compares itself with a peer when nothing differs
+   */
+  public Sync(Host host, RecordVerifier verifier, long tickMillis) {
     this.host = host;
     this.loop = host.loop();
     this.verifier = verifier;
-    this.options = options;
+    this.tickMillis = tickMillis;
     this.firstSync = new FirstSync(loop);
-    this.penalties = new PeerPenalties(host, options);
+    this.penalties = new PeerPenalties(host);
     this.protocol = new SyncProtocol(host, verifier, verifier.workers(), this::received);
     protocol.exemptFromLimit(id -> peers.containsKey(id) && isUnlimited(peers.get(id)));
     host.addListener(this);
@@ -159,8 +163,7 @@ public final class Sync implements PeerListener {
 
   /** Adds jitter of a quarter, so that nodes which started together do not tick together. */
   private void scheduleTick() {
-    long tick = options.tickMillis();
-    long delay = tick * 3 / 4 + loop.random().nextInt((int) Math.max(1, tick / 2));
+    long delay = tickMillis * 3 / 4 + loop.random().nextInt((int) Math.max(1, tickMillis / 2));
     loop.schedule(delay, this::tick);
   }
 
@@ -303,7 +306,7 @@ public final class Sync implements PeerListener {
     if (!session.isFinished()) {
       scheduleUrgent(peer, 0);
     } else if (peer.isConverging(session.stored(), session.differences())) {
-      scheduleUrgent(peer, peer.nextDelay(options.tickMillis()));
+      scheduleUrgent(peer, peer.nextDelay(tickMillis));
     }
   }
 
@@ -323,7 +326,7 @@ public final class Sync implements PeerListener {
     if (session.stored() == 0) {
       peer.failed(loop.now());
     } else {
-      scheduleUrgent(peer, peer.nextDelay(options.tickMillis()));
+      scheduleUrgent(peer, peer.nextDelay(tickMillis));
     }
     boolean notStored = Unavailable.isLocal(cause);
     peer.ended((notStored ? NetworkState.Peer.NOT_STORED : "failed: ") + cause.getMessage());

@@ -25,7 +25,7 @@ public final class SyncVerticle extends HostVerticle {
   private final Host host;
   private final Addresses addresses;
   private final RecordVerifier verifier;
-  private final SyncOptions options;
+  private final long tickMillis;
   private final Predicate<PeerId> isSibling;
   private final Function<PeerId, Future<Void>> authorize;
   @LateInit private Sync sync;
@@ -37,21 +37,21 @@ public final class SyncVerticle extends HostVerticle {
       Host host,
       Addresses addresses,
       RecordVerifier verifier,
-      SyncOptions options,
+      long tickMillis,
       Predicate<PeerId> isSibling,
       Function<PeerId, Future<Void>> authorize) {
     super(host.loop());
     this.host = host;
     this.addresses = addresses;
     this.verifier = verifier;
-    this.options = options;
+    this.tickMillis = tickMillis;
     this.isSibling = isSibling;
     this.authorize = authorize;
   }
 
   @Override
   protected Future<?> startOnLoop() {
-    sync = new Sync(host, verifier, options);
+    sync = new Sync(host, verifier, tickMillis);
     sync.beforeEachSession(authorize);
     sync.confirm(new SiblingPositions(host, isSibling, vertx.eventBus(), addresses));
     sync.start();

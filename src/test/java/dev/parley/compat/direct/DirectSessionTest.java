@@ -22,8 +22,7 @@ import org.junit.jupiter.api.Test;
 class DirectSessionTest {
 
   private final Meeting meeting =
-      new Meeting(
-          DirectOptions.DEFAULT.withLimits(new DirectOptions.Limits(100, 1 << 20, 200, 64, 16)));
+      new Meeting(DirectOptions.DEFAULT.withLimits(new DirectOptions.Limits(200, 64)));
 
   @AfterEach
   void close() {

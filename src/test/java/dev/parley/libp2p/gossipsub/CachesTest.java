@@ -31,15 +31,12 @@ class CachesTest {
   private MessageCache cache(int messages, int bytes) {
     GossipLimits d = GossipLimits.DEFAULT;
     return new MessageCache(
-        MeshOptions.DEFAULT,
         new GossipLimits(
-            d.maxRpcSize(),
             d.outboxBytes(),
             d.outboxMessages(),
             d.pendingPerPeer(),
             d.pendingTotal(),
             d.budgetBytes(),
-            d.seenIds(),
             messages,
             bytes,
             d.idontwantThreshold()));

@@ -123,13 +123,7 @@ class GossipVectorsTest {
     byte[] name = topic.nameBytes();
     MeshContext setting =
         new MeshContext(
-            MeshOptions.DEFAULT,
-            TimingOptions.DEFAULT,
-            ScoreOptions.Thresholds.DEFAULT,
-            node.router.scores(),
-            node.loop,
-            peer -> {},
-            hint -> {});
+            MeshOptions.DEFAULT, node.router.scores(), node.loop, peer -> {}, hint -> {});
     table.add(
         new JoinedTopic(
             node.router,

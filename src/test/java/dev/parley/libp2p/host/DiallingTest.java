@@ -105,7 +105,7 @@ class DiallingTest {
 
   @Test
   void concurrent_and_queued_dials_are_limited() {
-    DialOptions few = new DialOptions(2, 3, 8, 10_000, 250, 5_000, 600_000);
+    DialOptions few = new DialOptions(2, 3, 600_000);
     Host ann = hosts.host(1, options -> OptionsEditor.with(options, "dialling", few));
     List<Future<Connection>> dials = new ArrayList<>();
     for (int n = 0; n < 6; n++) {

@@ -257,7 +257,7 @@ class IdentifyTest {
       talkative.host.handle("/protocol/" + i, StreamLimits.DEFAULT, stream -> {});
     }
 
-    byte[] said = new LocalPeerInfo(talkative.host, IdentifyOptions.DEFAULT).to(many[0]);
+    byte[] said = new LocalPeerInfo(talkative.host, "parley").to(many[0]);
     IdentifyMessage read = IdentifyMessage.decode(said);
     assertThat(said).hasSizeLessThan(4_096);
     assertThat(read.listenAddresses).isNotEmpty();

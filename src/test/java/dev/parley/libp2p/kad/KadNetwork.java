@@ -13,7 +13,7 @@ import java.util.Map;
 /** Real hosts in a simulated network, all of them in Kademlia; the first is everybody's seed. */
 final class KadNetwork {
 
-  static final int K = KademliaOptions.DEFAULT.k();
+  static final int K = Kademlia.K;
 
   final SimSwarm cluster;
   private final Map<PeerId, Kademlia> nodes = new LinkedHashMap<>();

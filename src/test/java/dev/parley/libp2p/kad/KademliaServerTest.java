@@ -163,7 +163,7 @@ class KademliaServerTest {
     }
     ReportedAddresses hearsay =
         new ReportedAddresses(server.peerId(), options, new KademliaCounters());
-    Responder responder = new Responder(server.host(), options, table, hearsay);
+    Responder responder = new Responder(server.host(), table, hearsay);
     cluster.await(asker.host().connect(server.address()));
     cluster.run(200);
 

@@ -108,8 +108,7 @@ class LookupTest {
     swarm.dead.addAll(swarm.peers);
     swarm.dead.removeAll(alive);
     KademliaOptions hasty =
-        OptionsEditor.with(
-            KademliaOptions.DEFAULT, "lookups", new LookupLimits(3, 10_000, 5_000, 120));
+        OptionsEditor.with(KademliaOptions.DEFAULT, "lookups", new LookupLimits(5_000, 120));
 
     List<PeerId> found = swarm.run(swarm.lookup(name, hasty), known);
 
@@ -122,8 +121,7 @@ class LookupTest {
     Swarm swarm = new Swarm(12, 300);
     byte[] name = NumberedPeers.random(swarm.random).bytes();
     KademliaOptions thrifty =
-        OptionsEditor.with(
-            KademliaOptions.DEFAULT, "lookups", new LookupLimits(3, 10_000, 60_000, 7));
+        OptionsEditor.with(KademliaOptions.DEFAULT, "lookups", new LookupLimits(60_000, 7));
 
     List<PeerId> found =
         swarm.run(

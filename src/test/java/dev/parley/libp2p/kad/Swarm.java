@@ -22,7 +22,7 @@ import java.util.function.Function;
 /** Peers without a network: each has a table and answers out of it, some time later. */
 final class Swarm {
 
-  static final int K = KademliaOptions.DEFAULT.k();
+  static final int K = Kademlia.K;
   private static final SubnetCounts NEIGHBOURHOODS = new SubnetCounts(IpLimits.DEFAULT);
 
   final VirtualTime time;
@@ -122,7 +122,7 @@ final class Swarm {
             && peer.addresses().contains(addresses.get(peer.peer()));
     if (!there) {
       loop.schedule(
-          KademliaOptions.DEFAULT.lookups().queryTimeoutMillis(),
+          KademliaClient.QUERY_TIMEOUT_MILLIS,
           () -> answer.fail(new Libp2pException(Reason.UNREACHABLE, "nobody there")));
       return answer.future();
     }

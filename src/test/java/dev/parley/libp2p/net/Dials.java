@@ -3,7 +3,6 @@ package dev.parley.libp2p.net;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.transport.RawConnection;
@@ -32,8 +31,7 @@ record Dials(VertxLoop loop, Map<String, String> environment, SSLContext tls, lo
   /** Dials a URL or a multiaddress, and uses the link on the loop. */
   <T> T use(String address, Function<RawConnection, Future<T>> use) {
     Promise<T> done = Promise.promise();
-    SocketTransports transports =
-        new SocketTransports(loop, ConnectionLimits.DEFAULT, environment, () -> tls);
+    SocketTransports transports = new SocketTransports(loop, environment, () -> tls);
     Multiaddr target = Multiaddr.parseOrUrl(address);
     loop.execute(() -> transports.dial(target, timeoutMillis).compose(use).onComplete(done));
     return await(done.future());

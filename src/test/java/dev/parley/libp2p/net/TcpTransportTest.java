@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.parley.FreePort;
-import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.address.Multiaddr;
@@ -46,7 +45,7 @@ class TcpTransportTest {
   private void use(Vertx started) {
     vertx = started;
     loop = VertxLoop.of(vertx);
-    transport = new TcpTransport(loop, ConnectionLimits.DEFAULT);
+    transport = new TcpTransport(loop);
   }
 
   @AfterEach

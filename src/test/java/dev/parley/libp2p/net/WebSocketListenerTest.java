@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Wait;
 import dev.parley.base.netty.Channels;
-import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.transport.RawConnection;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Vertx;
@@ -39,7 +38,7 @@ class WebSocketListenerTest {
   @BeforeEach
   void listen(Vertx vertx) {
     loop = VertxLoop.of(vertx);
-    listener = new WebSocketListener(loop, ConnectionLimits.DEFAULT, null, links::add);
+    listener = new WebSocketListener(loop, null, links::add);
     port =
         await(
                 vertx

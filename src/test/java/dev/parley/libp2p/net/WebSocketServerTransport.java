@@ -1,6 +1,5 @@
 package dev.parley.libp2p.net;
 
-import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.address.Multiaddr;
@@ -31,7 +30,7 @@ public final class WebSocketServerTransport implements Transport {
 
   public WebSocketServerTransport(VertxLoop loop) {
     this.loop = loop;
-    this.dialler = new SocketTransports(loop, ConnectionLimits.DEFAULT);
+    this.dialler = new SocketTransports(loop);
   }
 
   @Override
@@ -111,8 +110,7 @@ public final class WebSocketServerTransport implements Transport {
       }
       Multiaddr local = webSocket(channel.localAddress());
       Multiaddr remote = webSocket(channel.remoteAddress());
-      accepted.accept(
-          WebSocketLink.accepted(channel, loop, ConnectionLimits.DEFAULT, local, remote));
+      accepted.accept(WebSocketLink.accepted(channel, loop, local, remote));
     }
   }
 }

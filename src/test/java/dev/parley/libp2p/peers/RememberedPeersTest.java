@@ -21,6 +21,8 @@ class RememberedPeersTest {
 
   private static final int NEIGHBOURS = 6;
 
+  private static final int ENOUGH = 8;
+
   @TempDir Path directory;
 
   private final SimSwarm cluster = new SimSwarm(1).start(1 + NEIGHBOURS);
@@ -33,13 +35,13 @@ class RememberedPeersTest {
 
   @Test
   void a_restarted_host_finds_its_network_again() {
-    start(RememberOptions.DEFAULT);
+    start(ENOUGH);
     connectToAll();
     cluster.run(61_000);
     restart();
     assertThat(host().connections()).isEmpty();
 
-    start(RememberOptions.DEFAULT);
+    start(ENOUGH);
     cluster.run(5_000);
     assertThat(host().connections()).hasSize(NEIGHBOURS);
   }
@@ -47,7 +49,7 @@ class RememberedPeersTest {
   @Test
   void dialling_stops_when_there_are_enough_peers() {
     file.save(everybody());
-    start(RememberOptions.DEFAULT.withEnoughConnections(2));
+    start(2);
     cluster.run(600_000);
 
     assertThat(host().connections()).hasSize(2);
@@ -59,7 +61,7 @@ class RememberedPeersTest {
     file.save(everybody());
     cluster.crash(cluster.node(NEIGHBOURS));
     cluster.crash(cluster.node(NEIGHBOURS - 1));
-    start(RememberOptions.DEFAULT.withEnoughConnections(NEIGHBOURS - 2));
+    start(NEIGHBOURS - 2);
     cluster.run(60_000);
 
     assertThat(host().connections()).hasSize(NEIGHBOURS - 2);
@@ -68,7 +70,7 @@ class RememberedPeersTest {
   @Test
   void a_host_that_lost_all_peers_tries_again() {
     file.save(everybody());
-    start(RememberOptions.DEFAULT.withEnoughConnections(2));
+    start(2);
     cluster.run(5_000);
     host().connections().forEach(connection -> connection.close("gone"));
     cluster.run(70_000);
@@ -78,21 +80,21 @@ class RememberedPeersTest {
 
   @Test
   void a_bootstrap_node_finds_its_inbound_peers_again() {
-    start(RememberOptions.DEFAULT);
+    start(ENOUGH);
     for (int i = 1; i <= NEIGHBOURS; i++) {
       cluster.await(cluster.connect(cluster.node(i), cluster.node(0)));
     }
     cluster.run(61_000);
     restart();
 
-    start(RememberOptions.DEFAULT);
+    start(ENOUGH);
     cluster.run(5_000);
     assertThat(host().connections()).hasSize(NEIGHBOURS);
   }
 
   @Test
   void only_dialled_peers_count_as_proven() {
-    RememberedPeers remembered = start(RememberOptions.DEFAULT);
+    RememberedPeers remembered = start(ENOUGH);
     cluster.await(cluster.connect(cluster.node(1), cluster.node(0)));
     cluster.await(cluster.connect(cluster.node(0), cluster.node(2)));
     cluster.run(1_000);
@@ -112,7 +114,7 @@ class RememberedPeersTest {
       entries.add(new Entry(cluster.node(i).peerId(), listening(i), i, i <= 2));
     }
     file.save(entries);
-    start(RememberOptions.DEFAULT.withEnoughConnections(2));
+    start(2);
     cluster.run(10_000);
 
     assertThat(host().connections())
@@ -126,7 +128,7 @@ class RememberedPeersTest {
         IntStream.range(0, PeersFile.MAX_ENTRIES)
             .mapToObj(i -> new Entry(TestPeers.peer(i), TestPeers.address(i), i, true))
             .toList());
-    RememberedPeers remembered = start(RememberOptions.DEFAULT.withEnoughConnections(1));
+    RememberedPeers remembered = start(1);
     cluster.await(cluster.connect(cluster.node(1), cluster.node(0)));
     cluster.run(2_000);
     cluster.await(remembered.close());
@@ -136,7 +138,7 @@ class RememberedPeersTest {
 
   @Test
   void the_last_seen_time_is_updated_while_a_peer_is_connected() {
-    RememberedPeers remembered = start(RememberOptions.DEFAULT);
+    RememberedPeers remembered = start(ENOUGH);
     connectToAll();
     cluster.run(3_600_000);
     cluster.await(remembered.close());
@@ -149,7 +151,7 @@ class RememberedPeersTest {
   @Test
   void a_host_without_a_disk_works_anyway() {
     file = new PeersFile(directory.resolve("no/such/place"));
-    RememberedPeers remembered = start(RememberOptions.DEFAULT);
+    RememberedPeers remembered = start(ENOUGH);
     connectToAll();
     cluster.run(200_000);
 
@@ -162,7 +164,7 @@ class RememberedPeersTest {
   @Test
   void nobody_is_dialled_after_the_close() {
     file.save(everybody());
-    RememberedPeers remembered = start(RememberOptions.DEFAULT);
+    RememberedPeers remembered = start(ENOUGH);
     cluster.run(100);
     int connected = host().connections().size();
     Future<Void> first = remembered.close();
@@ -178,8 +180,8 @@ class RememberedPeersTest {
     return cluster.host(0);
   }
 
-  private RememberedPeers start(RememberOptions options) {
-    return RememberedPeers.start(host(), file, Runnable::run, options);
+  private RememberedPeers start(int enoughConnections) {
+    return RememberedPeers.start(host(), file, Runnable::run, enoughConnections);
   }
 
   private void restart() {

@@ -26,7 +26,7 @@ final class GossipWorld {
   static final String TOPIC = "town-square";
 
   /** D = 8, the other parameters around it as the specification has them around 6. */
-  static final MeshOptions DEGREE_8 = new MeshOptions(8, 6, 12, 4, 3, 6, 0.25, 3, 5, true, false);
+  static final MeshOptions DEGREE_8 = new MeshOptions(8, 6, 3, true, false);
 
   private static final byte VALID = 1;
   private static final byte INVALID = 2;

@@ -6,7 +6,6 @@ import dev.parley.TestSize;
 import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.kad.KademliaOptions;
 import dev.parley.libp2p.peers.PeersFile;
-import dev.parley.libp2p.peers.RememberOptions;
 import dev.parley.libp2p.peers.RememberedPeers;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -74,7 +73,7 @@ class KademliaSimulationTest {
         .onStart(node -> {
           world.start(node);
           PeersFile file = new PeersFile(directory.resolve("peers-" + node.index()));
-          RememberedPeers.start(node.host(), file, Runnable::run, RememberOptions.DEFAULT);
+          RememberedPeers.start(node.host(), file, Runnable::run, 8);
         })
         .start(HOSTS);
     world.enterThroughTheFirst(50);

@@ -1,7 +1,6 @@
 package dev.parley.libp2p.sim;
 
 import dev.parley.Wait;
-import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.net.TcpTransport;
@@ -23,7 +22,7 @@ final class TcpWiring implements Wiring {
   private final Transport transport;
 
   TcpWiring() {
-    this(loop -> new TcpTransport(loop, ConnectionLimits.DEFAULT));
+    this(TcpTransport::new);
   }
 
   TcpWiring(Function<VertxLoop, Transport> transport) {

@@ -10,7 +10,6 @@ import dev.parley.libp2p.request.Requests;
 import dev.parley.node.RecordSigner;
 import dev.parley.node.peers.PeerNetwork;
 import dev.parley.node.peers.PeerNetwork.Peer;
-import dev.parley.node.sync.SyncOptions;
 import dev.parley.protocol.NodeId;
 import dev.parley.protocol.records.Domain;
 import io.vertx.core.Future;
@@ -40,8 +39,7 @@ class FalseAudienceAttackTest {
   @BeforeEach
   void start() {
     // So rarely that nothing comes by sync.
-    network =
-        new PeerNetwork(directory, 1).withSync(SyncOptions.DEFAULT.withTickMillis(86_400_000));
+    network = new PeerNetwork(directory, 1).withSyncTick(86_400_000);
     Host hub = network.start().host();
     behind = Stream.generate(network::start).limit(4).toList();
     for (Peer peer : behind) {

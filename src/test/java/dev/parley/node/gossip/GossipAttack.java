@@ -6,7 +6,6 @@ import dev.parley.node.RecordSigner;
 import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.peers.PeerNetwork;
 import dev.parley.node.peers.PeerNetwork.Peer;
-import dev.parley.node.sync.SyncOptions;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.Message;
@@ -39,10 +38,7 @@ final class GossipAttack implements AutoCloseable {
   /** The same in a private network, of which the stranger is a node. */
   GossipAttack(Path directory, Hash roster) {
     // So rarely that nothing comes by sync.
-    network =
-        new PeerNetwork(directory, 1)
-            .withSync(SyncOptions.DEFAULT.withTickMillis(86_400_000))
-            .withRoster(roster);
+    network = new PeerNetwork(directory, 1).withSyncTick(86_400_000).withRoster(roster);
     victim = network.start();
     behind = network.start();
     stranger = network.stranger();

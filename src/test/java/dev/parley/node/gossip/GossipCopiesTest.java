@@ -9,7 +9,6 @@ import dev.parley.libp2p.sim.Latency;
 import dev.parley.libp2p.sim.SimOptions;
 import dev.parley.node.peers.PeerNetwork;
 import dev.parley.node.peers.PeerNetwork.Peer;
-import dev.parley.node.sync.SyncOptions;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -120,9 +119,7 @@ class GossipCopiesTest {
 
   private PeerNetwork start(String name, int nodes, SimOptions links) {
     // So rarely that nothing comes by sync.
-    PeerNetwork network =
-        new PeerNetwork(directory.resolve(name), 1)
-            .withSync(SyncOptions.DEFAULT.withTickMillis(86_400_000));
+    PeerNetwork network = new PeerNetwork(directory.resolve(name), 1).withSyncTick(86_400_000);
     network.cluster().network().options(links);
     return network.start(nodes);
   }

@@ -11,7 +11,6 @@ import dev.parley.node.bus.Query;
 import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.peers.PeerNetwork;
 import dev.parley.node.peers.PeerNetwork.Peer;
-import dev.parley.node.sync.SyncOptions;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Ids;
 import dev.parley.protocol.Role;
@@ -48,7 +47,7 @@ class RecordGossipTest {
   @BeforeEach
   void start() {
     // So rarely that nothing in these tests comes by sync.
-    network = new PeerNetwork(directory, 1).withSync(SyncOptions.DEFAULT.withTickMillis(3_600_000));
+    network = new PeerNetwork(directory, 1).withSyncTick(3_600_000);
     network.start(NODES).connectAll().run(MESH_MILLIS);
     first = network.peer(0);
     alice = first.author(1);

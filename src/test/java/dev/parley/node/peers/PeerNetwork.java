@@ -27,7 +27,6 @@ import dev.parley.node.replication.verification.WorkerPool;
 import dev.parley.node.store.InlineStore;
 import dev.parley.node.store.Store;
 import dev.parley.node.store.db.StoreOptions;
-import dev.parley.node.sync.SyncOptions;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.NodeId;
@@ -54,7 +53,7 @@ public final class PeerNetwork implements AutoCloseable {
   private final SimSwarm cluster;
   private final List<Peer> peers = new ArrayList<>();
   private Hash roster;
-  private SyncOptions syncing = SyncOptions.DEFAULT;
+  private long syncTickMillis = SimulatedPeers.TICK_MILLIS;
   private NetworkOptions limits = OptionsEditor.with(NetworkOptions.DEFAULT, "peerKibPerSecond", 0);
   private UnaryOperator<RecordStore> seam = store -> store;
 
@@ -63,8 +62,8 @@ public final class PeerNetwork implements AutoCloseable {
     this.cluster = new SimSwarm(seed);
   }
 
-  public PeerNetwork withSync(SyncOptions options) {
-    syncing = options;
+  public PeerNetwork withSyncTick(long millis) {
+    syncTickMillis = millis;
     return this;
   }
 
@@ -182,7 +181,7 @@ public final class PeerNetwork implements AutoCloseable {
       verifier =
           new RecordVerifier(
               seam.apply(this), new Signatures(Secp256k1.load()), this, limits.byteLimit(host));
-      peers = SimulatedPeers.prepare(host, verifier, GOSSIP, syncing);
+      peers = SimulatedPeers.prepare(host, verifier, GOSSIP, syncTickMillis);
       peers.sync().start();
     }
 

@@ -23,8 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** A peer that pushes records again and again that their authors did not sign. */
 class RepeatedOffenceAttackTest {
 
-  private static final SyncOptions OPTIONS = SyncOptions.DEFAULT;
-
   @TempDir Path directory;
 
   private SyncAttack attack;
@@ -53,7 +51,7 @@ class RepeatedOffenceAttackTest {
 
   @Test
   void repeated_offences_end_in_a_ban() {
-    offend(OPTIONS.offences());
+    offend(PeerPenalties.MAX_OFFENCES);
     assertThat(victim.connection(offender.peerId())).isNull();
     assertThat(reconnect()).isFalse();
     assertThat(attack.held()).isZero();
@@ -61,7 +59,7 @@ class RepeatedOffenceAttackTest {
 
   @Test
   void offences_still_count_after_a_reconnect() {
-    for (int i = 0; i < OPTIONS.offences(); i++) {
+    for (int i = 0; i < PeerPenalties.MAX_OFFENCES; i++) {
       offend(1);
       offender.disconnect(victim.peerId(), "to be forgotten");
       attack.network.run(SyncAttack.MINUTE);
@@ -72,8 +70,8 @@ class RepeatedOffenceAttackTest {
 
   @Test
   void a_ban_expires() {
-    offend(OPTIONS.offences());
-    attack.network.run(OPTIONS.banMillis() + SyncAttack.MINUTE);
+    offend(PeerPenalties.MAX_OFFENCES);
+    attack.network.run(PeerPenalties.BAN_MILLIS + SyncAttack.MINUTE);
     assertThat(reconnect()).isTrue();
   }
 

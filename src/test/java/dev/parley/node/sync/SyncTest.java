@@ -11,6 +11,7 @@ import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.gossip.RecordGossip;
 import dev.parley.node.peers.PeerNetwork;
 import dev.parley.node.peers.PeerNetwork.Peer;
+import dev.parley.node.peers.SimulatedPeers;
 import dev.parley.node.replication.verification.RecordStore;
 import dev.parley.node.store.RecordFactory;
 import dev.parley.protocol.Ids;
@@ -145,7 +146,7 @@ class SyncTest {
 
     assertThat(late.export(Domain.MESSAGES)).hasSize(299);
     // Both nodes start a session at each tick.
-    long ticks = 10 * MINUTE / SyncOptions.DEFAULT.tickMillis();
+    long ticks = 10 * MINUTE / SimulatedPeers.TICK_MILLIS;
     assertThat((long) attempts.get()).isBetween(2L, 3 * ticks);
     assertThat(late.host().connection(first.host().peerId())).isNotNull();
     assertThat(late.peers().sync().state().refused()).isZero();

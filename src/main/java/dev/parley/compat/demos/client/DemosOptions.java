@@ -13,7 +13,6 @@ import java.time.Duration;
  *     considered lost
  * @param firstRetry the first delay before reconnecting; it doubles with each failure
  * @param lastRetry the longest delay
- * @param maxMessageBytes the longest frame; a longer one ends the connection
  */
 public record DemosOptions(
     URI url,
@@ -21,23 +20,13 @@ public record DemosOptions(
     Duration callTimeout,
     Duration keepAlive,
     Duration firstRetry,
-    Duration lastRetry,
-    int maxMessageBytes) {
-
-  /**
-   * The default frame size limit. It matches the servers', so that no forwarded message closes the
-   * connection.
-   */
-  private static final int MAX_MESSAGE_BYTES = 16 * 1024 * 1024;
+    Duration lastRetry) {
 
   public DemosOptions {
     boolean socket = "ws".equals(url.getScheme()) || "wss".equals(url.getScheme());
     if (!socket || url.getHost() == null || url.getRawFragment() != null) {
       throw new IllegalArgumentException(
           "the server's address must look like ws://host:port, not " + url);
-    }
-    if (maxMessageBytes < 1 || maxMessageBytes > MAX_MESSAGE_BYTES) {
-      throw new IllegalArgumentException("a message has 1 byte to 16 MiB");
     }
   }
 
@@ -49,8 +38,7 @@ public record DemosOptions(
         Duration.ofSeconds(10),
         Duration.ofSeconds(30),
         Duration.ofSeconds(1),
-        Duration.ofSeconds(30),
-        MAX_MESSAGE_BYTES);
+        Duration.ofSeconds(30));
   }
 
   boolean tls() {

@@ -29,6 +29,12 @@ import org.slf4j.LoggerFactory;
  */
 final class ReconnectingSession implements ServerConnection.Owner {
 
+  /**
+   * The longest frame; a longer one ends the connection. The limit matches the servers', so that no
+   * forwarded message does that.
+   */
+  private static final int MAX_MESSAGE_BYTES = 16 * 1024 * 1024;
+
   /** The protocol-specific part of a session: signaling or L2PS. */
   interface Protocol {
     /** Registers on a new connection; returns how many requests may be in flight. */
@@ -82,8 +88,8 @@ final class ReconnectingSession implements ServerConnection.Owner {
         vertx.createWebSocketClient(
             new WebSocketClientOptions()
                 .setConnectTimeout((int) options.connectTimeout().toMillis())
-                .setMaxFrameSize(options.maxMessageBytes())
-                .setMaxMessageSize(options.maxMessageBytes())
+                .setMaxFrameSize(MAX_MESSAGE_BYTES)
+                .setMaxMessageSize(MAX_MESSAGE_BYTES)
                 // Disable Vert.x's closing timeout, since ServerConnection has its own.
                 .setClosingTimeout(-1)
                 .setTcpNoDelay(true));

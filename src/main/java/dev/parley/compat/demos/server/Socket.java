@@ -43,6 +43,9 @@ public final class Socket {
   /** The queued inbound bytes above which reading pauses, as backpressure. */
   private static final int MUCH_WAITING = 256 * 1024;
 
+  /** The number of queued inbound messages at which reading pauses. */
+  private static final int MAX_WAITING = 256;
+
   private final SocketServer server;
   private final Channel channel;
   private final Visitor visitor;
@@ -405,7 +408,7 @@ public final class Socket {
   }
 
   private void read() {
-    boolean backlog = waiting.size() >= server.limits().waiting() || waitingBytes >= MUCH_WAITING;
+    boolean backlog = waiting.size() >= MAX_WAITING || waitingBytes >= MUCH_WAITING;
     boolean reading = !slowed && !finishing && !gone && !backlog;
     if (channel.config().isAutoRead() != reading && channel.isActive()) {
       if (reading && arrivingSince != NOTHING) {

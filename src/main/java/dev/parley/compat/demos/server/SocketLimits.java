@@ -15,7 +15,6 @@ import java.time.Duration;
  * @param unsentBytes the bytes queued for slow clients, beyond the first 64 KiB of each, 32 MiB; a
  *     client that needs more is disconnected
  * @param unsentPerSocket the same for one socket, 4 MiB; one message may exceed it
- * @param waiting the queued incoming messages of one socket, 256; then reading pauses
  * @param socketRate messages per second of one socket, 2 000; then it is read more slowly
  * @param ipRate messages per second of one IP address, 10 000; then its sockets are read more
  *     slowly
@@ -30,7 +29,6 @@ public record SocketLimits(
     long arrivingBytes,
     long unsentBytes,
     int unsentPerSocket,
-    int waiting,
     int socketRate,
     int ipRate,
     Duration silence,
@@ -55,7 +53,6 @@ public record SocketLimits(
         arriving,
         unsent,
         4 << 20,
-        256,
         2_000,
         10_000,
         Duration.ofSeconds(100),
@@ -71,7 +68,6 @@ public record SocketLimits(
         arrivingBytes,
         unsentBytes,
         unsentPerSocket,
-        waiting,
         socketRate,
         ipRate,
         silence,
@@ -87,7 +83,6 @@ public record SocketLimits(
         arrivingBytes,
         unsentBytes,
         unsentPerSocket,
-        waiting,
         socketRate,
         ipRate,
         silence,

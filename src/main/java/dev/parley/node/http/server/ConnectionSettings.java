@@ -27,16 +27,19 @@ public final class ConnectionSettings {
   /** TCP user timeout: a client that has lost its network is disconnected after this time. */
   private static final int UNACKNOWLEDGED_MS = 60_000;
 
+  /** How many connections may wait in the kernel to be accepted. */
+  private static final int BACKLOG = 4_096;
+
   private ConnectionSettings() {}
 
   /** Returns the options of an HTTP server with the given limits. */
   public static HttpServerOptions serverOptions(HttpLimits limits) {
     HttpServerOptions server = new HttpServerOptions();
-    server.setAcceptBacklog(limits.backlog()).setTcpNoDelay(true);
+    server.setAcceptBacklog(BACKLOG).setTcpNoDelay(true);
     // Vert.x 5.0 has this method only in the superclass.
     ((TCPSSLOptions) server).setTcpUserTimeout(UNACKNOWLEDGED_MS);
     server.setIdleTimeout((int) limits.idle().toMillis()).setIdleTimeoutUnit(TimeUnit.MILLISECONDS);
-    server.setMaxHeaderSize(limits.headerBytes()).setMaxInitialLineLength(limits.uriBytes());
+    server.setMaxHeaderSize(HttpLimits.HEADER_BYTES).setMaxInitialLineLength(HttpLimits.URI_BYTES);
     // HttpExchange traces each request instead, without its URL.
     server.setTracingPolicy(TracingPolicy.IGNORE);
     // Disable cleartext HTTP/2 (h2c), which no browser uses.
@@ -74,8 +77,8 @@ public final class ConnectionSettings {
     RequestDecoder.install(
         connection,
         new HttpDecoderConfig()
-            .setMaxHeaderSize(limits.headerBytes())
-            .setMaxInitialLineLength(limits.uriBytes()));
+            .setMaxHeaderSize(HttpLimits.HEADER_BYTES)
+            .setMaxInitialLineLength(HttpLimits.URI_BYTES));
     Channels.addBeforeVertx(channel.pipeline(), new RequestHeadValidator());
     return RequestTimeoutHandler.watch(
         channel.pipeline(),

@@ -72,12 +72,12 @@ public final class Http2Limits implements ConnectionActivity {
   }
 
   /** Sets the limits that Vert.x has options for. */
-  public static void announce(HttpServerOptions server, HttpLimits limits) {
+  public static void announce(HttpServerOptions server) {
     server.setInitialSettings(
         new io.vertx.core.http.Http2Settings()
             .setMaxConcurrentStreams(MAX_STREAMS)
             .setInitialWindowSize(STREAM_WINDOW_BYTES)
-            .setMaxHeaderListSize(limits.headerBytes() + limits.uriBytes()));
+            .setMaxHeaderListSize(HttpLimits.HEADER_BYTES + HttpLimits.URI_BYTES));
     server.setHttp2ConnectionWindowSize(CONNECTION_WINDOW_BYTES);
     server.setHttp2RstFloodMaxRstFramePerWindow(MAX_RESETS);
     server.setHttp2RstFloodWindowDuration(RESET_SECONDS);

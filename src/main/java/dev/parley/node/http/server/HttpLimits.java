@@ -12,9 +12,6 @@ import java.time.Duration;
  *     replaces an idle one
  * @param connectionsPerIp the same for one IPv4 address or IPv6 /64, 1 000; not behind a trusted
  *     proxy
- * @param headerBytes maximum size of the headers, 8 KiB; above it 431
- * @param uriBytes maximum length of the request line, 4 KiB; above it 414
- * @param backlog connections that wait in the kernel to be accepted, 4 096
  * @param idle time after which a silent connection is closed, 30 s
  * @param request time that a request may take to arrive, 10 s; then 408
  */
@@ -23,14 +20,17 @@ public record HttpLimits(
     int inFlight,
     int connections,
     int connectionsPerIp,
-    int headerBytes,
-    int uriBytes,
-    int backlog,
     Duration idle,
     Duration request) {
 
   /** The maximum size of a JSON body in a request; above it 413. */
   public static final int BODY_BYTES = 256 * 1024;
+
+  /** The maximum size of the headers; above it 431. */
+  static final int HEADER_BYTES = 8 * 1024;
+
+  /** The maximum length of the request line; above it 414. */
+  static final int URI_BYTES = 4 * 1024;
 
   /** The heap usage of an idle connection, with or without an event stream. */
   public static final int CONNECTION_BYTES = 6 * 1024;
@@ -51,9 +51,6 @@ public record HttpLimits(
     positive(inFlight, "inFlight");
     positive(connections, "connections");
     positive(connectionsPerIp, "connectionsPerIp");
-    positive(headerBytes, "headerBytes");
-    positive(uriBytes, "uriBytes");
-    positive(backlog, "backlog");
     positive(idle.toMillis(), "idle");
     positive(request.toMillis(), "request");
   }
@@ -64,63 +61,24 @@ public record HttpLimits(
         2_400,
         (int) Math.min(50_000, CONNECTIONS_HEAP / CONNECTION_BYTES),
         1_000,
-        8 * 1024,
-        4 * 1024,
-        4_096,
         Duration.ofSeconds(30),
         Duration.ofSeconds(10));
   }
 
   public HttpLimits withInFlight(int inFlight) {
-    return new HttpLimits(
-        memoryBytes,
-        inFlight,
-        connections,
-        connectionsPerIp,
-        headerBytes,
-        uriBytes,
-        backlog,
-        idle,
-        request);
+    return new HttpLimits(memoryBytes, inFlight, connections, connectionsPerIp, idle, request);
   }
 
   public HttpLimits withMemoryBytes(long memoryBytes) {
-    return new HttpLimits(
-        memoryBytes,
-        inFlight,
-        connections,
-        connectionsPerIp,
-        headerBytes,
-        uriBytes,
-        backlog,
-        idle,
-        request);
+    return new HttpLimits(memoryBytes, inFlight, connections, connectionsPerIp, idle, request);
   }
 
   public HttpLimits withConnections(int connections, int connectionsPerIp) {
-    return new HttpLimits(
-        memoryBytes,
-        inFlight,
-        connections,
-        connectionsPerIp,
-        headerBytes,
-        uriBytes,
-        backlog,
-        idle,
-        request);
+    return new HttpLimits(memoryBytes, inFlight, connections, connectionsPerIp, idle, request);
   }
 
   public HttpLimits withTimes(Duration idle, Duration request) {
-    return new HttpLimits(
-        memoryBytes,
-        inFlight,
-        connections,
-        connectionsPerIp,
-        headerBytes,
-        uriBytes,
-        backlog,
-        idle,
-        request);
+    return new HttpLimits(memoryBytes, inFlight, connections, connectionsPerIp, idle, request);
   }
 
   /** These limits, with no more connections than fit into the heap if they use TLS. */

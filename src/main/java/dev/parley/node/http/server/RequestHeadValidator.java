@@ -34,9 +34,9 @@ final class RequestHeadValidator extends ChannelInboundHandlerAdapter {
   }
 
   /** Throws for a head that the decoder of HTTP/1 would reject, but that of HTTP/2 accepts. */
-  static void checkHttp2(HttpServerRequest request, HttpLimits limits) {
+  static void checkHttp2(HttpServerRequest request) {
     String target = request.uri() == null ? "" : request.uri();
-    if (target.length() > limits.uriBytes()) {
+    if (target.length() > HttpLimits.URI_BYTES) {
       throw HttpError.because(ErrorCode.URI_TOO_LONG, "the request cannot be read");
     }
     for (int i = 0; i < target.length(); i++) {
@@ -48,7 +48,7 @@ final class RequestHeadValidator extends ChannelInboundHandlerAdapter {
     for (Map.Entry<String, String> header : request.headers()) {
       bytes += header.getKey().length() + header.getValue().length();
     }
-    if (bytes > limits.headerBytes()) {
+    if (bytes > HttpLimits.HEADER_BYTES) {
       throw HttpError.because(ErrorCode.HEADERS_TOO_LARGE, "the request cannot be read");
     }
   }

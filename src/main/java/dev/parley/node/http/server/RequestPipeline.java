@@ -165,7 +165,7 @@ public final class RequestPipeline {
       return;
     }
     if (!routed.isMounted() && !routed.ownsConnection()) {
-      RequestHeadValidator.checkHttp2(request, limits);
+      RequestHeadValidator.checkHttp2(request);
     }
     if (routed.error() != null) {
       throw routed.error();

@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 /** The state shared by all event loops of the HTTPS port. Thread-safe. */
 public final class TlsPort {
 
-  private final HttpLimits limits;
   private final ServerKeys keys;
   private final Handshakes handshakes;
   private final SslContext context;
@@ -30,7 +29,6 @@ public final class TlsPort {
       RateLimit perIp,
       HttpMetrics metrics,
       @Nullable PortSharing sharing) {
-    this.limits = limits;
     keys = new ServerKeys(certificates);
     handshakes = new Handshakes(limits, perIp, metrics, sharing);
     try {
@@ -46,7 +44,7 @@ public final class TlsPort {
     server.setSslEngineOptions(new Engine());
     // Handshakes has a timeout that also covers the start of HTTP/2.
     server.setSslHandshakeTimeout(0);
-    Http2Limits.announce(server, limits);
+    Http2Limits.announce(server);
     return server;
   }
 

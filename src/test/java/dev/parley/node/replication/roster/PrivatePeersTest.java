@@ -16,7 +16,6 @@ import dev.parley.node.replication.roster.RosterNetwork.Node;
 import dev.parley.node.replication.verification.PeerBytes;
 import dev.parley.node.replication.verification.RecordVerifier;
 import dev.parley.node.replication.verification.WorkerPool;
-import dev.parley.node.sync.SyncOptions;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -312,7 +311,8 @@ class PrivatePeersTest {
     first.byRoot(OpType.ADD, open.address(), Role.NODE);
     RecordVerifier verifier =
         new RecordVerifier(open, new Signatures(Secp256k1.load()), WorkerPool.INLINE);
-    SimulatedPeers.prepare(open.host(), verifier, GossipOptions.ANONYMOUS, SyncOptions.DEFAULT)
+    SimulatedPeers.prepare(
+            open.host(), verifier, GossipOptions.ANONYMOUS, SimulatedPeers.TICK_MILLIS)
         .sync()
         .start();
 

@@ -28,7 +28,6 @@ import dev.parley.node.store.InlineStore;
 import dev.parley.node.store.Store;
 import dev.parley.node.store.db.StoreOptions;
 import dev.parley.node.store.group.RosterTracker;
-import dev.parley.node.sync.SyncOptions;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
@@ -203,7 +202,8 @@ final class RosterNetwork implements AutoCloseable {
       }
       verifier = new RecordVerifier(this, new Signatures(Secp256k1.load()), WorkerPool.INLINE);
       peers =
-          SimulatedPeers.prepare(host(), verifier, GossipOptions.ANONYMOUS, SyncOptions.DEFAULT);
+          SimulatedPeers.prepare(
+              host(), verifier, GossipOptions.ANONYMOUS, SimulatedPeers.TICK_MILLIS);
       RosterOptions options =
           new RosterOptions(
               network,

@@ -14,7 +14,6 @@ import dev.parley.node.peers.SimulatedPeers;
 import dev.parley.node.replication.roster.RosterNetwork.Node;
 import dev.parley.node.replication.verification.RecordVerifier;
 import dev.parley.node.replication.verification.WorkerPool;
-import dev.parley.node.sync.SyncOptions;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.records.Identity;
@@ -80,7 +79,8 @@ class StrangerAttackTest {
     RecordVerifier verifier =
         new RecordVerifier(open, new Signatures(Secp256k1.load()), WorkerPool.INLINE);
     open.peers =
-        SimulatedPeers.prepare(open.host(), verifier, GossipOptions.ANONYMOUS, SyncOptions.DEFAULT);
+        SimulatedPeers.prepare(
+            open.host(), verifier, GossipOptions.ANONYMOUS, SimulatedPeers.TICK_MILLIS);
     open.peers.sync().start();
 
     for (int round = 0; round < 10; round++) {
