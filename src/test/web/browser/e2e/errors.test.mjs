@@ -77,6 +77,8 @@ test('a page that cannot start says so', async ({ browser }) => {
 test('a screen that cannot be drawn is replaced by a notice, and a reload helps', async ({ browser }) => {
   const page = await pageWith(browser, () => undefined);
   await start(page, 'Ada');
+  // The first screen has a `code` element too, which must exist before the defect does.
+  await page.getByRole('button', { name: 'Copy command' }).waitFor();
   await page.evaluate(() => {
     const create = document.createElementNS.bind(document);
     document.createElementNS = (namespace, name) => {
