@@ -1,6 +1,7 @@
 // Runs tests of the web client. It is `npm test` in src/main/web.
 import { url as debuggerUrl } from 'node:inspector';
 import { availableParallelism } from 'node:os';
+import { relative } from 'node:path';
 import { parseArgs } from 'node:util';
 import { prepareClasses, prepareScripts } from './runner/build.mjs';
 import { ALL_FILES, filesNamed, filesOfTiers, filesWithText, similarNames } from './runner/files.mjs';
@@ -116,9 +117,16 @@ console.log();
 if (results.length > 1)
   for (const { name, ms } of results.toSorted((a, b) => b.ms - a.ms).slice(0, SLOWEST_SHOWN))
     console.log(`Slowest: ${seconds(ms).padStart(8)}  ${name}`);
-for (const { name, failure } of failed) console.log(`FAILED ${name}: ${failure}`);
-if (failed.length > 0)
-  console.log(`To repeat: node src/test/web/run.mjs ${[...new Set(failed.map(({ name }) => name))].join(' ')}`);
+for (const { name, failure, trace } of failed) {
+  console.log(`FAILED ${name}: ${failure}`);
+  if (trace) console.log(`  Its trace, beside its screenshots: ${trace}`);
+}
+if (failed.length > 0) {
+  // npm runs a script in its own directory.
+  const self = relative(process.env.INIT_CWD ?? '.', import.meta.filename);
+  const names = [...new Set(failed.map(({ name }) => name))].join(' ');
+  console.log(`To repeat: node ${self} ${names}${testName ? ` --name=${JSON.stringify(testName)}` : ''}`);
+}
 console.log(`web: ${total('passed')} passed, ${failed.length} failed, ${total('skipped')} skipped`);
 const hasRunNothing = failed.length + total('passed') + total('skipped') === 0;
 if (hasRunNothing) console.log(`FAILED: no test of these files has "${values.name}" in its name`);

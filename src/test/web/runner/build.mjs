@@ -102,7 +102,7 @@ export function prepareClasses({ servesPage }) {
   const classPath = join(TARGET, 'incremental/class-path.txt');
   if (!isNewer(classPath, sources)) {
     const command = 'mvn -B -ntp -q -Pincremental process-test-classes';
-    console.log(`Compiling what has changed: ${command}`);
+    console.log(`Compiling what has changed, which takes minutes the first time: ${command}`);
     if (spawnSync(command, { cwd: ROOT, stdio: 'inherit', shell: true }).status !== 0) process.exit(1);
   }
   return ['-cp', readFileSync(classPath, 'utf8')];

@@ -24,6 +24,7 @@ function resultOf(name, specs) {
     passed: withOutcome('expected').length,
     skipped: withOutcome('skipped').length,
     failure: failed && `${failed.title}: ${firstLineOf(failed.errors[0])}`,
+    trace: failed?.attachments.find(attachment => attachment.name === 'trace')?.path,
     ms: tests.reduce((sum, { duration = 0 }) => sum + duration, 0),
   };
 }

@@ -32,9 +32,10 @@ function outcomeOf(title) {
 }
 
 test('the summary names the first failure of a file', () => {
-  const [{ passed, failure }, ...others] = resultsOf([FILE], report, status);
+  const [{ passed, failure, trace }, ...others] = resultsOf([FILE], report, status);
   assert.deepEqual([passed, others], [0, []]);
   assert.match(failure, /^throws: Error: boom/);
+  assert.match(trace, /throws.*trace\.zip$/);
 });
 
 test('a failure outside of any test is a failure too', () => {
