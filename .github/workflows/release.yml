@@ -75,6 +75,7 @@ jobs:
         env:
           APT_URL: ${{ vars.APT_URL }}
           APT_PUBLIC_KEY: ${{ vars.APT_PUBLIC_KEY }}
+      - run: target/parley docs target/docs
       - name: Install the package and start a node
         run: |
           sudo DEBIAN_FRONTEND=noninteractive apt-get install -y ./target/release/*.deb
@@ -95,6 +96,7 @@ jobs:
           path: |
             target/release
             target/image.tar
+            target/docs
           if-no-files-found: error
           retention-days: 7
 
@@ -166,11 +168,17 @@ jobs:
         env:
           APT_PUBLIC_KEY: ${{ vars.APT_PUBLIC_KEY }}
           APT_SIGNING_KEY: ${{ secrets.APT_SIGNING_KEY }}
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
+        with:
+          name: built-amd64
+          path: built
+      - name: Put the documentation beside the repository
+        run: cp -r built/docs site/docs
       - uses: actions/upload-pages-artifact@fc324d3547104276b827a68afc52ff2a11cc49c9 # v5.0.0
         with:
           path: site
 
-  publish-apt:
+  publish-site:
     needs: sign-apt
     runs-on: ubuntu-24.04
     timeout-minutes: 20
