@@ -195,6 +195,7 @@
       <resource><directory>src/main/resources</directory><includes><include>version.txt</include></includes><targetPath>dev/parley</targetPath><filtering>true</filtering></resource>
       <resource><directory>src/main/resources</directory><includes><include>META-INF/**</include></includes></resource>
       <resource><directory>conf</directory><includes><include>node.toml</include></includes><targetPath>dev/parley/docs</targetPath></resource>
+      <resource><directory>src/test/resources/vectors</directory><targetPath>dev/parley/docs/vectors</targetPath></resource>
       <resource><directory>.</directory><includes><include>LICENSE</include></includes><targetPath>META-INF</targetPath></resource>
     </resources>
     <plugins>

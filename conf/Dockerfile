@@ -13,6 +13,7 @@ COPY .mvn .mvn
 COPY pom.xml LICENSE ./
 COPY conf/node.toml conf/node.toml
 COPY src/main src/main
+COPY src/test/resources/vectors src/test/resources/vectors
 # Tests need tools that this image lacks; run them with .ci/run.
 RUN --mount=type=cache,target=/root/.m2 \
     source .ci/install && install_missing Maven Node.js && mvn -B -ntp -Dmaven.test.skip package

@@ -1,6 +1,7 @@
 package dev.parley.node.site;
 
 import java.util.List;
+import java.util.Set;
 
 /**
  * A page of the documentation, with its first heading as the title.
@@ -10,6 +11,7 @@ import java.util.List;
  * @param html the content, without the shared layout
  * @param languages the languages in which its examples are offered
  * @param sections the first one is the page's beginning
+ * @param downloads the test vectors that it links to, as paths below the documentation
  */
 public record Article(
     String name,
@@ -17,7 +19,8 @@ public record Article(
     String title,
     String html,
     List<Language> languages,
-    List<Section> sections) {
+    List<Section> sections,
+    Set<String> downloads) {
 
   /**
    * The text below one heading.
@@ -37,5 +40,6 @@ public record Article(
   public Article {
     languages = List.copyOf(languages);
     sections = List.copyOf(sections);
+    downloads = Set.copyOf(downloads);
   }
 }

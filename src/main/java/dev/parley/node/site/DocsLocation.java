@@ -17,6 +17,11 @@ public enum DocsLocation {
     String file(String from, String name) {
       return (from.contains("/") ? "../../" : "./") + name;
     }
+
+    @Override
+    String download(String from, String path) {
+      return file(from, "docs/" + path);
+    }
   },
 
   /** In exported static files. */
@@ -30,6 +35,11 @@ public enum DocsLocation {
     String file(String from, String name) {
       return from.contains("/") ? "../" + name : name;
     }
+
+    @Override
+    String download(String from, String path) {
+      return file(from, path);
+    }
   };
 
   /** The link from one page to another. */
@@ -37,4 +47,7 @@ public enum DocsLocation {
 
   /** The address of a file, such as the style sheet. */
   abstract String file(String from, String name);
+
+  /** The address of a file that lies among the pages, such as a test vector. */
+  abstract String download(String from, String path);
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The pages of the documentation: the index and every page that it links to, in that order. A
@@ -14,8 +15,7 @@ public final class Documentation {
 
   static final String INDEX = "index";
 
-  /** A file that is served beside the pages. */
-  static final String STORIES = "protocol/stories.json";
+  private static final String STORIES = "protocol/stories.json";
 
   private Documentation() {}
 
@@ -32,5 +32,13 @@ public final class Documentation {
         .forEach((name, chapter) ->
             articles.add(MarkdownPage.read(name, target, generated).render(chapter)));
     return List.copyOf(articles);
+  }
+
+  /** Reads the files that the pages offer for download, by their paths below the documentation. */
+  static Map<String, byte[]> downloads(List<Article> articles) {
+    return Stream.concat(
+            Stream.of(STORIES), articles.stream().flatMap(article -> article.downloads().stream()))
+        .distinct()
+        .collect(Collectors.toMap(path -> path, path -> Resources.bytes("/docs/" + path)));
   }
 }

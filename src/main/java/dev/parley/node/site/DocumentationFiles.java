@@ -33,7 +33,7 @@ public final class DocumentationFiles {
     }
     files.put(SearchIndex.FILE, SearchIndex.of(articles, DocsLocation.FILES));
     files.put("openapi.json", Resources.bytes("/openapi.json"));
-    files.put(Documentation.STORIES, Resources.bytes("/docs/" + Documentation.STORIES));
+    files.putAll(Documentation.downloads(articles));
     SHARED.forEach(name -> files.put(name, Resources.bytes("/web/" + name)));
     for (Map.Entry<String, byte[]> file : files.entrySet()) {
       Path path = directory.resolve(file.getKey());

@@ -7,10 +7,12 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.commonmark.Extension;
@@ -30,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 final class MarkdownPage {
 
   private static final Pattern PAGE_LINK = Pattern.compile("([a-z0-9./-]+)\\.md(#.*)?");
+  private static final Pattern VECTOR_LINK =
+      Pattern.compile("(?:\\.\\./)+test/resources/(vectors/[a-z0-9.-]+)");
   private static final String GENERATED = "generated: ";
   private static final String OPENAPI = "/openapi.json";
 
@@ -44,6 +48,7 @@ final class MarkdownPage {
   private final Node document;
   private final Map<Heading, String> anchors = new HashMap<>();
   private final Map<String, String> chapters = new LinkedHashMap<>();
+  private final Set<String> downloads = new HashSet<>();
 
   private MarkdownPage(String name, DocsLocation target, Node document) {
     this.name = name;
@@ -103,7 +108,13 @@ final class MarkdownPage {
             .build();
     List<Section> sections = sections();
     return new Article(
-        name, chapter, sections.get(0).title(), html.render(document), languages.all(), sections);
+        name,
+        chapter,
+        sections.get(0).title(),
+        html.render(document),
+        languages.all(),
+        sections,
+        downloads);
   }
 
   private List<Section> sections() {
@@ -169,6 +180,7 @@ final class MarkdownPage {
     @Override
     public void visit(Link link) {
       Matcher page = PAGE_LINK.matcher(link.getDestination());
+      Matcher vector = VECTOR_LINK.matcher(link.getDestination());
       if (page.matches()) {
         String linked = file.resolve(page.group(1)).getPath().substring(1);
         if (chapter != null) {
@@ -176,6 +188,9 @@ final class MarkdownPage {
         }
         String anchor = page.group(2) == null ? "" : page.group(2);
         link.setDestination(target.page(name, linked) + anchor);
+      } else if (vector.matches()) {
+        downloads.add(vector.group(1));
+        link.setDestination(target.download(name, vector.group(1)));
       } else if (link.getDestination().equals(OPENAPI)) {
         link.setDestination(target.file(name, OPENAPI.substring(1)));
       } else if (link.getDestination().equals(API)) {
@@ -190,10 +205,10 @@ final class MarkdownPage {
     /** Inlines an image as a data URL, so that it needs no path of its own. */
     @Override
     public void visit(Image image) {
-      URI drawing = URI.create("/docs/" + name).resolve(image.getDestination());
+      String path = URI.create("/docs/" + name).resolve(image.getDestination()).getPath();
+      String type = path.endsWith(".png") ? "image/png" : "image/svg+xml";
       image.setDestination(
-          "data:image/svg+xml;base64,"
-              + Base64.getEncoder().encodeToString(Resources.bytes(drawing.getPath())));
+          "data:" + type + ";base64," + Base64.getEncoder().encodeToString(Resources.bytes(path)));
     }
   }
 }

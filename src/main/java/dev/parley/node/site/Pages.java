@@ -135,8 +135,11 @@ public final class Pages {
     }
     rendered.put(
         "/" + SearchIndex.FILE, Page.file(Page.SCRIPT, SearchIndex.of(all, DocsLocation.NODE)));
-    String stories = "/docs/" + Documentation.STORIES;
-    rendered.put(stories, Page.file("application/json", Resources.bytes(stories)));
+    Documentation.downloads(all)
+        .forEach((path, bytes) -> {
+          String type = path.endsWith(".jsonl") ? "application/x-ndjson" : "application/json";
+          rendered.put("/docs/" + path, Page.file(type, bytes));
+        });
     return Map.copyOf(rendered);
   }
 }
