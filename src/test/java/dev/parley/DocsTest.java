@@ -52,7 +52,7 @@ class DocsTest {
   private static final Pattern LINK = Pattern.compile("(?:href|src)=\"([^\"]*)\"");
   private static final Pattern HELP_LINK =
       Pattern.compile(
-          "docs/(?:run|build|design|protocol|reference)/[a-z0-9-]++(?!\\.json)(#[a-z0-9-]+)?");
+          "docs/(?:start|run|build|design|protocol|reference)/[a-z0-9-]++(?!\\.json)(#[a-z0-9-]+)?");
   private static final Set<String> NODE_PAGES = Set.of("/api", "/openapi.json");
   private static final List<Article> PAGES = Documentation.load(DocsLocation.NODE);
   private static final long EXAMPLE_HLC = 115816896929660933L;
@@ -113,6 +113,15 @@ class DocsTest {
         .filteredOn(page -> page.startsWith(DOCS) && !page.endsWith("index.md"))
         .isNotEmpty()
         .allMatch(page -> onMap.contains(DOCS.relativize(page).toString()));
+  }
+
+  @Test
+  void every_vector_is_offered_for_download() throws IOException {
+    try (Stream<Path> files = Files.list(Path.of("src/test/resources/vectors"))) {
+      assertThat(PAGES.stream().flatMap(page -> page.downloads().stream()).distinct())
+          .containsExactlyInAnyOrderElementsOf(
+              files.map(file -> "vectors/" + file.getFileName()).toList());
+    }
   }
 
   @Test

@@ -42,6 +42,7 @@ class PagesTest {
     "/docs,text/html",
     "/docs/protocol/records,text/html",
     "/docs/protocol/stories.json,application/json",
+    "/docs/vectors/e2ee.json,application/json",
     "/api,text/html",
     "/openapi.json,application/json",
     "/style.css,text/css",
