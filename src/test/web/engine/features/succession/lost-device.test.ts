@@ -284,10 +284,12 @@ async function crashed(user: Parley, proxy: string, nth: number, action: () => P
   await new Promise<void>(crash => {
     globalThis.fetch = async (url, init) => {
       if (!(url as string).startsWith(proxy)) return fetch(url, init);
-      const response = left > 0 ? await fetch(url, init) : undefined;
-      if (response && init?.method === 'POST' && /\/(ops|join)(\?|$)/.test(url as string) && --left === 0) crash();
-      if (left === 0) throw new TypeError('the connection is lost');
-      return response!;
+      if (left > 0) {
+        const response = await fetch(url, init);
+        if (init?.method === 'POST' && /\/(ops|join)(\?|$)/.test(url as string) && --left === 0) crash();
+        if (left > 0) return response;
+      }
+      throw new TypeError('the connection is lost');
     };
     action().catch(() => undefined);
   });
