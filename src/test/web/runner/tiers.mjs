@@ -29,7 +29,6 @@ const GATE = [
   'engine/store/group-commit',
   'engine/store/group-log',
   'engine/store/schema',
-  'engine/store/unsigned-rows',
   'engine/sync/e2ee/key-rules',
   'engine/sync/e2ee/key-search',
   'engine/sync/node/api',

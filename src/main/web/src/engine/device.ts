@@ -12,7 +12,6 @@ import { KeysUnreadable } from './store/transactions';
 import { discardUnsavedDrafts, restoreUnsavedDrafts } from './store/drafts';
 import { Siblings } from './sync/node/siblings';
 import { Database } from './store/database';
-import { needsReprocessing } from './store/schema';
 import { Store, type WriteNotice } from './store/store';
 import { generationOf, type Lock, lockedVault, newVaultKey, openVault } from './store/vault';
 import { Tabs } from './store/tabs';
@@ -142,8 +141,6 @@ export class Device {
       this.user.peek()?.stop();
       this.user.value = undefined;
     }
-    if (needsReprocessing(this.store.tables.node.at('current').peek()))
-      await (await import('./store/drop-publications')).dropPublications(this.store);
     if (carryOver) await (await import('./features/succession/carry-over')).carryOver(this.store, this.env);
     const account = stored.peek();
     // A write that finishes after the removal must not restore the user.

@@ -16,14 +16,14 @@ async function layoutAt(name: string, version: number): Promise<string[][]> {
 }
 
 test('an older database is refused, and stays as it is', async () => {
-  (await openDB('old', 9, { upgrade: db => void db.createObjectStore('documents') })).close();
+  (await openDB('old', 10, { upgrade: db => void db.createObjectStore('documents') })).close();
 
   await assert.rejects(
     Database.open(env, 'old', () => undefined),
     OutdatedDatabase,
   );
 
-  assert.deepEqual(await layoutAt('old', 9), [['documents']]);
+  assert.deepEqual(await layoutAt('old', 10), [['documents']]);
 });
 
 test('the upgrade to the next version repeats no step', async () => {

@@ -117,7 +117,6 @@ export const MESSAGES: Table<Generator> = {
       }),
   ],
   22: [1, draw => ({ isPlain: true, erases: ['00'.repeat(32)], control: items(draw, 1) })],
-  23: [1, opaque],
   24: [1, draw => ephemeral(draw, botInfo(24), { target: hex(draw.id()), data: draw.words() })],
   25: [1, draw => ephemeral(draw, botInfo(25), { press: hex(draw.id()), text: draw.words(), alert: true })],
   /** Stands for the unassigned types. */

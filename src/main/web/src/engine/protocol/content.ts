@@ -51,8 +51,6 @@ export const RESPONSE = 19;
 /** Carries the signed record of a pinned text or of its edit, so that it outlives the retention. */
 export const RENEWAL = 20;
 export const RESTORE = 22;
-/** Written only by 1.0.0-rc.3. It has unverified claims about other messages, so it is not even stored. */
-export const OBSOLETE = 23;
 
 /** The inputs of a message id, apart from the author. */
 export interface Attempt {
@@ -128,8 +126,7 @@ type RawType =
   | typeof SHARED
   | typeof GRANT
   | typeof KEY_REQUEST
-  | typeof RENEWAL
-  | typeof OBSOLETE;
+  | typeof RENEWAL;
 
 /** The fields of a message that hold its content. */
 export interface Fields {
@@ -306,7 +303,6 @@ const KINDS = {
   [GRANT]: { stored: 'none', shown: 'no' },
   [KEY_REQUEST]: { stored: 'none', shown: 'no' },
   [RENEWAL]: { stored: 'none', shown: 'no' },
-  [OBSOLETE]: { stored: 'none', shown: 'no' },
 } as const satisfies { [C in Content as C['type']]: KindFor<C> } & Record<RawType, MessageKind>;
 
 type Kinds = typeof KINDS;

@@ -115,7 +115,7 @@ type UpgradeTransaction = IDBPTransaction<Schema, (typeof STORES)[number][], 've
 type Step = (db: IDBPDatabase<Schema>, tx: UpgradeTransaction) => void;
 
 /** The oldest version that is upgraded. */
-const OLDEST = 10;
+const OLDEST = 11;
 
 /**
  * The schema migrations. The first creates the oldest supported version. Append one to change the schema, or when
@@ -143,8 +143,6 @@ const STEPS: readonly Step[] = [
     signed.createIndex('slot', 'slot');
     db.createObjectStore('search', { keyPath: ['chat', 'last'] }).createIndex('slot', 'slot');
   },
-  // No store changes. Version 10 has rows that nobody has signed: see `drop-publications.ts`.
-  () => undefined,
 ];
 
 export const VERSION = OLDEST + STEPS.length - 1;

@@ -22,9 +22,6 @@ public record ReadMessage(Message message, Message record, Protection protection
   /** The {@code msg_type} of the messages by which a device asks for keys. */
   public static final int KEY_REQUEST = KeyRequest.TYPE;
 
-  /** A {@code msg_type} that is no longer used. Nodes may still store such messages. */
-  private static final int OBSOLETE = 23;
-
   private static final int SEALED = 3;
   private static final int LAST_RESERVED = 9;
 
@@ -42,14 +39,13 @@ public record ReadMessage(Message message, Message record, Protection protection
   }
 
   /**
-   * Whether this is an ephemeral or obsolete message, or one about shared settings or keys, which
-   * is delivered to neither people nor bots.
+   * Whether this is an ephemeral message, or one about shared settings or keys, which is delivered
+   * to neither people nor bots.
    */
   public boolean isForDevices() {
     return isSharedSettings()
         || message.type() == KeyRequest.TYPE
         || message.type() == KeyGrant.TYPE
-        || message.type() == OBSOLETE
         || message.directive().isEphemeral();
   }
 
