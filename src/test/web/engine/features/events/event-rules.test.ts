@@ -227,33 +227,6 @@ const tallyIn = ({ answers }: Occurrence): string[] =>
     all.map(({ name, authors }) => `${name}:${authors.map(one => one[2]).join('')}`).join(),
   );
 
-/** An answer as 1.0.0-rc.3 has written it, for its author and these names. */
-const untagged = (choice: Choice, ...names: string[]): Answer => ({ ...rsvp(0, choice), text: names.join('\n') });
-
-test('answers of 1.0.0-rc.3 count each of their names, also equal ones', () => {
-  const old = [response(CEM, 1, untagged('yes', 'guest', 'guest', 'Emma')), response(BEN, 2, untagged('no', 'Emma'))];
-
-  const [first] = viewAfter(old);
-  assert.deepEqual(tallyIn(first!), [':c,guest:c,guest:c,Emma:c', '', 'Emma:b,:b']);
-  assert.equal(choicesFor(['Emma'], first!).get('Emma'), 'yes');
-
-  const [later] = viewAfter([...old, response(BEN, 3, rsvpFor('Emma', 'maybe'))]);
-  assert.deepEqual(tallyIn(later!), [':c,guest:c,guest:c', 'Emma:cb', ':b']);
-});
-
-test('an answer of 1.0.0-rc.3 is one choice for all its names, until one of them gets another', () => {
-  const old = response(CEM, 1, {
-    kind: 1,
-    subKey: '00',
-    payload: `0001${hex(uint(FIRST, 8))}`,
-    text: 'Leo\nEmma\nZoe',
-  });
-  const later = [response(CEM, 2, rsvpFor('Emma', 'no')), response(CEM, 3, rsvpFor('Zoe'))];
-
-  assert.deepEqual(tallyIn(viewAfter([old])[0]!), [':c,Leo:c,Emma:c,Zoe:c', '', '']);
-  assert.deepEqual(tallyIn(viewAfter([old, ...later])[0]!), [':c,Leo:c', '', 'Emma:c']);
-});
-
 test('two parents count a child once, by the later choice for that child, in every order of arrival', () => {
   const all = [
     response(CEM, 1, rsvpFor('Leo', 'yes')),

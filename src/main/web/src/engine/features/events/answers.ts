@@ -1,6 +1,5 @@
 /** Merges the members' answers for one date, in which several may name the same child. Everything here is pure. */
 import type { Address, Time } from '../../../model';
-import { append } from '../../base/lists';
 import { AUTHOR, type Choice, CHOICES, MAX_OTHERS, normalizedName, type Party } from './format';
 
 /** The choice for each of a party, if one is made. */
@@ -10,8 +9,6 @@ export type Choices = ReadonlyMap<string, Choice | undefined>;
 interface Named {
   readonly author: Address;
   readonly name: string;
-  /** See {@link Rsvp.isUntagged}. */
-  readonly isUntagged?: boolean;
 }
 
 /** A member's choice for one person. */
@@ -44,32 +41,26 @@ export const isInParty = (party: Party, name: string): boolean => party.some(one
 export const identityOf = (name: string, author: Address): string =>
   name === AUTHOR ? author : `name ${normalizedName(name)}`;
 
-/** Whether two entries with one identity are different people, since answers without a tag count each of their names. */
-const areNamesakes = (a: Named, b: Named): boolean => a.name !== AUTHOR && !!a.isUntagged && !!b.isUntagged;
-
 /** Merges the entries that are about one person. Each keeps the other fields of its last entry. */
 export function mergeByIdentity<T extends Named>(entries: readonly T[]): (T & Counted)[] {
-  const merged = new Map<string, (T & Counted)[]>();
+  const merged = new Map<string, T & Counted>();
   for (const entry of entries) {
     const identity = identityOf(entry.name, entry.author);
-    const earlier = merged.get(identity) ?? [];
-    const others = new Set(earlier.flatMap(one => (areNamesakes(one, entry) ? [] : one.authors)));
-    others.delete(entry.author);
-    const namesakes = earlier.filter(one => areNamesakes(one, entry));
-    merged.set(identity, [...namesakes, { ...entry, authors: [...others, entry.author] }]);
+    const others = merged.get(identity)?.authors.filter(author => author !== entry.author) ?? [];
+    merged.set(identity, { ...entry, authors: [...others, entry.author] });
   }
-  return [...merged.values()].flat();
+  return [...merged.values()];
 }
 
 /** Keeps each member's latest choice for each person, if it is current, and for no more people than a party has. */
 function currentChoices(all: readonly Given[], isCurrent: (one: Given) => boolean): (Given & { choice: Choice })[] {
-  const later = new Map<string, Given[]>();
+  const seen = new Set<string>();
   const othersBy = new Map<Address, number>();
   const newestFirst = [...all].reverse().flatMap(one => {
     const { author, name, choice } = one;
     const key = `${author} ${normalizedName(name)}`;
-    const isLatest = (later.get(key) ?? []).every(other => areNamesakes(one, other));
-    append(later, key, one);
+    const isLatest = !seen.has(key);
+    seen.add(key);
     if (!isLatest || !choice || !isCurrent(one)) return [];
     const others = (othersBy.get(author) ?? 0) + Number(name !== AUTHOR);
     othersBy.set(author, others);
@@ -88,12 +79,10 @@ export function answersOf(all: readonly Given[], isCurrent: (one: Given) => bool
 
 /** The choices that count for the user's party, and for anybody else whom the user has answered for on this date. */
 export function choicesFor(party: Party, { answers, ownChoices }: DateAnswers): Choices {
-  const countedFor = (name: string): Choice | undefined => {
-    const own = ownChoices.get(name);
-    if (name === AUTHOR) return own;
-    // Among namesakes, the user's own comes first.
-    return [own, ...CHOICES].find(choice => choice && answers[choice].some(one => isSameName(one.name, name)));
-  };
+  const countedFor = (name: string): Choice | undefined =>
+    name === AUTHOR
+      ? ownChoices.get(name)
+      : CHOICES.find(choice => answers[choice].some(one => isSameName(one.name, name)));
   const extra = [...ownChoices.keys()].filter(name => !isInParty(party, name));
   return new Map([...party, ...extra].map(name => [name, countedFor(name)]));
 }

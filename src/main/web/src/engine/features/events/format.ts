@@ -60,8 +60,6 @@ interface Rsvp {
   readonly choice: Choice | undefined;
   /** The people whom the choice is for. */
   readonly names: Party;
-  /** Whether the answer is for a whole party, as in 1.0.0-rc.3. Its names were never compared with others. */
-  readonly isUntagged: boolean;
 }
 
 /** Says whom its author answers for. */
@@ -288,17 +286,14 @@ export function decodeResponse(
   const read = (key: Reader, value: Reader): EventResponse | undefined => {
     switch (kind) {
       case Kind.vote:
-        return (
-          event.isPoll && { type: 'rsvp', index: 0, ...readAnswer(value, text), start: event.start, isUntagged: true }
-        );
+        return event.isPoll && { type: 'rsvp', index: 0, ...readAnswer(value, text), start: event.start };
       case Kind.rsvp: {
         const answer = readAnswer(value, text);
         if (key.left === 0) return answer.choice ? undefined : { type: 'party', names: answer.names };
         const index = readIndex(key);
-        const isUntagged = key.left === 0;
         // The tag only keeps the author's answers for different people from replacing each other.
-        if (!isUntagged) key.take(TAG_BYTES);
-        return { type: 'rsvp', index, ...answer, start: readTime(value), isUntagged };
+        if (key.left > 0) key.take(TAG_BYTES);
+        return { type: 'rsvp', index, ...answer, start: readTime(value) };
       }
       case Kind.move:
         return { type: 'move', ...readScope(key), ...readPeriod(value) };

@@ -52,9 +52,9 @@ export function occurrencesOf(event: CalendarEvent, responses: readonly CountedR
     const value = required(decodeResponse(event, response), 'response');
     if (value.type === 'rsvp') {
       const { author, own } = response;
-      const { index, names, choice, start, isUntagged } = value;
+      const { index, names, choice, start } = value;
       const { given } = required(all[index], 'occurrence');
-      given.push(...names.map(name => ({ author, own, name, choice, start, isUntagged })));
+      given.push(...names.map(name => ({ author, own, name, choice, start })));
     } else if ('andFollowing' in value) {
       for (const { latest } of all.slice(value.index, value.andFollowing ? undefined : value.index + 1))
         Object.assign(latest, { [value.type]: { ...value, response } });

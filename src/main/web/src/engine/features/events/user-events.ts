@@ -61,8 +61,6 @@ interface Stated {
   readonly author: Address;
   readonly time: Time;
   readonly party: Party;
-  /** False for the names in an answer of 1.0.0-rc.3, which were typed for one event and never compared with others. */
-  readonly isChosen: boolean;
 }
 
 /** Returns what each member has last said in her responses to a text; nothing if that is no event. */
@@ -73,8 +71,7 @@ function statedIn({ content, responses = [] }: Partial<MessageView> = {}): State
   return [...latest.values()].flatMap(response => {
     const value = decodeResponse(event, response);
     if (!value || !('names' in value)) return [];
-    const isChosen = value.type === 'party' || othersIn(value.names).length === 0;
-    return { author: response.author, time: response.time, party: value.names, isChosen };
+    return { author: response.author, time: response.time, party: value.names };
   });
 }
 
@@ -117,7 +114,7 @@ export class UserEvents implements Events {
       ? undefined
       : this.tables.chat.all().find(one => one.moves && conversationOf(one.id).restart?.to === id);
     const { party = [AUTHOR] } = here ?? (before && ownIn(before.id)) ?? {};
-    const own = { party, isPartyChosen: here?.isChosen ?? conversationOf(id).peer !== undefined };
+    const own = { party, isPartyChosen: here !== undefined || conversationOf(id).peer !== undefined };
     return old && JSON.stringify(own) === JSON.stringify(old) ? old : own;
   });
   private readonly unfinished = computed(() => {
