@@ -117,11 +117,9 @@ final class PushClaims {
       return new JsonObject().put("online", true);
     }
     String message = request.getString("id");
-    // During a rolling upgrade, older nodes send no cause.
     Notification notification =
         new Notification(
-            Notification.Cause.valueOf(
-                request.getString("cause", message == null ? "INVITATION" : "TEXT")),
+            Notification.Cause.valueOf(request.getString("cause")),
             Hash.parse(request.getString("chat")),
             request.getBoolean("dialog"),
             Address.parse(request.getString("author")),

@@ -16,10 +16,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The file of the subscriptions, one in each line. A line that begins with "key" has the public
- * VAPID key of those that follow; 1.0.0-rc.3 skips it. The private keys are in the keyring, which
- * backups leave out, because it has the keys of the pool and of its other nodes. The keyring is
- * written first, so a crash leaves no new subscription without its key. Only their owner can read
- * the files. Methods block on disk I/O.
+ * VAPID key of those that follow. The private keys are in the keyring, which backups leave out,
+ * because it has the keys of the pool and of its other nodes. The keyring is written first, so a
+ * crash leaves no new subscription without its key. Only their owner can read the files. Methods
+ * block on disk I/O.
  */
 final class PushFiles {
 
@@ -37,14 +37,14 @@ final class PushFiles {
   /**
    * Loads the subscriptions whose private key is known.
    *
-   * @param unnamed the key of the subscriptions for which the file names none
+   * @param own the node's key outside a pool, which it knows even without the keyring
    */
-  void readInto(Subscriptions subscriptions, VapidKey unnamed) throws IOException {
+  void readInto(Subscriptions subscriptions, VapidKey own) throws IOException {
     Map<String, VapidKey> keys = readKeyring();
-    keys.put(unnamed.publicKey(), unnamed);
+    keys.put(own.publicKey(), own);
     keys.put(subscriptions.key().publicKey(), subscriptions.key());
     List<String> keyless = new ArrayList<>();
-    VapidKey key = unnamed;
+    VapidKey key = null;
     for (String line : read(file)) {
       if (line.startsWith(KEY)) {
         key = keys.get(line.substring(KEY.length()));

@@ -413,18 +413,11 @@ public final class Subscriptions implements Subscribers {
     entries.stream().limit(PER_USER).forEach(this::read);
   }
 
-  /**
-   * Adds those of a user's entries that were made outside this pool, as their key shows.
-   *
-   * <p>If two nodes have one subscription with different keys, they have shared it in a pool of
-   * 1.0.0-rc.3, which saved no keys and used only the pool's.
-   */
+  /** Adds those of a user's entries that were made outside this pool, as their key shows. */
   synchronized void merge(Address user, List<Entry> entries) {
     for (Entry entry : entries) {
-      Subscription known = of(user).stream().filter(entry::isOf).findAny().orElse(null);
-      if (known != null && !keyOf(known).equals(entry.key())) {
-        mergeOne(user, new Entry(entry.line(), key()));
-      } else if (known == null && !entry.key().equals(key) && of(user).size() < PER_USER) {
+      boolean isKnown = of(user).stream().anyMatch(entry::isOf);
+      if (!isKnown && !entry.key().equals(key) && of(user).size() < PER_USER) {
         mergeOne(user, entry);
       }
     }

@@ -27,10 +27,9 @@ public record WebPush(
                 ? VapidKey.loadOrCreate(file)
                 : VapidKey.of(pool.derive("push key"));
         Subscriptions subscriptions = new Subscriptions(services, key);
-        // A file of 1.0.0-rc.3 names no keys. A node that has always been in a pool has no key
-        // file; any other one may have got the pool's secret only with this start.
-        VapidKey unnamed = Files.exists(file) ? VapidKey.loadOrCreate(file) : key;
-        new PushFiles(options.directory()).readInto(subscriptions, unnamed);
+        // A node that has always been in a pool has no key file.
+        VapidKey own = Files.exists(file) ? VapidKey.loadOrCreate(file) : key;
+        new PushFiles(options.directory()).readInto(subscriptions, own);
         return new WebPush(options, subscriptions, new PushFailures(), new TestPushes());
       } catch (IOException | MalformedException e) {
         LOG.warn(

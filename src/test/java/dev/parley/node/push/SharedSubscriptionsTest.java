@@ -71,12 +71,6 @@ class SharedSubscriptionsTest {
       new PushFiles(data).write(subscriptions.entries(user));
     }
 
-    void saveWithoutKeys() throws IOException {
-      Files.write(
-          data.resolve("push"),
-          subscriptions.entries(user).stream().map(Subscriptions.Entry::line).toList());
-    }
-
     List<JsonObject> takeRequests() {
       shared.shareAll();
       List<JsonObject> requests = List.copyOf(sent);
@@ -144,35 +138,6 @@ class SharedSubscriptionsTest {
 
     assertThat(rotated).isNotEqualTo(old);
     assertThat(a.keys()).isEqualTo(Map.of("/phone", old, "/laptop", rotated));
-  }
-
-  @Test
-  void a_file_without_keys_has_the_node_s_own_key_or_else_that_of_its_pool() throws IOException {
-    Node alone = new Node("a", null);
-    Node pooled = new Node("b", SECRET);
-    VapidKey own = alone.subscribe("phone");
-    VapidKey derived = pooled.subscribe("laptop");
-    alone.saveWithoutKeys();
-    pooled.saveWithoutKeys();
-
-    assertThat(new Node("a", SECRET).keys()).isEqualTo(Map.of("/phone", own));
-    assertThat(new Node("b", SECRET).keys()).isEqualTo(Map.of("/laptop", derived));
-  }
-
-  @Test
-  void an_upgraded_pool_of_nodes_that_were_once_alone_keeps_the_pool_s_key() throws IOException {
-    for (String name : List.of("a", "b")) {
-      new Node(name, null);
-      Node pooled = new Node(name, SECRET);
-      pooled.subscribe("phone");
-      pooled.saveWithoutKeys();
-    }
-    Node a = new Node("a", SECRET);
-    Node b = new Node("b", SECRET);
-
-    connect(a, b);
-
-    assertThat(List.of(a.keys(), b.keys())).containsOnly(Map.of("/phone", a.subscriptions.key()));
   }
 
   @Test

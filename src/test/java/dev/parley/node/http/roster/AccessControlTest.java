@@ -17,6 +17,7 @@ import dev.parley.node.http.operator.OperatorOptions;
 import dev.parley.node.http.roster.PrivateHttpNode.Chat;
 import dev.parley.node.http.roster.PrivateHttpNode.Link;
 import dev.parley.node.push.PushOptions;
+import dev.parley.node.push.SavedSubscription;
 import dev.parley.node.store.db.StoreOptions;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
@@ -27,10 +28,8 @@ import dev.parley.protocol.records.OpType;
 import dev.parley.protocol.records.Terms;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -122,11 +121,9 @@ class AccessControlTest {
   @Test
   void the_saved_subscription_of_somebody_who_is_not_in_the_roster_is_deleted(@TempDir Path other)
       throws IOException {
-    String line = "%s %d a b https://fcm.googleapis.com/x\n";
-    Files.writeString(
-        other.resolve("push"),
-        String.format(Locale.ROOT, line, network.stranger().address(), System.currentTimeMillis()));
     PushOptions options = PushOptions.DEFAULT.withDirectory(other);
+    SavedSubscription.write(options, network.stranger().address());
+    assertThat(other.resolve("push")).isNotEmptyFile();
 
     try (PrivateHttpNode started = new PrivateHttpNode(other.resolve("db"), options)) {
       await()
