@@ -20,7 +20,10 @@ test('the page backs off if the node accepts each request, and then denies it', 
     const response = await send();
     if (response.status !== 403) return response;
     const problem = { ...((await response.json()) as object), reason: undefined };
-    return new Response(JSON.stringify(problem), { status: 403, headers: { Date: response.headers.get('Date')! } });
+    return new Response(JSON.stringify(problem), {
+      status: 403,
+      headers: { 'X-Date': response.headers.get('X-Date')! },
+    });
   });
 
   await browser(node, databaseOf(first));

@@ -19,7 +19,7 @@ async function signedAhead(nodeAhead: number): Promise<number> {
   let asked: IncomingHttpHeaders = {};
   const server = createServer((request, answer) => {
     if (request.url !== '/node') asked = request.headers;
-    answer.writeHead(200, { Date: new Date(Date.now() + nodeAhead).toUTCString() });
+    answer.writeHead(200, { 'X-Date': new Date(Date.now() + nodeAhead).toUTCString() });
     answer.end('{"peer_id":"16Uiu2"}');
   });
   await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve));
@@ -45,7 +45,7 @@ test('requests are signed with the node’s time, but never far in the future', 
 });
 
 test('an operator learns that the clock is why a node refuses every request', async context => {
-  const headers = { Date: new Date(Date.now() - 3 * HOUR).toUTCString() };
+  const headers = { 'X-Date': new Date(Date.now() - 3 * HOUR).toUTCString() };
   context.mock.method(globalThis, 'fetch', async (path: string) =>
     path === '/node'
       ? Response.json({ peer_id: '16Uiu2' }, { headers })
@@ -70,7 +70,7 @@ test('the node’s time counts, although a proxy has replaced the Date header', 
 });
 
 test('a node that is not in use does not change the device’s time', async context => {
-  const headers = { Date: new Date(Date.now() + HOUR).toUTCString() };
+  const headers = { 'X-Date': new Date(Date.now() + HOUR).toUTCString() };
   context.mock.method(globalThis, 'fetch', async () => Response.json({ peer_id: '16Uiu2' }, { headers }));
   const own = new TestEnvironment();
 
@@ -82,7 +82,7 @@ test('a node that is not in use does not change the device’s time', async cont
 test('a response that arrives late, as at a suspended page, does not move the clock', async context => {
   const own = new TestEnvironment();
   context.mock.method(globalThis, 'fetch', async () => {
-    const headers = { Date: new Date().toUTCString() };
+    const headers = { 'X-Date': new Date().toUTCString() };
     own.aheadMs = HOUR;
     return Response.json({ peer_id: '16Uiu2' }, { headers });
   });
@@ -92,14 +92,14 @@ test('a response that arrives late, as at a suspended page, does not move the cl
   assert.equal(own.clock.skewMs.value, 0);
 });
 
-test('a request for events tells the node of a large correction of the clock', async context => {
+test('a request for events tells the node of a correction of the clock', async context => {
   let nodeAheadMs = 0;
   let correction: string | null = null;
   context.mock.method(globalThis, 'fetch', async (path: string, init: RequestInit) => {
     if (path === '/events') correction = new Headers(init.headers).get('X-Clock-Correction');
     return Response.json(
       { peer_id: '16Uiu2' },
-      { headers: { Date: new Date(Date.now() + nodeAheadMs).toUTCString() } },
+      { headers: { 'X-Date': new Date(Date.now() + nodeAheadMs).toUTCString() } },
     );
   });
   const reportedHours = async (aheadMs: number) => {

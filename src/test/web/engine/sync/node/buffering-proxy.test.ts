@@ -111,15 +111,14 @@ const ready = (id: string, node: string) => `id: ${id}\nevent: ready\ndata: {"no
 const event = (id: string, type: string, data = '{}') => `id: ${id}\nevent: ${type}\ndata: ${data}\n\n`;
 const endOfPoll = (id: string) => event(id, 'end', '{"reason":"poll"}');
 
-/** Reads a logical stream from scripted responses. A number is a status, and a text that ends with "…" stays open. */
-async function readScript(context: TestContext, isPolling: boolean, responses: (string | number)[]) {
+/** Reads a logical stream from scripted responses. A text that ends with "…" stays open. */
+async function readScript(context: TestContext, isPolling: boolean, responses: string[]) {
   const queries: string[] = [];
   const proxy = await startProxy(localNode, ({ url }, response) => {
     if (!url!.startsWith('/events')) return false;
     queries.push(url!.replace(/^\/events\??|&max_missed=\d+/g, ''));
     const next = responses.shift()!;
-    if (typeof next === 'number') response.writeHead(next).end('{"code":"validation"}');
-    else if (next.endsWith('…')) response.write(next.slice(0, -1));
+    if (next.endsWith('…')) response.write(next.slice(0, -1));
     else response.end(next);
     return true;
   });
@@ -153,10 +152,4 @@ test('the held tail of a backlog is polled without waiting', async context => {
 
   assert.deepEqual(events, ['read 1', 'read 2', 'ready 2']);
   assert.deepEqual(queries, ['', 'after=1&poll=0', 'after=2&poll=0']);
-});
-
-test('a node that rejects polls gets a stream again', async context => {
-  const result = await readScript(context, true, [400, ready('1', 'a')]);
-
-  assert.deepEqual(result, { queries: ['poll=0', ''], events: ['ready 1'], isPolling: false });
 });

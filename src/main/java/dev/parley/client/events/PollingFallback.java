@@ -2,7 +2,6 @@ package dev.parley.client.events;
 
 import dev.parley.base.LateInit;
 import dev.parley.base.netty.NettyContext;
-import dev.parley.client.ApiException;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.http.SignedRequests;
 import io.vertx.core.Future;
@@ -49,9 +48,6 @@ final class PollingFallback {
 
   /** Whether the current response has had its {@code ready} event. */
   private boolean isReady;
-
-  /** False for an older node, which rejects polls. */
-  private boolean canPoll = true;
 
   private boolean isClosed;
 
@@ -112,7 +108,7 @@ final class PollingFallback {
     if (isClosed) {
       return Future.failedFuture(closed());
     }
-    isPoll = canPoll && buffered.contains(node);
+    isPoll = buffered.contains(node);
     // Only a poll after a ready event may wait, since the proxy holds that event back too.
     Duration poll = isPoll ? (isReady ? LONG_POLL : Duration.ZERO) : null;
     isReady = false;
@@ -132,11 +128,6 @@ final class PollingFallback {
   }
 
   private Future<Void> notOpened(Throwable failure) {
-    if (isPoll && failure instanceof ApiException it && it.code().equals("validation")) {
-      canPoll = false;
-      buffered.remove(node);
-      return request();
-    }
     return failure instanceof HeldBack ? request() : Future.failedFuture(failure);
   }
 
@@ -148,7 +139,7 @@ final class PollingFallback {
     Promise<T> result = context.promise();
     awaited = result;
     part.onComplete(result::tryComplete, result::tryFail);
-    if (canPoll && !isPoll && !isReady) {
+    if (!isPoll && !isReady) {
       requests
           .pause(HELD.toMillis())
           .compose(late -> result.future().isComplete() ? Future.succeededFuture() : probe(result));

@@ -94,7 +94,7 @@ public final class BlockingHttp implements HttpTransport.Http {
       byte[] answer = in == null ? new byte[0] : read(in, deadline, bounds.maxBytes);
       return new Response(
           status,
-          HttpTransport.dateIn(request::getHeaderField),
+          request.getHeaderField(HttpTransport.NODE_TIME),
           request.getHeaderField(HttpTransport.WRITTEN),
           answer);
     }

@@ -34,7 +34,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -52,6 +51,9 @@ public final class HttpTransport {
   static final int MAX_RESPONSE_BYTES = 128 * 1024 * 1024;
 
   static final String WRITTEN = "X-Written";
+
+  /** The header with the node's time. A proxy may have put its own into {@code Date}. */
+  static final String NODE_TIME = "X-Date";
 
   /**
    * How many read-your-writes tokens a request carries: for own writes, and for ops seen as events.
@@ -375,15 +377,6 @@ public final class HttpTransport {
     return parseDate(date)
         .map(nodeTime -> Duration.between(options.clock().instant(), nodeTime))
         .orElse(null);
-  }
-
-  /**
-   * Returns the header with the node's time. A proxy may have put its own into {@code Date}, which
-   * is all that older nodes send.
-   */
-  static @Nullable String dateIn(Function<String, @Nullable String> headers) {
-    String own = headers.apply("X-Date");
-    return own == null ? headers.apply("Date") : own;
   }
 
   private static Optional<Instant> parseDate(@Nullable String header) {

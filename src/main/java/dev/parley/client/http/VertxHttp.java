@@ -220,7 +220,7 @@ public final class VertxHttp implements HttpTransport.Http {
         answer.tryComplete(
             new Response(
                 response.statusCode(),
-                HttpTransport.dateIn(response::getHeader),
+                response.getHeader(HttpTransport.NODE_TIME),
                 response.getHeader(HttpTransport.WRITTEN),
                 body.getBytes())));
     response.resume();

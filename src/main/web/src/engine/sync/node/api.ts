@@ -276,13 +276,11 @@ export class Api {
     }
   }
 
-  /**
-   * Tells the node what was added to the device's clock, so that it can notice that its own is wrong. A small correction
-   * is left out, because older nodes do not allow this header across origins.
-   */
+  /** Tells the node what was added to the device's clock, so that it can notice that its own is wrong. */
   private correctionHeader(): Record<string, string> {
     const { clock } = this.env;
-    return clock.isCorrectable && !clock.agrees ? { 'X-Clock-Correction': String(clock.skewMs.peek()) } : {};
+    const skewMs = clock.skewMs.peek();
+    return clock.isCorrectable && skewMs !== 0 ? { 'X-Clock-Correction': String(skewMs) } : {};
   }
 
   /**
@@ -404,9 +402,9 @@ export class Api {
   }
 }
 
-/** The node's time; NaN if it is missing. A proxy may have put its own into `Date`, which is all that older nodes send. */
+/** The node's time; NaN if it is missing. A proxy may have put its own into `Date`. */
 // oxlint-disable-next-line no-restricted-globals -- parsing reads no clock
-const dateOf = ({ headers }: Response): Time => Date.parse(headers.get('x-date') ?? headers.get('date') ?? '');
+const dateOf = ({ headers }: Response): Time => Date.parse(headers.get('x-date') ?? '');
 
 /** A reverse proxy could not reach any node. */
 class BadGateway extends Unreachable {}

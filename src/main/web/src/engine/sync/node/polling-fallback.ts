@@ -5,7 +5,7 @@
 import { childController } from '../../base/abort';
 import type { Cancel } from '../../base/environment';
 import { require } from '../../protocol/wire';
-import { type Api, hasCode } from './api';
+import type { Api } from './api';
 import { readEvents, recordIn, type ServerEvent } from './events';
 
 /** A stream that is silent for so long before its `ready` event is being held back. */
@@ -38,8 +38,6 @@ export class PollingFallback {
   private isReady = false;
   /** The data of the last `ready` event, which names the serving node; undefined after a `resync`. */
   private lastReady: string | undefined;
-  /** False for an older node, which rejects polls. */
-  private canPoll = true;
   private cancelWatchdog: Cancel | undefined;
 
   /** Sends the first request at once. */
@@ -61,10 +59,7 @@ export class PollingFallback {
       try {
         return await this.watched(this.request.response);
       } catch (e) {
-        if (this.request.isPoll && hasCode(e, 'validation')) {
-          this.canPoll = false;
-          this.mode.setPolling(false);
-        } else if (!this.wasHeldBack) throw e;
+        if (!this.wasHeldBack) throw e;
         this.sendNext();
       }
     }
@@ -122,7 +117,7 @@ export class PollingFallback {
 
   private send(): Request {
     const { api } = this;
-    const isPoll = this.canPoll && this.mode.isPolling();
+    const isPoll = this.mode.isPolling();
     // Only a poll after a `ready` event may wait, since the proxy holds that event back too.
     const isLongPoll = isPoll && this.isReady;
     const query = [
@@ -151,7 +146,7 @@ export class PollingFallback {
 
   private restartWatchdog(): void {
     this.cancelWatchdog?.();
-    if (this.isReady || this.request.isPoll || !this.canPoll) return;
+    if (this.isReady || this.request.isPoll) return;
     this.cancelWatchdog = this.api.env.after(HELD_MS, () => {
       this.mode.setPolling(true);
       this.request.controller.abort();

@@ -132,7 +132,7 @@ public final class LyingNode implements AutoCloseable {
                     request
                         .response()
                         .setStatusCode(answer.statusCode())
-                        .putHeader("Date", Objects.toString(answer.getHeader("Date"), ""))
+                        .putHeader("X-Date", Objects.toString(answer.getHeader("X-Date"), ""))
                         .end(lie(request, content))));
   }
 

@@ -117,14 +117,4 @@ class PollingFallbackTest {
     events.next(Ready.class);
     assertThat(events.text()).isEqualTo("late");
   }
-
-  @Test
-  void a_node_that_rejects_polls_gets_a_stream_again() throws Exception {
-    listen(options());
-    JsonObject refusal = JsonObject.of("status", 400, "code", "validation");
-    accept(null, "0").request().response().setStatusCode(400).end(refusal.encode());
-    accept(null, null).ready("1");
-
-    events.next(Ready.class);
-  }
 }
