@@ -114,7 +114,7 @@
       <!-- Not needed at run time, and its version would depend on whether a program imports the BOM of Vert.x. -->
       <exclusions><exclusion><groupId>com.google.errorprone</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
-    <dependency><groupId>org.shredzone.acme4j</groupId><artifactId>acme4j-client</artifactId><version>4.0.0</version></dependency>
+    <dependency><groupId>org.shredzone.acme4j</groupId><artifactId>acme4j-client</artifactId><version>5.1.0</version></dependency>
     <!-- acme4j would bring a version that does not match bcprov. -->
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
 
