@@ -39,6 +39,7 @@ jobs:
         part: ${{ fromJSON(needs.list.outputs.parts) }}
     env:
       PART: ${{ matrix.part }}
+      NEEDS_ROOT: ${{ contains(fromJSON('["java", "large", "wide-area", "power-cuts"]'), matrix.part) }}
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -49,10 +50,9 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
-      # Some tests of these parts need root.
-      - if: matrix.part == 'java' || matrix.part == 'large' || matrix.part == 'wide-area'
+      - if: env.NEEDS_ROOT == 'true'
         run: sudo env CI=true JAVA_HOME="$JAVA_HOME" PATH="$PATH" .ci/release-tests "$PART"
-      - if: matrix.part != 'java' && matrix.part != 'large' && matrix.part != 'wide-area'
+      - if: env.NEEDS_ROOT == 'false'
         run: .ci/release-tests "$PART"
       - if: ${{ !cancelled() }}
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
