@@ -1,5 +1,4 @@
 // The steps that depend on the two releases. Each release brings this file up to date.
-import { expect } from '../support/expect.mjs';
 import { confirm, press } from '../support/user.mjs';
 
 /** Screens as the previous release has them. */
@@ -36,17 +35,13 @@ export const previous = {
 
   async answerForChildren({ page }, title) {
     await card(page, title).getByRole('button', { name: 'Yes' }).click();
-    await card(page, title).getByRole('button', { name: 'View event' }).click();
-    await press(page, 'Answer for children or guests');
-    await page.getByLabel('Names').fill('Mia, Tom');
-    await page.getByRole('switch', { name: 'Count me too' }).uncheck();
-    await press(page, 'Send answer');
-    await page.getByRole('dialog').getByText('Coming · 2').waitFor();
-    await page.keyboard.press('Escape');
+    await page.getByLabel('Name of one child').fill('Mia');
+    await page.getByLabel('Another name').fill('Tom');
+    await confirm(page, 'Save');
+    await card(page, title).getByText('Coming: 2').waitFor();
   },
 
-  /** Waits for an event from before the user has joined, which only a publication can bring. */
-  async seesPublishedEvent({ page }, title) {
+  async seesEvent({ page }, title) {
     await press(page, 'Upcoming');
     await event(page.getByRole('dialog'), title).waitFor();
     await page.keyboard.press('Escape');
@@ -77,7 +72,7 @@ export const previous = {
 };
 
 /** Whether the next release migrates the databases of nodes and of browsers. */
-export const differences = { nodeDatabase: false, browserDatabase: true };
+export const differences = { nodeDatabase: false, browserDatabase: false };
 
 const startIn = days => new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 16);
 
@@ -102,13 +97,12 @@ export const next = {
     await press(page, 'Only myself');
   },
 
-  /** @param hasCamp whether the user was a member when that event was planned. Publications no longer count. */
-  async checkEvents({ page }, hasCamp) {
+  async checkEvents({ page }) {
     await press(page, 'Upcoming');
     const upcoming = page.getByRole('dialog');
     await event(upcoming, 'Regatta').getByText('Coming: 2').waitFor();
     await event(upcoming, 'Training').getByText('Coming: 1').waitFor();
-    await expect(event(upcoming, 'Camp')).toHaveCount(hasCamp ? 1 : 0);
+    await event(upcoming, 'Camp').waitFor();
     await page.keyboard.press('Escape');
   },
 };

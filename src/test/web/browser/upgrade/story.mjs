@@ -86,7 +86,7 @@ async function join() {
     await start(device.page, device.name);
     await device.page.locator('.chat-header').getByRole('heading', { name: 'Crew' }).waitFor();
     await device.startFromCache();
-    await previous.seesPublishedEvent(device, 'Camp');
+    await previous.seesEvent(device, 'Camp');
   }
   await ben.context.grantPermissions(['notifications']);
   await previous.turnOnNotifications(ben);
@@ -237,7 +237,7 @@ async function comeBack() {
 async function checkEverything() {
   for (const device of [ada, ben, cem]) {
     await hasEverything(device, 3);
-    await next.checkEvents(device, device === ada);
+    await next.checkEvents(device);
     await device.openChat('General');
     await sees(device.page, 'Hello, club');
     assert.deepEqual(device.errors, []);
