@@ -6,7 +6,7 @@
 
   <groupId>dev.parley</groupId>
   <artifactId>parley</artifactId>
-  <version>1.0.0-rc.4</version>
+  <version>1.0.0-rc.5</version>
   <packaging>jar</packaging>
   <name>Parley</name>
   <description>A peer-to-peer messenger node for the JVM</description>
@@ -17,7 +17,7 @@
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <project.build.outputTimestamp>2027-01-05T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2027-01-09T00:00:00Z</project.build.outputTimestamp>
 
     <!--
       Most tests are over before the C2 compiler pays off. Without it, the code cache is too small by default.

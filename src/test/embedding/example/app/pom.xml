@@ -15,7 +15,7 @@
   </dependencyManagement>
 
   <dependencies>
-    <dependency><groupId>dev.parley</groupId><artifactId>parley</artifactId><version>1.0.0-rc.4</version></dependency>
+    <dependency><groupId>dev.parley</groupId><artifactId>parley</artifactId><version>1.0.0-rc.5</version></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><version>2.0.20</version></dependency>
   </dependencies>
 </project>

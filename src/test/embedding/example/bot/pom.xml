@@ -10,7 +10,7 @@
 
   <dependencies>
     <dependency>
-      <groupId>dev.parley</groupId><artifactId>parley</artifactId><version>1.0.0-rc.4</version>
+      <groupId>dev.parley</groupId><artifactId>parley</artifactId><version>1.0.0-rc.5</version>
       <exclusions><exclusion><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-rx-java3</artifactId><version>5.2.3</version></dependency>
