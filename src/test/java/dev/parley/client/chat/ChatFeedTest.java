@@ -12,10 +12,16 @@ import dev.parley.client.content.Content;
 import dev.parley.client.e2ee.Decrypted;
 import dev.parley.client.e2ee.LyingNode;
 import dev.parley.client.events.LiveEventRecords.NewMessageImpl;
+import dev.parley.client.events.LiveEventRecords.TypingImpl;
+import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Role;
 import dev.parley.protocol.records.Message;
 import io.vertx.core.json.JsonArray;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,5 +66,39 @@ class ChatFeedTest {
               ChatEvent.Decrypted.class,
               it -> assertThat(it.message().text()).isEqualTo("needs the key"));
     }
+  }
+
+  @Test
+  void typing_is_hidden_unless_its_author_may_write_and_is_not_blocked(@TempDir Path directory) {
+    try (ChatUsers chatters = new ChatUsers(directory)) {
+      User alice = chatters.user();
+      User bob = chatters.user();
+      User blocked = chatters.user();
+      Address stranger = SigningKey.random().address();
+      Recipient crew = alice.createsGroup(bob, blocked);
+      Recipient news =
+          new Recipient.Group(
+              await(
+                      alice
+                          .chat
+                          .groups()
+                          .create(ChatKind.CHANNEL, "News", Map.of(bob.address, Role.MEMBER)))
+                  .chat());
+      await(alice.chat.block(blocked.address));
+      ChatFeed feed = new ChatFeed(alice.chat.reader(), alice.chat.devices(), false, () -> {});
+
+      assertThat(showsTyping(feed, bob.dialog, bob.address)).isTrue();
+      assertThat(showsTyping(feed, crew, bob.address)).isTrue();
+      assertThat(showsTyping(feed, blocked.dialog, blocked.address)).isFalse();
+      assertThat(showsTyping(feed, crew, blocked.address)).isFalse();
+      assertThat(showsTyping(feed, crew, stranger)).isFalse();
+      assertThat(showsTyping(feed, news, bob.address)).isFalse();
+    }
+  }
+
+  private static boolean showsTyping(ChatFeed feed, Recipient chat, Address author) {
+    TypingImpl typing = new TypingImpl(null, chat, author, System.currentTimeMillis());
+    return feed.apply(typing).stream()
+        .anyMatch(event -> event instanceof ChatEvent.Other other && other.event().equals(typing));
   }
 }
