@@ -83,9 +83,10 @@ public final class Wallet {
   }
 
   /**
-   * The key in the JSON of a wallet.
+   * Returns the key in the JSON of a wallet, including one written by another program.
    *
-   * @throws UnusableKeyException as {@link #read} does
+   * @throws UnusableKeyException if the passphrase is wrong, or the JSON is not a wallet that can
+   *     be opened safely
    */
   public static SigningKey decrypt(byte[] json, char[] passphrase) {
     JsonNode wallet = parse(json);
