@@ -14,6 +14,7 @@ export const previous = {
   async createGroup({ page }, title) {
     await press(page, 'New chat');
     await press(page, 'New group');
+    await press(page, /^Private group/);
     await press(page, 'Continue');
     await page.getByLabel('Group name').fill(title);
     await press(page, 'Create group');
@@ -54,11 +55,12 @@ export const previous = {
 
   async recoveryWords({ page }) {
     await press(page, 'Settings');
+    await press(page, /^Account/);
     await press(page, /^Recovery words/);
     await press(page, 'Show words');
     await page.locator('.word-list').waitFor();
     const words = await page.locator('.word-list .name').allTextContents();
-    await press(page, 'Back');
+    for (let level = 0; level < 2; level++) await press(page, 'Back');
     return words.join(' ');
   },
 
