@@ -25,7 +25,7 @@ const WEIGHTS: [RegExp, number][] = [
   [/\breference\/commands(\.html)?$/, 0.6],
   [/\breference\/limits(\.html)?$/, 1],
   // Members search in everyday words, which also occur on every technical page.
-  [/\bstart\/(client|account)(\.html)?$/, 1.2],
+  [/\bstart\/(client|chatting|organizers|account)(\.html)?$/, 1.2],
   [/\b(protocol|reference)\/[^/]+$/, 0.75],
   [/\b(internals|build)\/[^/]+$/, 0.9],
 ];

@@ -35,7 +35,7 @@ const QUESTIONS: Record<string, string> = {
   'leave group': 'start/chatting#leave-or-delete-a-group',
   'delete group': 'start/chatting#leave-or-delete-a-group',
   forward: 'start/client#reply-react-edit-and-forward',
-  'who has read': 'start/chatting#who-has-read-my-message',
+  'who has read': 'start/chatting#see-who-has-read-a-message',
   'close a poll': 'start/chatting#polls',
   'rename club': 'run/administration#rename-your-club',
   GDPR: 'start/account#export-or-delete-your-data-gdpr',
