@@ -34,7 +34,8 @@ final class DescribedAnswers {
     JsonObject described = described(answer);
     String type = answer.headers().firstValue("content-type").orElse("");
     boolean packed = answer.headers().firstValue("content-encoding").isPresent();
-    if (described == null || packed || !type.contains("json") || answer.body().isEmpty()) {
+    boolean isJson = type.matches(".*[/+]json.*");
+    if (described == null || packed || !isJson || answer.body().isEmpty()) {
       return;
     }
     JsonObject content = described.getJsonObject("content", new JsonObject()).getJsonObject(type);
