@@ -187,6 +187,7 @@ class VertxVersionsIT {
   @Test
   void the_oldest_version_has_every_method_and_field_that_the_library_uses() throws IOException {
     assertThat(Linkage.missing(directory.resolve(OLDEST))).isEmpty();
+    assertThat(Linkage.missing(directory.resolve(UNSUPPORTED))).isNotEmpty();
   }
 
   @ParameterizedTest
