@@ -69,6 +69,8 @@ export async function prepareScripts(files) {
       entryPoints: selected.filter(isTypeScript).map(({ name, path }) => ({ in: join(TESTS, path), out: name })),
       outdir: BUNDLES,
       outExtension: { '.js': '.mjs' },
+      // In a single bundle, c8 would count a lazy module that is never loaded as covered.
+      splitting: Boolean(process.env.NODE_V8_COVERAGE),
       plugins,
     });
   const exact = files.filter(needsRealSignatures);
