@@ -7,7 +7,7 @@ import { codeLink, parseCode, showCode } from 'engine/features/keys/device-code'
 import { type Parley, Refusal } from 'model';
 import { keyFile } from '../../../support/key-file';
 import { startProxy } from '../../../support/proxy';
-import { browser, closeAll, connected, dialog, localNode, person, texts } from '../../../support/people';
+import { addressOf, browser, closeAll, connected, dialog, localNode, person, texts } from '../../../support/people';
 import { eventually, until } from '../../../support/wait.mjs';
 
 after(closeAll);
@@ -250,4 +250,14 @@ describe('somebody with a second device', () => {
     await until(() => !offer.problem.value, 'that the node is back');
     assert.deepEqual(offer.state.value, { step: 'waiting' });
   });
+});
+
+test('two people see the same safety number, and another one with anybody else', async () => {
+  const [ada, ben, eve] = await Promise.all([person('Ada'), person('Ben'), person('Eve')]);
+
+  const atAda = ada.people.safetyNumber(addressOf(ben));
+
+  assert.equal(ben.people.safetyNumber(addressOf(ada)), atAda);
+  assert.notEqual(ada.people.safetyNumber(addressOf(eve)), atAda);
+  assert.notEqual(ben.people.safetyNumber(addressOf(eve)), atAda);
 });

@@ -392,3 +392,15 @@ storyOfBoth('a device that starts offline erases an admin’s delete as soon as 
 
   assert.doesNotMatch(await cem.app.storedText(), /"t1"/);
 });
+
+story('a former member keeps an admin’s delete hidden, since it might be restored', 1, async cast => {
+  const { world, ada, ben, cem, club } = cast;
+  await erase(ada, await say(ben, club));
+  await endRound(world);
+  await userActions.remove(ada, club, cem.person);
+
+  await passMonths(world, 20);
+
+  assert.deepEqual(await linesOn(cem, club), ['deleted']);
+  assert.match(await cem.app.storedText(), /"t1"/);
+});
