@@ -336,7 +336,8 @@ story('a group with 1 000 ops does not delay a text', 1, async ({ world, ada, be
   await until(() => nameIn(ben.rowOf(club)!.last!) === name, 'the text');
   release();
   await world.settle();
-  assert.equal(ben.rowOf({ ...club, id })?.title, 'Crowd');
+  // A device looks idle while it verifies the ops.
+  await until(() => ben.rowOf({ ...club, id })?.title === 'Crowd', 'the large group');
 });
 
 storyOfBoth('a text that a node takes away unanswered is shown once, and its changes apply', 2, async cast => {
