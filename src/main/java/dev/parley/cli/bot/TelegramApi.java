@@ -81,11 +81,7 @@ final class TelegramApi {
    */
   Object call(String method, Parameters given, String token) throws InterruptedException {
     return switch (method.toLowerCase(Locale.ROOT)) {
-      case "getme" ->
-          json.me()
-              .put("can_join_groups", true)
-              .put("can_read_all_group_messages", true)
-              .put("supports_inline_queries", false);
+      case "getme" -> json.fullBot();
       case "getupdates" -> getUpdates(given);
       case "getchat" -> json.fullChat(chatOf(given));
       case "getchatmember" -> getChatMember(given);

@@ -52,8 +52,24 @@ final class TelegramJson {
     this.clock = clock;
   }
 
-  JsonObject me() {
+  private JsonObject me() {
     return user(client.address()).put("username", username());
+  }
+
+  /** Builds the result of getMe. Some libraries, such as aiogram, require each capability. */
+  JsonObject fullBot() {
+    return me().put("can_join_groups", true)
+        .put("can_read_all_group_messages", true)
+        .put("supports_guest_queries", false)
+        .put("supports_inline_queries", false)
+        .put("supports_join_request_queries", false)
+        .put("needs_inline_query_location", false)
+        .put("can_connect_to_business", false)
+        .put("can_manage_bots", false)
+        .put("has_main_web_app", false)
+        .put("has_topics_enabled", false)
+        .put("has_topic_sidebar", false)
+        .put("allows_users_to_create_topics", false);
   }
 
   /**
