@@ -22,8 +22,8 @@ FIELDS_BY_PATH = {
     ("/messages", "/control"): {"to", "erases", "until"},
     # It may be missing only with `erases`.
     ("/control",): {"control"},
-    # Only `create` and `set_title` have a title.
-    ("/ops",): {"title"},
+    # Only `create` and `set_title` have a title, and the target of a purge is its author.
+    ("/ops",): {"title", "target"},
     # The lists of a request have a common limit.
     ("/records", "/records/missing"): {"body"},
 }
