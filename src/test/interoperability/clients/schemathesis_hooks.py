@@ -22,11 +22,14 @@ FIELDS_BY_PATH = {
     ("/messages", "/control"): {"to", "erases", "until"},
     # It may be missing only with `erases`.
     ("/control",): {"control"},
-    # Only `create` and `set_title` have a title, and the target of a purge is its author.
-    ("/ops",): {"title", "target"},
+    # Only `create` and `set_title` have a title.
+    ("/ops",): {"title"},
     # The lists of a request have a common limit.
     ("/records", "/records/missing"): {"body"},
 }
+
+# The target of some ops is their author.
+OWN_TARGET = "must be yourself in a "
 
 
 @schemathesis.hook
@@ -35,9 +38,14 @@ def filter_failure(context, failure, case, response):
         return not (response.status_code == 413 or rejects_each_record(case, response))
     if not isinstance(failure, RejectedPositiveData) or response.status_code != 400:
         return True
-    refused = {error["field"].split(".")[-1] for error in response.json().get("errors", [])}
+    errors = response.json().get("errors", [])
     here = (fields for ends, fields in FIELDS_BY_PATH.items() if case.operation.path.endswith(ends))
-    return not (refused and refused <= FIELDS.union(*here))
+    fields = FIELDS.union(*here)
+    return not (errors and all(follows_rule(error, fields) for error in errors))
+
+
+def follows_rule(error, fields):
+    return error["field"].split(".")[-1] in fields or error["message"].startswith(OWN_TARGET)
 
 
 def rejects_each_record(case, response):
