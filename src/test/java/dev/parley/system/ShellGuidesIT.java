@@ -70,6 +70,7 @@ class ShellGuidesIT {
         ".ci/run",
         "--data club",
         "Parley.create",
+        "ChatHost.create",
         "<dependency>",
         "start()",
         "ada()",
