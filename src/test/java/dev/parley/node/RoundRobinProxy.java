@@ -6,6 +6,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
@@ -102,6 +103,8 @@ public final class RoundRobinProxy implements AutoCloseable {
       request.response().closeHandler(closed -> answer.request().reset());
     }
     request.response().setStatusCode(answer.statusCode()).headers().addAll(answer.headers());
+    // It is a hop-by-hop header, for which a client of HTTP/2 resets the stream.
+    request.response().headers().remove(HttpHeaders.CONNECTION);
     request.response().send(answer);
   }
 
