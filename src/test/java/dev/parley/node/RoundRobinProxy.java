@@ -103,8 +103,9 @@ public final class RoundRobinProxy implements AutoCloseable {
       request.response().closeHandler(closed -> answer.request().reset());
     }
     request.response().setStatusCode(answer.statusCode()).headers().addAll(answer.headers());
-    // It is a hop-by-hop header, for which a client of HTTP/2 resets the stream.
+    // A client of HTTP/2 resets a stream that has hop-by-hop headers.
     request.response().headers().remove(HttpHeaders.CONNECTION);
+    request.response().headers().remove(HttpHeaders.TRANSFER_ENCODING);
     request.response().send(answer);
   }
 
