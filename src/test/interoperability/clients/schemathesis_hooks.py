@@ -29,7 +29,7 @@ FIELDS_BY_PATH = {
 }
 
 # The target of some ops is their author.
-OWN_TARGET = "must be yourself in a "
+OWN_TARGET = ("must be yourself in a ", "must be the author of a ")
 
 
 @schemathesis.hook
