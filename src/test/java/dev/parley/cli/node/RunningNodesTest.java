@@ -14,6 +14,7 @@ import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,14 +28,20 @@ class RunningNodesTest {
 
   @TempDir private Path directory;
 
+  private TestNetwork network;
   private Parley ann;
   private Parley bob;
 
   @BeforeEach
   void start(Vertx vertx) {
-    TestNetwork network = TestNetwork.empty(vertx, directory);
+    network = TestNetwork.empty(vertx, directory);
     ann = network.start("ann");
     bob = network.start("bob");
+  }
+
+  @AfterEach
+  void stop() {
+    network.close();
   }
 
   @Test

@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -50,6 +51,11 @@ class P2pVerticleTest {
     this.vertx = vertx;
     network = TestNetwork.empty(vertx, directory);
     writer = node("writer");
+  }
+
+  @AfterEach
+  void stop() {
+    network.close();
   }
 
   private Parley node(String name) {
