@@ -8,8 +8,11 @@ import io.vertx.core.spi.cluster.RegistrationListener;
 import io.vertx.core.spi.cluster.RegistrationUpdateEvent;
 import io.vertx.ext.cluster.infinispan.InfinispanClusterManager;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.infinispan.AdvancedCache;
+import org.infinispan.distribution.LocalizedCacheTopology;
 import org.infinispan.manager.DefaultCacheManager;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,7 +40,6 @@ final class RejoiningClusterManager extends InfinispanClusterManager {
   private final DefaultCacheManager caches;
   private final Set<Row> own = ConcurrentHashMap.newKeySet();
   @LateInit private Vertx vertx;
-  @LateInit private RegistrationListener router;
   private long timer = -1;
   private long checksSinceChange;
   private List<String> knownMembers = List.of();
@@ -81,20 +83,36 @@ final class RejoiningClusterManager extends InfinispanClusterManager {
       knownMembers = members;
       writtenIn = -1;
     }
-    int topology =
-        caches
-            .getCache(ROUTES)
-            .getAdvancedCache()
-            .getDistributionManager()
-            .getCacheTopology()
-            .getTopologyId();
+    int topology = routes().getDistributionManager().getCacheTopology().getTopologyId();
     checksSinceChange = topology == writtenIn ? checksSinceChange + 1 : 0;
     if (checksSinceChange <= LAST_REPETITION && Long.bitCount(checksSinceChange) <= 1) {
       writtenIn = topology;
       setNodeInfo(getNodeInfo(), this::retryIfFailed);
       own.forEach(this::writeAgain);
-      // Invalidate the routing cache: subscriptions merged from another member fire no event.
-      router.registrationsLost();
+      refreshCachedRoutes();
+    }
+  }
+
+  /** The replicated map from an address to its subscriptions. */
+  AdvancedCache<String, Object> routes() {
+    return caches.<String, Object>getCache(ROUTES).getAdvancedCache();
+  }
+
+  /**
+   * Writes each entry back unchanged, so that every member gets an event and refreshes its cached
+   * route. Neither a state transfer nor a repeated subscription causes one.
+   */
+  private void refreshCachedRoutes() {
+    AdvancedCache<String, Object> routes = routes();
+    LocalizedCacheTopology topology = routes.getDistributionManager().getCacheTopology();
+    for (Map.Entry<String, Object> entry : routes.getDataContainer()) {
+      if (topology.getDistribution(entry.getKey()).isPrimary()) {
+        // The compare-and-set preserves a concurrent subscription.
+        Object subscriptions = entry.getValue();
+        routes
+            .replaceAsync(entry.getKey(), subscriptions, subscriptions)
+            .whenComplete(this::retryIfFailed);
+      }
     }
   }
 
@@ -122,7 +140,7 @@ final class RejoiningClusterManager extends InfinispanClusterManager {
         });
   }
 
-  private void retryIfFailed(Void written, @Nullable Throwable failure) {
+  private void retryIfFailed(@Nullable Object result, @Nullable Throwable failure) {
     if (failure != null) {
       writtenIn = -1;
     }
@@ -151,7 +169,6 @@ final class RejoiningClusterManager extends InfinispanClusterManager {
 
   @Override
   public synchronized void registrationListener(RegistrationListener router) {
-    this.router = router;
     super.registrationListener(
         new RegistrationListener() {
           @Override

@@ -5,6 +5,8 @@ import static dev.parley.node.cluster.TestMember.SECRET;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.infinispan.Cache;
+import org.infinispan.context.Flag;
 import org.jgroups.protocols.DISCARD;
 import org.jgroups.stack.ProtocolStack;
 import org.junit.jupiter.api.Tag;
@@ -48,6 +50,34 @@ class ClusterSplitTest {
             assertThat(newsAtAda).contains("from Bob");
             assertThat(newsAtBob).contains("from Ada");
           });
+    }
+  }
+
+  /** The state transfer of a merge brings subscriptions without an event. */
+  @Test
+  void cached_routes_are_refreshed_after_a_topology_change() {
+    try (TestMember ada = TestMember.join(SECRET);
+        TestMember bob = TestMember.join(SECRET, ada.port())) {
+      bob.listen("bob");
+      ada.awaitAnswer("bob");
+      Cache<String, Object> silent =
+          ada.table().routes().withFlags(Flag.SKIP_LISTENER_NOTIFICATION);
+      ada.listen("news");
+      Object onlyAda = silent.get("news");
+      List<String> newsAtBob = bob.listen("news");
+
+      Object both = silent.put("news", onlyAda);
+      ada.awaitAnswer("news");
+      silent.put("news", both);
+      newsAtBob.clear();
+
+      try (TestMember _ = TestMember.join(SECRET, ada.port())) {
+        await()
+            .untilAsserted(() -> {
+              ada.vertx().eventBus().publish("news", "from Ada");
+              assertThat(newsAtBob).contains("from Ada");
+            });
+      }
     }
   }
 }
