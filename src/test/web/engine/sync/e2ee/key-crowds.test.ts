@@ -114,7 +114,12 @@ test('people who join by a link while two pages write cause no new key, and ever
 
   for (const one of [admin, ben, mara]) {
     const shown = await shownAt(one, id);
-    await until(() => shown().split(',').sort().join() === written.sort().join(), 'every text');
+    const chat = one.opened.value!;
+    await eventually(async () => {
+      // The joins may have pushed the first texts out of the window with which a chat opens.
+      await chat.showEarlier();
+      assert.deepEqual(shown().split(',').sort(), written.sort());
+    });
   }
   assert.equal((await keyIdsIn(id)).length, 1);
   assert.equal((await allRecords(id, addressOf(ben))).length, 1, 'one grant');
