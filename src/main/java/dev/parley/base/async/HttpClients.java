@@ -4,8 +4,14 @@ import io.vertx.core.Future;
 import io.vertx.core.http.HttpClient;
 import java.util.concurrent.TimeUnit;
 
-/** Works around a defect in closing the HTTP clients of Vert.x. */
+/** When and how the HTTP clients of Vert.x close their connections. */
 public final class HttpClients {
+
+  /**
+   * How long a client keeps an idle connection to a node. This is less than the node's default idle
+   * timeout, so that no request is sent on a connection that the node is closing.
+   */
+  public static final int KEEP_ALIVE_SECONDS = 20;
 
   private static final long CLOSE_TIMEOUT_SECONDS = 2;
 

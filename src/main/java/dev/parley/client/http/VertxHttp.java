@@ -66,6 +66,7 @@ public final class VertxHttp implements HttpTransport.Http {
     HttpClientOptions settings =
         new HttpClientOptions()
             .setConnectTimeout((int) options.connectTimeout().toMillis())
+            .setKeepAliveTimeout(HttpClients.KEEP_ALIVE_SECONDS)
             .setTcpNoDelay(true);
     PoolOptions pool =
         new PoolOptions().setHttp1MaxSize(MAX_CONNECTIONS).setMaxWaitQueueSize(MAX_WAITING);

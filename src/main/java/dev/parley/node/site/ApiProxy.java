@@ -78,6 +78,7 @@ final class ApiProxy {
     HttpClientOptions options =
         new HttpClientOptions()
             .setConnectTimeout(CONNECT_MS)
+            .setKeepAliveTimeout(HttpClients.KEEP_ALIVE_SECONDS)
             .setIdleTimeout(SILENCE_MS)
             .setIdleTimeoutUnit(TimeUnit.MILLISECONDS);
     this.http = vertx.createHttpClient(options, new PoolOptions().setHttp1MaxSize(connections));

@@ -4,6 +4,7 @@ import static dev.parley.Wait.await;
 import static dev.parley.Wait.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.KeepAliveProbe;
 import dev.parley.Wait;
 import dev.parley.client.ClientOptions;
 import dev.parley.crypto.SigningKey;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class VertxHttpTest {
@@ -39,6 +41,20 @@ class VertxHttpTest {
       http.transfer(node, "GET", "/node", Map.of(), null);
       assertThat(failure(http.open(node, "/events", Map.of(), Duration.ZERO)))
           .isInstanceOf(TimeoutException.class);
+
+      await(http.close());
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void an_idle_connection_is_closed_before_the_node_would_close_it() throws IOException {
+    try (KeepAliveProbe node = new KeepAliveProbe()) {
+      ClientOptions options = ClientOptions.of(node.url(), SigningKey.random());
+      VertxHttp http = new VertxHttp(vertx, options, new NodeList(options.nodes()));
+      http.send(node.url(), "GET", "/node", Map.of(), null);
+
+      node.assertClientClosesFirst();
 
       await(http.close());
     }

@@ -4,6 +4,7 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import dev.parley.KeepAliveProbe;
 import dev.parley.node.http.FakeFeed;
 import dev.parley.node.http.FaultyStore;
 import dev.parley.node.http.HttpTestNode;
@@ -15,12 +16,14 @@ import dev.parley.protocol.Bytes;
 import dev.parley.protocol.records.Message;
 import dev.parley.protocol.records.RandomRecords;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -116,6 +119,18 @@ class WebClientVerticleTest {
     Reply reply = call(client, "GET", "/node", null, Map.of());
     assertThat(reply.status()).isEqualTo(502);
     assertThat(reply.body()).isEqualTo("the node does not respond\n");
+  }
+
+  @Test
+  @Tag("slow")
+  void an_idle_connection_is_closed_before_the_node_would_close_it() throws IOException {
+    node = HttpTestNode.with(new FaultyStore(), HttpTestNode.options());
+    try (KeepAliveProbe remote = new KeepAliveProbe();
+        RawConnection page = new RawConnection(before(remote.url().toString()).page().getPort())) {
+      page.write("GET /node HTTP/1.1\r\nHost: localhost\r\n\r\n");
+
+      remote.assertClientClosesFirst();
+    }
   }
 
   @Test
