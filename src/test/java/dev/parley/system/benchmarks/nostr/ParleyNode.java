@@ -2,6 +2,7 @@ package dev.parley.system.benchmarks.nostr;
 
 import static dev.parley.Wait.await;
 
+import dev.parley.base.async.HttpClients;
 import dev.parley.cli.load.LoadReport;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ParleyClient;
@@ -44,11 +45,6 @@ import java.util.stream.Stream;
 final class ParleyNode implements ComparedServer {
 
   private static final Pattern MESSAGE = Pattern.compile("\"sig\":", Pattern.LITERAL);
-
-  /**
-   * Less than the node's idle timeout, which would close connections while the relay has its turn.
-   */
-  private static final int KEEP_ALIVE_SECONDS = 5;
 
   private final Vertx vertx;
   private final JarNode node;
@@ -189,7 +185,7 @@ final class ParleyNode implements ComparedServer {
         new HttpClientOptions()
             .setDefaultHost(url.getHost())
             .setDefaultPort(url.getPort())
-            .setKeepAliveTimeout(KEEP_ALIVE_SECONDS),
+            .setKeepAliveTimeout(HttpClients.KEEP_ALIVE_SECONDS),
         new PoolOptions().setHttp1MaxSize(connections));
   }
 
