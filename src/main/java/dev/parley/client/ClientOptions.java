@@ -120,7 +120,8 @@ public final class ClientOptions {
 
   /**
    * Retries each request with backoff for up to this duration while the nodes are unreachable or
-   * busy. Retries are idempotent. By default, a request fails after one attempt at each node.
+   * busy. Retries are idempotent. By default, a request is repeated only at once, such as after a
+   * lost connection, and fails when each node has been tried.
    */
   public ClientOptions withRetry(Duration retry) {
     return new ClientOptions(

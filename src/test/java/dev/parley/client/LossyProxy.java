@@ -25,11 +25,21 @@ public final class LossyProxy {
   /** These use POST, but only read. */
   private static final Set<String> QUERIES = Set.of("/identities", "/compare");
 
+  /** How many more requests or answers are lost, and what happens after the last one. */
+  private record Loss(int left, Runnable then) {
+
+    static final Loss NONE = new Loss(0, () -> {});
+
+    Loss next() {
+      return left > 1 ? new Loss(left - 1, then) : NONE;
+    }
+  }
+
   private final URI node;
   private final HttpClient client;
   private final HttpServer server;
-  private final AtomicReference<Runnable> afterLostWrite = new AtomicReference<>();
-  private final AtomicReference<Runnable> afterLostAnswer = new AtomicReference<>();
+  private final AtomicReference<Loss> lostWrites = new AtomicReference<>(Loss.NONE);
+  private final AtomicReference<Loss> lostAnswers = new AtomicReference<>(Loss.NONE);
   private final Map<String, Supplier<Future<?>>> beforeAnswer = new ConcurrentHashMap<>();
   private volatile BiFunction<String, Buffer, Future<?>> gate =
       (path, body) -> Future.succeededFuture();
@@ -55,14 +65,14 @@ public final class LossyProxy {
     losingLookups = true;
   }
 
-  /** Loses the next write before it reaches the node, and then runs a task. */
-  public void loseNextWrite(Runnable then) {
-    afterLostWrite.set(then);
+  /** Loses the next writes before they reach the node, and then runs a task. */
+  public void loseNextWrites(int count, Runnable then) {
+    lostWrites.set(new Loss(count, then));
   }
 
-  /** Loses the answer to the next write, and then runs a task. */
-  public void loseNextAnswer(Runnable then) {
-    afterLostAnswer.set(then);
+  /** Loses the answers to the next writes, and then runs a task. */
+  public void loseNextAnswers(int count, Runnable then) {
+    lostAnswers.set(new Loss(count, then));
   }
 
   /** Holds the next answer for a path back until a task is done. */
@@ -80,17 +90,20 @@ public final class LossyProxy {
     return task == null ? Future.succeededFuture() : task.get();
   }
 
-  private static boolean loses(HttpServerRequest request, AtomicReference<Runnable> next) {
-    Runnable then = request.method() == HttpMethod.GET ? null : next.getAndSet(null);
-    if (then != null) {
-      then.run();
-      request.connection().close();
+  private static boolean loses(HttpServerRequest request, AtomicReference<Loss> losses) {
+    Loss loss = request.method() == HttpMethod.GET ? Loss.NONE : losses.getAndUpdate(Loss::next);
+    if (loss.left() == 0) {
+      return false;
     }
-    return then != null;
+    if (loss.left() == 1) {
+      loss.then().run();
+    }
+    request.connection().close();
+    return true;
   }
 
   private void pass(HttpServerRequest request) {
-    if (loses(request, afterLostWrite)) {
+    if (loses(request, lostWrites)) {
       return;
     }
     request
@@ -111,7 +124,7 @@ public final class LossyProxy {
   }
 
   private void answer(HttpServerRequest request, HttpClientResponse answer, Buffer body) {
-    if (loses(request, afterLostAnswer)) {
+    if (loses(request, lostAnswers)) {
       return;
     }
     if (losingLookups && request.path().startsWith("/records/")

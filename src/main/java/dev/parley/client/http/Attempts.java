@@ -44,17 +44,13 @@ final class Attempts {
   }
 
   /**
-   * Whether an immediate retry through a load balancer may succeed, because the node has failed, is
-   * shutting down or has dropped the connection. Timeouts are excluded, since they have used up the
-   * time.
+   * Whether an immediate retry through a load balancer may succeed, because the node has failed or
+   * is shutting down.
    */
-  static boolean maySucceedAtSibling(Throwable failure) {
-    if (failure instanceof ApiException refusal) {
-      return refusal.code().isEmpty()
-          ? refusal.status() >= 502 && refusal.status() <= 504
-          : OF_ONE_NODE.contains(refusal.code());
-    }
-    return failure instanceof UnreachableException absent && isConnectionLost(absent);
+  static boolean maySucceedAtSibling(ApiException refusal) {
+    return refusal.code().isEmpty()
+        ? refusal.status() >= 502 && refusal.status() <= 504
+        : OF_ONE_NODE.contains(refusal.code());
   }
 
   void failed(URI node, Throwable failure) {
@@ -105,7 +101,7 @@ final class Attempts {
   }
 
   /** Whether an established connection has ended before the response did. */
-  private static boolean isConnectionLost(UnreachableException failure) {
+  static boolean isConnectionLost(UnreachableException failure) {
     Throwable cause = failure;
     while (cause.getCause() != null) {
       cause = cause.getCause();

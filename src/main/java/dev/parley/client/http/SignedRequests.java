@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.RefusedException;
+import dev.parley.client.UnreachableException;
 import dev.parley.client.UntrustedResponseException;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
@@ -52,8 +53,8 @@ public final class SignedRequests {
    */
   private static final long SIGNAL_INTERVAL_MS = Signal.INTERVAL_MS + 1_000;
 
-  /** The maximum number of immediate attempts at a URL that may be a load balancer. */
-  private static final int BALANCER_ATTEMPTS = 3;
+  /** The maximum number of attempts at one URL before a failover or a backoff. */
+  static final int IMMEDIATE_ATTEMPTS = 3;
 
   /** The largest skew at which nodes accept the device's own time, with a margin for transit. */
   private static final Duration MAX_AGREEING_SKEW = Duration.ofSeconds(20);
@@ -422,17 +423,23 @@ public final class SignedRequests {
   }
 
   /**
-   * Sends a request again at once, if the URL may be a load balancer with other nodes behind it.
+   * Sends a request again at once after a lost connection, since a node may close an idle one at
+   * any time. It does the same if the URL may be a load balancer with other nodes behind it.
    */
   private <T> Future<T> repeated(URI node, int attempt, Supplier<Future<T>> request) {
     return request
         .get()
         .recover(failure ->
-            attempt < BALANCER_ATTEMPTS
-                    && nodes.mayHaveSiblings(node)
-                    && Attempts.maySucceedAtSibling(failure)
+            attempt < IMMEDIATE_ATTEMPTS && maySucceedAtOnce(node, failure)
                 ? repeated(node, attempt + 1, request)
                 : Future.failedFuture(failure));
+  }
+
+  /** A timeout does not qualify, since it has used up the time. */
+  private boolean maySucceedAtOnce(URI node, Throwable failure) {
+    return failure instanceof ApiException refusal
+        ? nodes.mayHaveSiblings(node) && Attempts.maySucceedAtSibling(refusal)
+        : failure instanceof UnreachableException absent && Attempts.isConnectionLost(absent);
   }
 
   private boolean learn(URI node, ApiException refusal) {

@@ -1,6 +1,7 @@
 package dev.parley.client.http;
 
 import static dev.parley.Wait.await;
+import static dev.parley.client.http.SignedRequests.IMMEDIATE_ATTEMPTS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -99,14 +100,24 @@ class RetriesTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 120})
   void a_message_whose_answer_was_lost_is_stored_once(int outageSeconds) {
-    proxy.loseNextAnswer(() -> SKIPPED_SECONDS.addAndGet(outageSeconds));
+    proxy.loseNextAnswers(IMMEDIATE_ATTEMPTS, () -> SKIPPED_SECONDS.addAndGet(outageSeconds));
     assertIsStoredOnce(ParleyClient.create(vertx, options(proxy.url())));
   }
 
   @Test
   void a_lost_message_is_signed_again_after_a_long_outage() {
-    proxy.loseNextWrite(() -> SKIPPED_SECONDS.addAndGet(120));
+    proxy.loseNextWrites(IMMEDIATE_ATTEMPTS, () -> SKIPPED_SECONDS.addAndGet(120));
     assertIsStoredOnce(ParleyClient.create(vertx, options(proxy.url())));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_lost_connection_fails_no_call_with_the_default_options(boolean isBlocking) {
+    ClientOptions defaults = ClientOptions.of(proxy.url(), SigningKey.random()).withClock(CLOCK);
+    proxy.loseNextWrites(1, () -> proxy.loseNextAnswers(1, () -> {}));
+
+    assertIsStoredOnce(
+        isBlocking ? ParleyClient.blocking(defaults) : ParleyClient.create(vertx, defaults));
   }
 
   @Test
