@@ -186,6 +186,10 @@ final class CommittedStream<T> implements ReadStream<T> {
   }
 
   private void drain() {
+    if (handler == null && !finishing) {
+      // A read could fail before the reader, on another thread, has set its exception handler.
+      return;
+    }
     while (!closed().isComplete()) {
       Handler<T> target = handler;
       if (page.isEmpty()) {

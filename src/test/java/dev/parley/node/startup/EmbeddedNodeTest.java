@@ -183,8 +183,12 @@ class EmbeddedNodeTest {
   }
 
   private Throwable failureAfter(String cursor) {
+    return failureOf(node.committed(cursor));
+  }
+
+  private static Throwable failureOf(ReadStream<MessageWithCursor> stream) {
     Promise<Throwable> failure = Promise.promise();
-    node.committed(cursor).exceptionHandler(failure::complete).handler(item -> {});
+    stream.exceptionHandler(failure::complete).handler(item -> {});
     return await(failure.future());
   }
 
@@ -250,6 +254,18 @@ class EmbeddedNodeTest {
     node = await(create("copy", 0));
 
     assertThat(failureAfter(cursor)).isInstanceOf(MissedMessagesException.class);
+  }
+
+  @Test
+  void a_commit_does_not_fail_a_stream_before_its_handlers_are_set() {
+    List<Throwable> unhandled = new CopyOnWriteArrayList<>();
+    vertx.exceptionHandler(unhandled::add);
+    ReadStream<MessageWithCursor> stream = node.committed("7-00000000");
+    write(List.of("meanwhile"));
+    read(null, 1);
+
+    assertThat(failureOf(stream)).isInstanceOf(MissedMessagesException.class);
+    assertThat(unhandled).isEmpty();
   }
 
   @Test
