@@ -30,6 +30,11 @@ class NetworkSimulationTest {
     assertThat(result.passed()).as(result.toString()).isTrue();
   }
 
+  @Test
+  void a_liveness_probe_that_crosses_a_prune_bans_no_honest_node() {
+    a_network_converges_after_faults(487_437_637);
+  }
+
   static LongStream privateSeeds() {
     return LongStream.rangeClosed(1, TestSize.of(2, 20));
   }

@@ -130,8 +130,9 @@ final class MeshCheck {
       return;
     }
     if (!state.pushes) {
-      // Resend the subscriptions: the peer either has nothing to send, or has lost them.
-      topics.repeat(peer);
+      // Resend the subscriptions: the peer either has nothing to send, or has lost them, and then
+      // grafts this host again. A GRAFT could cross the peer's PRUNE, and would be penalized.
+      topics.introduce(peer);
     }
     state.pushes = false;
     state.asked.clear();

@@ -90,7 +90,7 @@ final class Topics {
     context.wake().accept(peer);
   }
 
-  /** Sends all subscriptions to a new peer. */
+  /** Sends all subscriptions to a peer. */
   void introduce(Peer peer) {
     for (JoinedTopic topic : table.all()) {
       if (topic.isSubscribed()) {
@@ -99,7 +99,7 @@ final class Topics {
     }
   }
 
-  /** Repeats subscriptions and GRAFTs for a peer that may have lost its state. */
+  /** Repeats subscriptions and GRAFTs for a peer that may have restarted. */
   void repeat(Peer peer) {
     introduce(peer);
     for (JoinedTopic topic : table.all()) {

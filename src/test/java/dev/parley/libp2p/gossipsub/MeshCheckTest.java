@@ -112,11 +112,43 @@ class MeshCheckTest {
 
   @Test
   void a_peer_that_sends_nothing_of_its_own_is_reminded_of_the_subscription() {
-    assertThat(talk(15, true)).contains("SUBSCRIBE news", "GRAFT news");
+    assertThat(talk(15, true)).contains("SUBSCRIBE news");
 
     peer.say(RawRpcs.message("news", "my own"));
 
-    assertThat(talk(10, true)).doesNotContain("SUBSCRIBE news", "GRAFT news");
+    assertThat(talk(10, true)).doesNotContain("SUBSCRIBE news");
+  }
+
+  /** A GRAFT that crosses the peer's PRUNE would be penalized as too early. */
+  @Test
+  void a_probe_repeats_no_graft() {
+    peer.news();
+
+    assertThat(talk(60, true)).contains("SUBSCRIBE news").doesNotContain("GRAFT news");
+  }
+
+  @Test
+  void a_peer_that_has_lost_the_subscriptions_rejoins_the_mesh() {
+    RouterNode first = RouterNode.on(time);
+    RouterNode forgetful = RouterNode.on(time);
+    JoinedTopic ours = first.join("news");
+    JoinedTopic theirs = forgetful.join("news");
+    MemoryLink.connect(first, forgetful, 10);
+    time.run(2_000);
+    Peer forgotten = theirs.mesh().peers().iterator().next();
+    theirs.remove(forgotten);
+    assertThat(theirs.mesh().peers()).isEmpty();
+
+    for (int second = 0; second < 30; second++) {
+      RouterNode.publish(ours, "at " + second);
+      time.run(1_000);
+    }
+    RouterNode.publish(theirs, "pushed");
+    time.run(20);
+
+    assertThat(theirs.mesh().peers()).containsExactly(forgotten);
+    assertThat(ours.mesh().peers()).hasSize(1);
+    assertThat(first.received).contains("pushed");
   }
 
   @Test
