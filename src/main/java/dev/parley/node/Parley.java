@@ -3,9 +3,7 @@ package dev.parley.node;
 import dev.parley.base.Stable;
 import dev.parley.crypto.JoinLink;
 import dev.parley.libp2p.address.Multiaddr;
-import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.BusCodec;
-import dev.parley.node.bus.CommittedMessages;
 import dev.parley.node.config.NodeOptions;
 import dev.parley.node.config.Release;
 import dev.parley.node.startup.Closers;
@@ -102,6 +100,18 @@ public final class Parley {
    * Returns the messages that the node commits from this call on, from its clients and its peers,
    * in the order of their arrival. The handlers run on the caller's context.
    *
+   * <p>The stream emits a group's message only if its author may write there: as a member of a
+   * group or as an admin of a channel, now or at the message's timestamp. A message that arrives
+   * before the op that adds its author is emitted once that op is there, possibly twice or out of
+   * order, so deduplicate by {@link SignedMessage#key}. Check the author yourself before you act on
+   * a message, because these cases remain:
+   *
+   * <ul>
+   *   <li>Anybody can write a dialog message.
+   *   <li>A removal that reaches this node late cannot recall a message that was already emitted.
+   *   <li>With a modified node, a former member can backdate a message into their membership.
+   * </ul>
+   *
    * <p>The stream reads from the database on demand, so it may be paused without a buffer. It skips
    * messages that were deleted meanwhile, and fails with {@link MissedMessagesException} if it
    * falls more than a million records behind. {@link #close} gives it five seconds to deliver the
@@ -119,9 +129,11 @@ public final class Parley {
    * each item's cursor after you have processed its message, and pass the last one after a restart:
    * you then get every message at least once, unless the node has deleted it meanwhile.
    *
-   * <p>The stream has backpressure, like {@link #committed()}. It ends when the node closes. It
-   * fails with {@link MissedMessagesException} if the node cannot continue the cursor, and with the
-   * exception of a handler that throws, so that no later cursor skips that message.
+   * <p>The stream has the same backpressure and the same rule for group messages as {@link
+   * #committed()}. A message that waits for its op is emitted after a restart too. The stream ends
+   * when the node closes. It fails with {@link MissedMessagesException} if the node cannot continue
+   * the cursor, and with the exception of a handler that throws, so that no later cursor skips that
+   * message.
    *
    * @param after a {@link MessageWithCursor#cursor}, or a cursor of {@code parley export --follow};
    *     null to start at the oldest of the last million records
@@ -136,15 +148,6 @@ public final class Parley {
     if (closers.isClosing()) {
       throw new IllegalStateException("the node is closed");
     }
-  }
-
-  /**
-   * Returns the event-bus address {@code parley.PEERID.committed}, to which the node publishes
-   * {@link CommittedMessages} after each commit. Unlike {@link #committed()}, it has no
-   * backpressure, and a message is published again if a peer has it with an earlier timestamp.
-   */
-  public String committedAddress() {
-    return Addresses.of(peerId()).committed();
   }
 
   /**

@@ -77,11 +77,6 @@ public final class Parley {
     return flowable(() -> delegate.committed(after));
   }
 
-  /** Returns the event-bus address to which the node publishes its commits. */
-  public String committedAddress() {
-    return delegate.committedAddress();
-  }
-
   /** Returns the libp2p peer id of this node. */
   public NodeId peerId() {
     return delegate.peerId();

@@ -225,8 +225,12 @@ public sealed interface Query<R>
    */
   record Arrivals(@Nullable String after) implements Query<Arrivals.Page> {
 
-    /** A record, and the position after it. */
-    public record Entry(SignedRecord record, String cursor) {}
+    /**
+     * A record, and the position after it.
+     *
+     * @param isHidden whether the record is a message whose author may not write in its group
+     */
+    public record Entry(SignedRecord record, String cursor, boolean isHidden) {}
 
     /**
      * A page of the arrival log.

@@ -36,7 +36,12 @@ public record Submission(
      * Ops and messages that a device re-uploads after the node has lost them. They keep their HLC
      * timestamps, but the writer checks permissions.
      */
-    DEVICE;
+    DEVICE,
+    /**
+     * Stored messages that a stream of committed messages has skipped, since their authors may not
+     * write in their groups. The writer logs each of them again as soon as an op authorizes it.
+     */
+    SKIPPED;
 
     /** Whether the records come from a client, so that this node must gossip them. */
     public boolean isClient() {

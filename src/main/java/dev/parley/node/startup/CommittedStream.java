@@ -7,7 +7,9 @@ import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.Committed;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Refusal;
+import dev.parley.node.bus.Submission;
 import dev.parley.protocol.SignedMessage;
+import dev.parley.protocol.records.SignedRecord;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -21,6 +23,7 @@ import io.vertx.core.eventbus.ReplyFailure;
 import io.vertx.core.streams.ReadStream;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -29,7 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads committed messages from the store's arrival log, at most one page ahead of the reader. A
- * slow reader therefore neither delays the writer nor fills the heap.
+ * slow reader therefore neither delays the writer nor fills the heap. The stream skips a message
+ * whose author may not write in its group, and has the writer defer it until an op authorizes it.
  *
  * <p>Any thread may call the methods. The handlers run on the context that created the stream.
  */
@@ -225,7 +229,25 @@ final class CommittedStream<T> implements ReadStream<T> {
                 .eventBus()
                 .<Query.Arrivals.Page>request(addresses.reader(), new Query.Arrivals(after)))
         .map(Message::body)
+        .compose(read -> deferHidden(read).map(read))
         .onComplete(read -> context.runOnContext(turn -> pageRead(read)));
+  }
+
+  /**
+   * Has the writer remember the hidden messages of a page, before any cursor moves past them. For a
+   * cursor that the reader stores, that must survive a power failure.
+   */
+  private Future<Void> deferHidden(Query.Arrivals.Page read) {
+    List<SignedRecord> hidden =
+        read.entries().stream()
+            .filter(Query.Arrivals.Entry::isHidden)
+            .map(Query.Arrivals.Entry::record)
+            .toList();
+    if (hidden.isEmpty()) {
+      return Future.succeededFuture();
+    }
+    Submission skipped = new Submission(hidden, Submission.Source.SKIPPED, isResumable);
+    return vertx.eventBus().request(addresses.writer(), skipped).mapEmpty();
   }
 
   private void pageRead(AsyncResult<Query.Arrivals.Page> read) {
@@ -253,7 +275,10 @@ final class CommittedStream<T> implements ReadStream<T> {
       cursor = Future.succeededFuture(read.result().cursor());
       mayHaveMore |= read.result().more();
       for (Query.Arrivals.Entry entry : read.result().entries()) {
-        if (entry.record() instanceof SignedMessage message) {
+        if (entry.isHidden()) {
+          // If its op has arrived since the read, the writer has logged the message again.
+          mayHaveMore = true;
+        } else if (entry.record() instanceof SignedMessage message) {
           page.add(new Item(message, entry.cursor()));
         }
       }
@@ -261,9 +286,15 @@ final class CommittedStream<T> implements ReadStream<T> {
     }
   }
 
-  /** Whether the store is only busy, or is restarting in another process of the cluster. */
+  /**
+   * Whether the store is only busy, cannot write at the moment, or is restarting in another process
+   * of the cluster.
+   */
   private static boolean isTransient(Throwable failure) {
-    return Refusal.of(failure) == Refusal.OVERLOADED
+    Refusal refusal = Refusal.of(failure);
+    return refusal == Refusal.OVERLOADED
+        || refusal == Refusal.DISK_FULL
+        || refusal == Refusal.UNAVAILABLE
         || (failure instanceof ReplyException reply
             && reply.failureType() != ReplyFailure.RECIPIENT_FAILURE);
   }

@@ -139,7 +139,9 @@ class BusCodecTest {
         new Query.Arrivals("7-00112233"),
         new Query.Arrivals(null),
         new Query.Arrivals.Page(
-            List.of(new Query.Arrivals.Entry(records.get(0), "8-00112233")), "9-44556677", true),
+            List.of(new Query.Arrivals.Entry(records.get(0), "8-00112233", true)),
+            "9-44556677",
+            true),
         new Query.LargestAuthors(50, null),
         new Storage(7, 2, List.of(new Storage.Author(random.address(), 5, RosterStatus.FORMER))),
         new Query.UnusedGroups(random.address(), 50, null),

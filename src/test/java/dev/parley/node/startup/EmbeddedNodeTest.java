@@ -18,7 +18,6 @@ import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
 import dev.parley.node.RecordSigner;
 import dev.parley.node.bus.Addresses;
-import dev.parley.node.bus.CommittedMessages;
 import dev.parley.node.bus.Submission;
 import dev.parley.protocol.SignedMessage;
 import dev.parley.protocol.records.SignedRecord;
@@ -327,20 +326,6 @@ class EmbeddedNodeTest {
     assertThatThrownBy(() -> await(node.remove(SigningKey.random().address())))
         .hasMessageContaining("not private");
     assertThatThrownBy(() -> await(node.inviteNode())).hasMessageContaining("not private");
-  }
-
-  @Test
-  void commits_are_published_to_the_documented_address() {
-    assertThat(node.committedAddress()).isEqualTo("parley." + node.peerId() + ".committed");
-    vertx
-        .eventBus()
-        .<CommittedMessages>consumer(
-            node.committedAddress(),
-            commit -> commit.body().messages().forEach(message -> texts.add(message.text())));
-
-    write(List.of("hello"));
-
-    await().untilAsserted(() -> assertThat(texts).containsExactly("hello"));
   }
 
   @Test

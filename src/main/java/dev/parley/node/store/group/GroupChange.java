@@ -6,6 +6,7 @@ import dev.parley.node.store.db.Database;
 import dev.parley.node.store.inbox.InboxRows;
 import dev.parley.node.store.rows.Batch;
 import dev.parley.node.store.rows.Column;
+import dev.parley.node.store.rows.DeferredMessages;
 import dev.parley.node.store.rows.FileRows;
 import dev.parley.node.store.rows.GroupKeys;
 import dev.parley.node.store.rows.GroupRow;
@@ -44,6 +45,7 @@ final class GroupChange {
   private final Map<Bytes, byte[]> others = new HashMap<>();
   private final Map<Hash, Address> listed = new LinkedHashMap<>();
   private boolean removes;
+  private boolean hasMoreToRelease;
 
   GroupChange(Database database, Batch batch, InboxRows inbox, RosterTracker roster, Hash chat) {
     this.database = database;
@@ -92,6 +94,8 @@ final class GroupChange {
    */
   void write(GroupRow group, Hash cause) throws RocksDBException {
     GroupArrivals arrivals = new GroupArrivals();
+    DeferredMessages.Release release =
+        new DeferredMessages(database, batch).release(chat, group.group());
     int count = group.members();
     for (Map.Entry<Address, Membership> user : members.entrySet()) {
       MemberRow before = rows.member(chat, user.getKey());
@@ -104,6 +108,7 @@ final class GroupChange {
         new FileRows(database).roleChanged(batch, chat, user.getKey());
       }
       arrivals.member(user.getKey(), before, after);
+      release.add(user.getKey(), after.role(), user.getValue().roleChanges());
       roster.membershipChanged(chat, user.getKey());
       count += (after.isMember() ? 1 : 0) - (before.isMember() ? 1 : 0);
       removes |= before.isMember() && !after.isMember() || before.isAdmin() && !after.isAdmin();
@@ -127,6 +132,12 @@ final class GroupChange {
     batch.put(Column.CHATS_META, chat.view(), group.withMembers(count).encode());
     arrivals.addTo(batch, database, chat, group.group(), cause);
     roster.changed(chat, removes);
+    hasMoreToRelease = release.isFull();
+  }
+
+  /** Whether the written change may have authorized more deferred messages than it has released. */
+  boolean hasMoreToRelease() {
+    return hasMoreToRelease;
   }
 
   private void replace(Map<Bytes, byte[]> old, Map<Bytes, byte[]> next) throws RocksDBException {

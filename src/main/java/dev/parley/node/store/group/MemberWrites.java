@@ -14,6 +14,7 @@ import dev.parley.node.store.inbox.InboxRows;
 import dev.parley.node.store.rows.Batch;
 import dev.parley.node.store.rows.Column;
 import dev.parley.node.store.rows.ConflictOrder;
+import dev.parley.node.store.rows.DeferredMessages;
 import dev.parley.node.store.rows.GroupKeys;
 import dev.parley.node.store.rows.GroupRow;
 import dev.parley.node.store.rows.GroupRows;
@@ -384,7 +385,7 @@ public final class MemberWrites {
     invalidatePeople(op);
     GroupChange change = new GroupChange(database, batch, inbox, roster, chat);
     IncrementalUpdate update = new IncrementalUpdate(groups, change, chat, GroupOp.of(op));
-    if (!update.run()) {
+    if (!update.run() || change.hasMoreToRelease()) {
       return false;
     }
     List<Hash> earlier =
@@ -553,6 +554,7 @@ public final class MemberWrites {
       batch.put(Column.REPLAYS, chat.view(), NOTHING);
       batch.write();
     }
+    releaseDeferredMessages(chat);
     if (!postponed.containsKey(chat)) {
       batch.delete(Column.REPLAYS, chat.view());
     }
@@ -561,6 +563,22 @@ public final class MemberWrites {
     batch.forgetMessages(chat);
     roster.replayed(chat);
     roster.publish();
+  }
+
+  /** Releases the messages that a replay has authorized. If there are too many, it is repeated. */
+  private void releaseDeferredMessages(Hash chat) throws RocksDBException {
+    DeferredMessages deferred = new DeferredMessages(database, batch);
+    Group group = groups.group(chat);
+    if (group == null || !deferred.anyIn(chat)) {
+      return;
+    }
+    DeferredMessages.Release release = deferred.release(chat, group);
+    for (Address user : groups.users(chat).toList()) {
+      release.add(user, groups.role(chat, user), groups.roleChanges(chat, user));
+    }
+    if (release.isFull()) {
+      postpone(chat);
+    }
   }
 
   /**

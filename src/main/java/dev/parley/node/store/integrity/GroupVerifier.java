@@ -6,7 +6,9 @@ import dev.parley.node.store.db.Database;
 import dev.parley.node.store.group.GroupReplay;
 import dev.parley.node.store.group.GroupTooLargeException;
 import dev.parley.node.store.inbox.InboxKeys;
+import dev.parley.node.store.retention.IndexedMessage;
 import dev.parley.node.store.rows.Column;
+import dev.parley.node.store.rows.DeferredMessages;
 import dev.parley.node.store.rows.GroupKeys;
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.node.store.rows.Keys;
@@ -66,12 +68,24 @@ final class GroupVerifier {
               Column.MEMBERS,
               key,
               "has a wrong length");
+      case GroupKeys.DEFERRED -> deferred(key, value);
       default -> {
         if (!GroupKeys.isReplayed(key[GroupKeys.FORM])) {
           index(key, value);
         }
       }
     }
+  }
+
+  private void deferred(byte[] key, byte[] value) {
+    IndexedMessage held = IndexedMessage.find(database, GroupKeys.opOf(key));
+    verifier.expect(
+        held != null
+            && Arrays.equals(key, DeferredMessages.keyOf(held.message()))
+            && value.length == 0,
+        Column.MEMBERS,
+        key,
+        "is not the row of a deferred message");
   }
 
   private void index(byte[] key, byte[] value) {

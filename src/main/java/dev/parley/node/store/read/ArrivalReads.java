@@ -7,8 +7,10 @@ import dev.parley.node.store.rows.Arrival;
 import dev.parley.node.store.rows.ArrivalLog;
 import dev.parley.node.store.rows.Column;
 import dev.parley.node.store.rows.IndexEntry;
+import dev.parley.node.store.rows.Visibility;
 import dev.parley.node.store.write.RecordTable;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.records.Message;
 import dev.parley.protocol.records.SignedRecord;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -51,7 +53,10 @@ final class ArrivalReads {
       if (record != null) {
         bytes += record.contentBytes();
         if (!purged.hides(record)) {
-          entries.putIfAbsent(record.key(), new Query.Arrivals.Entry(record, cursorOf(arrival)));
+          boolean isHidden =
+              record instanceof Message message && !Visibility.mayWrite(database, message);
+          entries.putIfAbsent(
+              record.key(), new Query.Arrivals.Entry(record, cursorOf(arrival), isHidden));
         }
       }
     }

@@ -120,14 +120,17 @@ public final class Batch implements AutoCloseable {
   }
 
   /**
-   * Removes a record from all that {@link #index} has added it to. Whatever deletes or replaces a
-   * record calls this exactly once.
+   * Removes a record from all that {@link #index} has added it to, and from {@link
+   * DeferredMessages}. Whatever deletes or replaces a record calls this exactly once.
    */
   public void unindex(Domain domain, Hash key, IndexEntry seen) throws RocksDBException {
     delete(Column.seen(domain), key.view());
     delete(Column.TIMELINE, Keys.timeline(domain, seen.hlc(), key));
     changes.add(new RecordChange(domain, key.view(), seen.hlc(), false));
     authors.add(seen.author(), -seen.bytes());
+    if (domain == Domain.MESSAGES) {
+      new DeferredMessages(database, this).remove(key, seen);
+    }
   }
 
   /** Changes the bytes that an author stores outside of records. */

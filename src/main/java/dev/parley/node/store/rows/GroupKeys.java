@@ -117,6 +117,9 @@ public final class GroupKeys {
   /** {@code successor[20] author[20] op_id[32]}: the reverse of {@link #SUCCESSOR}. */
   static final byte NAMED_SUCCESSOR = 27;
 
+  /** {@code author[20] hlc[8] msg_id[32]}: see {@link DeferredMessages}. */
+  public static final byte DEFERRED = 28;
+
   public static final int FORM = Hash.LENGTH;
 
   private static final int BODY = FORM + 1;
@@ -164,6 +167,15 @@ public final class GroupKeys {
         .putLong(~leave.hlc())
         .put(leave.id().view())
         .array();
+  }
+
+  static byte[] deferred(Hash chat, Address author, long hlc, Hash message) {
+    return Keys.join(deferredAt(chat, author, hlc), message.view());
+  }
+
+  /** A bound before an author's deferred messages with the timestamp {@code hlc}. */
+  static byte[] deferredAt(Hash chat, Address author, long hlc) {
+    return key(chat, DEFERRED, Address.LENGTH + 8).put(author.view()).putLong(hlc).array();
   }
 
   /**
@@ -228,7 +240,7 @@ public final class GroupKeys {
     return Keys.address(key, BODY);
   }
 
-  /** The op at the end of a key. */
+  /** The id of the op or message at the end of a key. */
   public static Hash opOf(byte[] key) {
     return Keys.hash(key, key.length - Hash.LENGTH);
   }

@@ -27,6 +27,7 @@ import dev.parley.protocol.records.Term;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Spliterator;
@@ -151,6 +152,16 @@ public final class GroupRows {
       throw new MalformedException("standing", "must be one byte");
     }
     return MemberRow.role(value[0]);
+  }
+
+  /** The history of a user's role, even if the member row has too many grants to hold them. */
+  public List<Membership.RoleChange> roleChanges(Hash chat, Address user) {
+    return scan(
+            GroupKeys.of(chat, GroupKeys.ROLE_CHANGE, user),
+            (key, role) ->
+                new Membership.RoleChange(
+                    Keys.longAt(key, key.length - Long.BYTES), MemberRow.role(role[0])))
+        .toList();
   }
 
   /** The position of an op, null if it is not listed for clients. */

@@ -77,6 +77,10 @@ public final class MessageKeys {
     return keyOrPrefix[0] == DIALOG;
   }
 
+  static boolean isInGroup(byte[] keyOrPrefix) {
+    return keyOrPrefix[0] == GROUP || keyOrPrefix[0] == ADDRESSED_IN_GROUP;
+  }
+
   public static boolean isAddressed(byte[] keyOrPrefix) {
     return keyOrPrefix[0] == ADDRESSED_IN_DIALOG || keyOrPrefix[0] == ADDRESSED_IN_GROUP;
   }

@@ -72,8 +72,13 @@ public final class Visibility implements AutoCloseable {
 
   /** Whether a visible message is only a response in a channel. */
   public static boolean isResponse(Database database, Message message) {
-    return message.kind() == ChatKind.CHANNEL
-        && !isVisible(database, message.chat(), message.kind(), message, Group::mayWrite);
+    return message.kind() == ChatKind.CHANNEL && !mayWrite(database, message);
+  }
+
+  /** Whether {@link #withoutResponses} allows a message, with or without {@code to}. */
+  public static boolean mayWrite(Database database, Message message) {
+    return message.kind() == ChatKind.DM
+        || isVisible(database, message.chat(), message.kind(), message, Group::mayWrite);
   }
 
   /** Whether members see the record of a file. */

@@ -14,6 +14,7 @@ import dev.parley.node.store.retention.RetractedMessages;
 import dev.parley.node.store.rows.Batch;
 import dev.parley.node.store.rows.Column;
 import dev.parley.node.store.rows.ConflictOrder;
+import dev.parley.node.store.rows.DeferredMessages;
 import dev.parley.node.store.rows.DirectiveRows;
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.node.store.rows.IndexEntry;
@@ -152,8 +153,13 @@ final class MessageWrites {
     }
     batch.write();
     boolean visible = isVisible(message);
+    boolean wasDeferred = new DeferredMessages(database, batch).contains(held);
     new IndexedMessage(held, seen).delete(batch, inbox);
     Outcome stored = store(message);
+    if (wasDeferred) {
+      // The new timestamp may be within the author's membership.
+      batch.arrived(message);
+    }
     if (message.hlc() < held.hlc()) {
       announce(message, visible, batch::restamped);
     }

@@ -15,9 +15,11 @@ import dev.parley.node.store.inbox.InboxRows;
 import dev.parley.node.store.purge.PurgeFilter;
 import dev.parley.node.store.purge.Purger;
 import dev.parley.node.store.retention.ExpiryClock;
+import dev.parley.node.store.retention.IndexedMessage;
 import dev.parley.node.store.retention.Retention;
 import dev.parley.node.store.rows.Batch;
 import dev.parley.node.store.rows.Column;
+import dev.parley.node.store.rows.DeferredMessages;
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.node.store.rows.IndexEntry;
 import dev.parley.node.store.rows.RecentMessagesCache;
@@ -27,6 +29,7 @@ import dev.parley.node.store.rows.Visibility;
 import dev.parley.node.store.write.RecordTable.WriteContext;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.clock.Hlc;
 import dev.parley.protocol.clock.HybridClock;
@@ -97,6 +100,9 @@ public final class RecordWrites implements AutoCloseable {
 
   /** Applies a record, which becomes visible with {@link #write}. */
   public Outcome apply(SignedRecord record, Source source) throws RocksDBException {
+    if (source == Source.SKIPPED) {
+      return defer(record.key());
+    }
     if (source == Source.SIBLING) {
       Outcome outcome = apply(record, Source.REPLICA);
       return outcome.refusal() != null || hasEffect(record)
@@ -124,6 +130,19 @@ public final class RecordWrites implements AutoCloseable {
       retention.stored(record, outcome.hlc());
     }
     return outcome;
+  }
+
+  /**
+   * Defers the stored copy of a message, which may have been replaced or deleted since the read.
+   */
+  private Outcome defer(Hash id) throws RocksDBException {
+    batch.flushIfTouched(id);
+    IndexedMessage held = IndexedMessage.find(database, id);
+    if (held == null) {
+      return Outcome.refused(id, Refusal.ERASED);
+    }
+    new DeferredMessages(database, batch).defer(held.message());
+    return Outcome.known(id, held.seen().hlc());
   }
 
   private Outcome applyInDomain(SignedRecord record, Source source) throws RocksDBException {

@@ -189,6 +189,8 @@ public final class WriterVerticle extends VerticleBase {
   }
 
   private void replayed() {
+    // A replay can add messages to the arrival log, which the streams of committed messages follow.
+    vertx.eventBus().publish(addresses.committed(), new Committed(List.of()));
     wakeEventFeed();
     purges.wake();
   }
