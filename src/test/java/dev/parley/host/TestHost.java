@@ -45,7 +45,11 @@ final class TestHost implements AutoCloseable {
   private final int port;
 
   TestHost(Path data) {
-    node = await(Parley.create(vertx, ParleyOptions.fromJson(settings(data))));
+    this(settings(data));
+  }
+
+  TestHost(JsonObject settings) {
+    node = await(Parley.create(vertx, ParleyOptions.fromJson(settings)));
     host = await(ChatHost.create(vertx, node, SECRET, "Hill School"));
     port =
         await(vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1")).actualPort();

@@ -90,7 +90,7 @@ public final class PushApi {
   private void add(AuthenticatedCall call) {
     Address user = user(call);
     String endpoint = SmallBody.text(call, "endpoint");
-    Object ip = clientIp.of(call.request());
+    Object ip = clientIp.of(call.exchange());
     ClientNetwork network = ClientNetwork.of(clientIp.address(call.request()));
     try {
       long nowMs = clock.millis();

@@ -195,7 +195,7 @@ public final class ReadYourWrites implements AccessControl {
 
   private Future<Void> await(
       AuthenticatedCall call, List<Query.Write> missing, boolean isStranger) {
-    Object ip = clientIp.of(call.request());
+    Object ip = clientIp.of(call.exchange());
     // Avoid 503 here: a load balancer would take the node out of service.
     if (waitingByIp.getOrDefault(ip, 0) == MAX_WAITING_PER_IP) {
       throw HttpError.rateLimited("IP address", 0);

@@ -82,7 +82,7 @@ public final class UserRateLimits {
    */
   public void chargeBatch(AuthenticatedCall call, int requests) {
     if (requests > 1) {
-      perIp.charge(clientIp.of(call.request()), requests - 1, "IP address", call.response());
+      perIp.charge(clientIp.of(call.exchange()), requests - 1, "IP address", call.response());
       charge(call, requests - 1);
     }
   }
@@ -94,7 +94,7 @@ public final class UserRateLimits {
    * @return a callback that refunds the unused tokens
    */
   public IntConsumer chargeWork(AuthenticatedCall call, int tokens) {
-    Object ip = clientIp.of(call.request());
+    Object ip = clientIp.of(call.exchange());
     Object user = keyOfUser(call);
     perIp.overdraw(ip, tokens);
     perAddress.overdraw(user, tokens);
@@ -118,7 +118,7 @@ public final class UserRateLimits {
           boolean mayBeForged = code.status() <= 401;
           if (mayBeForged || code.status() < 500 && !isMember.test(claimed)) {
             int tokens = REJECTION_TOKENS + call.body().length / BODY_BYTES_PER_TOKEN;
-            perIp.overdraw(clientIp.of(call.request()), tokens);
+            perIp.overdraw(clientIp.of(call.exchange()), tokens);
           }
         });
   }
@@ -132,6 +132,6 @@ public final class UserRateLimits {
   }
 
   private Object keyOfUser(AuthenticatedCall call) {
-    return isPrivate ? new UserAtIp(call.user(), clientIp.of(call.request())) : call.user();
+    return isPrivate ? new UserAtIp(call.user(), clientIp.of(call.exchange())) : call.user();
   }
 }

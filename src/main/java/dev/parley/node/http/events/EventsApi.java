@@ -40,7 +40,7 @@ public final class EventsApi {
       call.end(200, null);
       return;
     }
-    Object ip = clientIp.of(call.request());
+    Object ip = clientIp.of(call.exchange());
     streams.open(call.exchange(), ip, call.user(), cursor, maxMissed, poll);
   }
 

@@ -76,7 +76,7 @@ public final class AdminApi {
     call.query();
     String entered = SmallBody.text(call, "code");
     Address user = call.user();
-    OneTimeCode code = operators.redeem(entered, clientIp.of(call.request()));
+    OneTimeCode code = operators.redeem(entered, clientIp.of(call.exchange()));
     vertx
         .executeBlocking(() -> {
           operators.save(user);

@@ -6,7 +6,10 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.SocketAddress;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The rate limit key of a client: its IPv4 address, or its IPv6 network. */
 public final class ClientIp {
@@ -14,14 +17,39 @@ public final class ClientIp {
   /** Length of the network prefix in bytes: one IPv6 subscriber has at least a /64. */
   private static final int IPV6_PREFIX = 8;
 
+  private static final String FORWARDED_FOR = "x-forwarded-for";
+
+  private static final Logger LOG = LoggerFactory.getLogger(ClientIp.class);
+
+  /**
+   * The key of a client of an application's server. Whichever address such a client has or forges,
+   * it shares no limit with the application's own client, which uses the node's port.
+   */
+  private record AtApplication(Object ip) {}
+
   private final boolean trustForwardedFor;
+  private final AtomicBoolean hasWarned = new AtomicBoolean();
 
   public ClientIp(boolean trustForwardedFor) {
     this.trustForwardedFor = trustForwardedFor;
   }
 
-  public Object of(HttpServerRequest request) {
-    return key(address(request));
+  public Object of(HttpExchange exchange) {
+    Object ip = key(address(exchange.request()));
+    return exchange.isMounted() ? new AtApplication(ip) : ip;
+  }
+
+  /** Warns once if an application passes on a proxy's request whose client address is ignored. */
+  void warnOfUntrustedProxy(HttpExchange exchange) {
+    if (exchange.isMounted()
+        && !trustForwardedFor
+        && exchange.request().headers().contains(FORWARDED_FOR)
+        && !hasWarned.getAndSet(true)) {
+      LOG.warn(
+          "a request has X-Forwarded-For, but http.trust_forwarded_for is off. If your server is"
+              + " behind a reverse proxy, turn it on: all clients now share the proxy's rate limit,"
+              + " so one of them can lock out the others");
+    }
   }
 
   /** The client's whole IP address; empty if it has none. */
@@ -45,7 +73,7 @@ public final class ClientIp {
 
   /** The address that the nearest proxy appended. A client can forge everything before it. */
   private static @Nullable String forwarded(HttpServerRequest request) {
-    List<String> values = request.headers().getAll("x-forwarded-for");
+    List<String> values = request.headers().getAll(FORWARDED_FOR);
     if (values.isEmpty()) {
       return null;
     }

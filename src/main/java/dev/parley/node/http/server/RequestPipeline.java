@@ -153,7 +153,8 @@ public final class RequestPipeline {
     if (notReady != null && (endpoint == null || !endpoint.isOperations())) {
       throw HttpError.because(ErrorCode.NOT_READY, notReady);
     }
-    Object ip = clientIp.of(request);
+    clientIp.warnOfUntrustedProxy(exchange);
+    Object ip = clientIp.of(exchange);
     boolean isSigned =
         endpoint != null
             && (endpoint.isSigned() || endpoint.maySign() && Credentials.areIn(request.headers()));

@@ -50,7 +50,7 @@ public final class WriteLimit {
     }
     int factor = call.endpoint().access() == Endpoint.Access.RECORD ? 1 : OP_FACTOR;
     int bytes = RECORD_BYTES + factor * call.body().length;
-    long waitNanos = buckets.take(clientIp.of(call.request()), bytes);
+    long waitNanos = buckets.take(clientIp.of(call.exchange()), bytes);
     if (waitNanos > 0) {
       throw HttpError.tooMuchWritten(waitNanos);
     }
@@ -66,7 +66,7 @@ public final class WriteLimit {
     if (isOff || size == 0) {
       return () -> {};
     }
-    Object ip = clientIp.of(call.request());
+    Object ip = clientIp.of(call.exchange());
     int bytes = (int) Math.min(Pieces.charged(size), Integer.MAX_VALUE);
     long waitNanos = files.take(ip, bytes);
     if (waitNanos > 0) {
