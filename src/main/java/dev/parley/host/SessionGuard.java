@@ -4,7 +4,6 @@ import dev.parley.node.http.api.MessageBody;
 import dev.parley.node.http.api.OpsBody;
 import dev.parley.node.http.authentication.AuthenticatedCall;
 import dev.parley.node.http.authentication.Guard;
-import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.request.ErrorCode;
 import dev.parley.node.http.request.HttpError;
 import dev.parley.node.http.roster.JoinBody;
@@ -12,7 +11,6 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.SignedRecord;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -78,9 +76,6 @@ final class SessionGuard implements Guard {
   }
 
   private void enterAsUser(AuthenticatedCall call, Runnable handler) {
-    if (call.endpoint() == Endpoint.EVENTS) {
-      limitLifetime(call);
-    }
     call.then(
         isAllowed(call),
         isAllowed -> {
@@ -109,13 +104,9 @@ final class SessionGuard implements Guard {
     };
   }
 
-  /**
-   * Ends an event stream after a while. The client resumes it with a new request, by its cursor.
-   */
-  private void limitLifetime(AuthenticatedCall call) {
-    Vertx vertx = call.routing().vertx();
-    long timer = vertx.setTimer(streamLifetime.toMillis(), expired -> call.response().end());
-    call.exchange().onClose(() -> vertx.cancelTimer(timer));
+  @Override
+  public Duration streamLifetime() {
+    return streamLifetime;
   }
 
   @Override

@@ -4,8 +4,10 @@ import dev.parley.node.http.server.HttpCall;
 import dev.parley.protocol.records.SignedRecord;
 import io.vertx.core.Future;
 import io.vertx.ext.web.RoutingContext;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An embedding application's access control, which runs after authentication and before the node's
@@ -37,6 +39,14 @@ public interface Guard extends AccessControl {
   /** Makes the node's router apply this guard to a request, and passes the request on. */
   default void attachTo(RoutingContext routing) {
     routing.put(Guard.class.getName(), this).next();
+  }
+
+  /**
+   * Returns how long an event stream may stay open before its client must pass this guard again;
+   * null for no limit.
+   */
+  default @Nullable Duration streamLifetime() {
+    return null;
   }
 
   /** Returns a test for which of these verified records the caller may re-upload. */

@@ -136,6 +136,7 @@ public final class EventStreams {
    *
    * @param cursor the client's last position; null to begin with the next event
    * @param poll how long a long poll waits for an event; null for an endless stream
+   * @param lifetime after which the client must resume the stream with a new request; null for none
    */
   void open(
       HttpExchange exchange,
@@ -143,7 +144,8 @@ public final class EventStreams {
       Address user,
       @Nullable String cursor,
       int maxMissed,
-      @Nullable Duration poll) {
+      @Nullable Duration poll,
+      @Nullable Duration lifetime) {
     ServerSentEvents stream = new ServerSentEvents(this, exchange, user, cursor, maxMissed);
     stream.slot(quota.take(ip, user, reason -> context.runOnContext(lost -> stream.end(reason))));
     visits.accept(user);
@@ -153,6 +155,9 @@ public final class EventStreams {
     add(stream);
     if (poll != null) {
       stream.poll(Alarm.of(vertx, stream::finishPoll), poll);
+    }
+    if (lifetime != null) {
+      stream.limitLifetime(Alarm.of(vertx, () -> stream.run(stream::expire)), lifetime);
     }
     if (stopped) {
       stream.end(End.STOPPING);
@@ -285,9 +290,9 @@ public final class EventStreams {
       // The client left while the feed was reading.
       feed.close(number);
     } else if (answer.succeeded()) {
-      stream.page(answer.result());
+      stream.run(() -> stream.page(answer.result()));
     } else {
-      stream.failed(answer.cause());
+      stream.run(() -> stream.failed(answer.cause()));
       failed.add(stream);
     }
   }
@@ -313,8 +318,10 @@ public final class EventStreams {
     failed.clear();
     for (ServerSentEvents stream : all()) {
       int spread = (int) (stream.number() % SPREAD_TICKS);
-      stream.sendStatus(status, STATUS_TICKS);
-      stream.tick(HEARTBEAT_TICKS - 1 - spread, stallTicks);
+      stream.run(() -> {
+        stream.sendStatus(status, STATUS_TICKS);
+        stream.tick(HEARTBEAT_TICKS - 1 - spread, stallTicks);
+      });
     }
     if (hadEvents || status != null && status.dependsOnPeers()) {
       hadEvents = false;

@@ -1,6 +1,7 @@
 package dev.parley.node.http.events;
 
 import dev.parley.node.http.authentication.AuthenticatedCall;
+import dev.parley.node.http.authentication.Guard;
 import dev.parley.node.http.authentication.Handlers;
 import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.request.HttpError;
@@ -41,7 +42,8 @@ public final class EventsApi {
       return;
     }
     Object ip = clientIp.of(call.exchange());
-    streams.open(call.exchange(), ip, call.user(), cursor, maxMissed, poll);
+    Duration lifetime = Guard.of(call).streamLifetime();
+    streams.open(call.exchange(), ip, call.user(), cursor, maxMissed, poll, lifetime);
   }
 
   /** Returns the cursor from which the client resumes its event stream; null for a new client. */

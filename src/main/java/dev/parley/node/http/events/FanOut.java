@@ -64,7 +64,11 @@ final class FanOut {
           vertx.setTimer(1, timer -> run());
           return;
         }
-        write(streams.get(receivers.next()));
+        ServerSentEvents stream = streams.get(receivers.next());
+        // The stream may have ended, or switched back to pages under a new number.
+        if (stream != null && stream.isLive()) {
+          stream.run(() -> write(stream));
+        }
       } else if (text != null) {
         text.release();
         text = null;
@@ -77,11 +81,7 @@ final class FanOut {
     }
   }
 
-  private void write(@Nullable ServerSentEvents stream) {
-    // The stream may have ended, or switched back to pages under a new number.
-    if (stream == null || !stream.isLive()) {
-      return;
-    }
+  private void write(ServerSentEvents stream) {
     text = text == null ? new SharedChunk(new EventWriter().delivery(delivery).toBuffer()) : text;
     if (delivery.event() == null) {
       stream.signal(text);

@@ -16,6 +16,8 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerResponse;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The server-sent events (SSE) stream of one client, which is the last hop of a message.
@@ -26,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A long poll is a stream that ends as soon as it has something to deliver, since a buffering
  * proxy forwards a response only when it is complete.
+ *
+ * <p>Only this class ends the response. The loops that serve many streams write to each inside
+ * {@link #run}, so that one stream's failure harms no other.
  */
 final class ServerSentEvents {
 
@@ -37,6 +42,8 @@ final class ServerSentEvents {
     LIVE,
     ENDED
   }
+
+  private static final Logger LOG = LoggerFactory.getLogger(ServerSentEvents.class);
 
   static final CharSequence CONTENT_TYPE = HttpHeaders.createOptimized("text/event-stream");
 
@@ -67,6 +74,9 @@ final class ServerSentEvents {
 
   /** Ends a long poll; null for an endless stream. */
   private @Nullable Alarm pollEnd;
+
+  /** Ends the stream after its lifetime; null if that is unlimited. */
+  private @Nullable Alarm expiry;
 
   /** Whether the poll ends once the client has received what was written. */
   private boolean isPollFinished;
@@ -124,6 +134,26 @@ final class ServerSentEvents {
   void poll(Alarm end, Duration timeout) {
     pollEnd = end;
     end.within(timeout.toMillis());
+  }
+
+  /** Limits how long the stream stays open. The alarm must call {@link #expire}. */
+  void limitLifetime(Alarm end, Duration lifetime) {
+    expiry = end;
+    end.within(lifetime.toMillis());
+  }
+
+  /** Runs a step of this stream. If the step throws, that is logged, and the stream is aborted. */
+  void run(Runnable step) {
+    try {
+      step.run();
+    } catch (RuntimeException e) {
+      LOG.error("an event stream has failed, and is closed", e);
+      if (state != State.ENDED) {
+        leave();
+      }
+      exchange.abandon();
+      exchange.abort();
+    }
   }
 
   void finishPoll() {
@@ -279,11 +309,24 @@ final class ServerSentEvents {
     }
   }
 
-  /** Ends the stream with an {@code end} event. A slow client may not receive it. */
-  void end(End reason) {
-    if (state == State.ENDED) {
-      return;
+  /** Ends the stream without an {@code end} event, so that the client simply resumes it. */
+  void expire() {
+    leave();
+    if (response.hasBegun()) {
+      streams.end(response, new EventWriter().heartbeat(requireNonNull(cursor)).toBuffer());
+    } else {
+      exchange.fail(HttpError.because(ErrorCode.UNAVAILABLE, "the store has not answered in time"));
     }
+  }
+
+  /** Ends the stream with an {@code end} event. A slow client may not receive it. Never throws. */
+  void end(End reason) {
+    if (state != State.ENDED) {
+      run(() -> sendEnd(reason));
+    }
+  }
+
+  private void sendEnd(End reason) {
     leave();
     streams.metrics().ended(reason);
     if (!response.hasBegun()) {
@@ -305,6 +348,9 @@ final class ServerSentEvents {
     streams.remove(this, slot);
     if (pollEnd != null) {
       pollEnd.close();
+    }
+    if (expiry != null) {
+      expiry.close();
     }
     if (response.isFlushed()) {
       releaseMemory();

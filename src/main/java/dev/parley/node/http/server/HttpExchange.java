@@ -14,6 +14,7 @@ import dev.parley.protocol.records.SignedRecord;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import java.util.function.Consumer;
@@ -99,7 +100,10 @@ public final class HttpExchange {
     return routed != null && routed.isMounted();
   }
 
-  /** Runs an action when the response has ended, or the client has disconnected. */
+  /**
+   * Runs an action when the response has ended, or the client has disconnected. It misses a
+   * disconnect that has already happened, which {@link #run} rules out for a GET.
+   */
   public void onClose(Runnable action) {
     routed().routing().addEndHandler(closed -> action.run());
   }
@@ -182,7 +186,10 @@ public final class HttpExchange {
     return ended;
   }
 
-  /** Runs a step, and responds with an error if it throws. */
+  /**
+   * Runs a step, and responds with an error if it throws. Every asynchronous stage continues here,
+   * so no stream, poll or download starts for a client that has gone. A write still completes.
+   */
   public void run(Runnable step) {
     if (span == null) {
       runOrFail(step);
@@ -191,8 +198,13 @@ public final class HttpExchange {
     }
   }
 
+  private boolean isReadOfClosedClient() {
+    return response().closed()
+        && (HttpMethod.GET.equals(request.method()) || HttpMethod.HEAD.equals(request.method()));
+  }
+
   private void runOrFail(Runnable step) {
-    if (isAnsweredByApplication()) {
+    if (isAnsweredByApplication() || isReadOfClosedClient()) {
       abandon();
       return;
     }
