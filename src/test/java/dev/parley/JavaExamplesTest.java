@@ -34,9 +34,13 @@ import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.CookieManager;
 import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,6 +84,24 @@ public class JavaExamplesTest {
   private static final List<String> INTERNAL_PAGES = List.of("build/libp2p.md", "run/demos.md");
   private static final Pattern PRINTS = Pattern.compile("// prints (.*)");
   private static final Pattern KEY_FILE = Pattern.compile("Account.open\\(Path.of\\(\"(.+?)\"");
+  private static final String LOGIN = "login";
+
+  /** Logs in and out as the guide says. The session outlives the logout, as a thief's can. */
+  private static final String LOGIN_ROUTES =
+      """
+      router.get("/login").handler(context -> {
+        String userId = "4711";
+        logins.put(context.session().regenerateId().id(), userId);
+        context.end();
+      });
+      router.get("/revoke").handler(context -> {
+        String userId = "4711";
+        logins.values().removeIf(userId::equals);
+        context.end();
+      });
+      out.print(vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1").await().actualPort());
+      """;
+
   private static final String IMPORTS =
       """
       import dev.parley.client.*;
@@ -242,6 +264,7 @@ public class JavaExamplesTest {
         }
       }
     }
+    snippets.add(new Snippet(LOGIN, withContext(HOST_PAGE, LOGIN_ROUTES)));
     return snippets;
   }
 
@@ -308,6 +331,31 @@ public class JavaExamplesTest {
     } finally {
       example.vertx.close().await();
     }
+  }
+
+  @Test
+  void a_revoked_login_has_no_chat_although_its_session_still_exists() throws Exception {
+    Given application = (Given) compiled.loadClass(LOGIN).getConstructor().newInstance();
+    try (HttpClient browser = HttpClient.newBuilder().cookieHandler(new CookieManager()).build()) {
+      application.run();
+      URI url =
+          URI.create("http://127.0.0.1:" + application.output.toString(StandardCharsets.UTF_8));
+
+      statusOf(browser, url.resolve("/login"));
+      assertThat(statusOf(browser, url.resolve("/chat/account"))).isEqualTo(200);
+      statusOf(browser, url.resolve("/revoke"));
+      assertThat(statusOf(browser, url.resolve("/chat/account"))).isEqualTo(401);
+    } finally {
+      application.vertx.close().await();
+    }
+  }
+
+  private static int statusOf(HttpClient browser, URI url) throws Exception {
+    HttpRequest request =
+        HttpRequest.newBuilder(url)
+            .headers("Sec-Fetch-Site", "same-origin", "Sec-Fetch-Dest", "empty")
+            .build();
+    return browser.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
   }
 
   /** The guide says itself that direct sessions are internal. */

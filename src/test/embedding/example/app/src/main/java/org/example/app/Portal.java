@@ -44,7 +44,9 @@ public final class Portal {
             // A single instance needs no port for peers.
             .put("roles", JsonArray.of("store", "http"))
             // A free port on loopback, which only ChatHost uses.
-            .put("http", JsonObject.of("host", "127.0.0.1", "port", 0));
+            .put("http", JsonObject.of("host", "127.0.0.1", "port", 0))
+            // The portal listens on loopback, so other machines reach it only through a proxy.
+            .put("http.trust_forwarded_for", true);
     Parley node = Parley.create(vertx, ParleyOptions.fromJson(settings)).await();
     byte[] secret = ChatSecret.load(data.resolve("secret"));
     ChatHost host = ChatHost.create(vertx, node, secret, School.NAME).await();
@@ -57,7 +59,7 @@ public final class Portal {
     HttpServer server =
         vertx
             .createHttpServer()
-            .requestHandler(new Routes(host, groups).router(vertx))
+            .requestHandler(new Routes(host, groups, new Logins()).router(vertx))
             .listen(port, "127.0.0.1")
             .await();
 

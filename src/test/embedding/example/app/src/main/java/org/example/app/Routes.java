@@ -21,7 +21,7 @@ import org.example.app.School.SchoolClass;
 import org.example.app.School.User;
 
 /** The portal's HTTP routes. They run on an event loop, so nothing here blocks. */
-record Routes(ChatHost host, ClassGroups groups) {
+record Routes(ChatHost host, ClassGroups groups, Logins logins) {
 
   private static final URI CHAT = URI.create("/chat/");
 
@@ -47,8 +47,8 @@ record Routes(ChatHost host, ClassGroups groups) {
     router.post().handler(BodyHandler.create(false).setBodyLimit(16_384));
     router.post().handler(Routes::rejectCrossOrigin);
     router.get("/login").handler(context -> sendHtml(context, Pages.login("")));
-    router.post("/login").handler(Routes::logIn);
-    router.post("/logout").handler(Routes::logOut);
+    router.post("/login").handler(this::logIn);
+    router.post("/logout").handler(this::logOut);
     router.get("/").handler(loggedIn(this::sendHome));
     router.get("/unread").handler(loggedIn(this::sendUnread));
     router.post("/notices").handler(loggedIn(this::postNotice));
@@ -56,11 +56,11 @@ record Routes(ChatHost host, ClassGroups groups) {
   }
 
   /** Returns the id of the logged-in user, or null. The chat needs to know nothing else. */
-  private static String userId(RoutingContext context) {
-    return context.session().get("user");
+  private String userId(RoutingContext context) {
+    return logins.userId(context.session());
   }
 
-  private static Handler<RoutingContext> loggedIn(BiConsumer<RoutingContext, User> handler) {
+  private Handler<RoutingContext> loggedIn(BiConsumer<RoutingContext, User> handler) {
     return context ->
         School.user(userId(context))
             .ifPresentOrElse(
@@ -77,21 +77,20 @@ record Routes(ChatHost host, ClassGroups groups) {
     }
   }
 
-  private static void logIn(RoutingContext context) {
+  private void logIn(RoutingContext context) {
     Optional<User> user = School.authenticate(field(context, "user"), field(context, "password"));
     if (user.isEmpty()) {
       context.response().setStatusCode(403);
       sendHtml(context, Pages.login("Wrong user or password."));
       return;
     }
-    // A new session id prevents session fixation.
-    context.session().regenerateId().put("user", user.get().id());
+    logins.logIn(context.session(), user.get().id());
     context.redirect("/");
   }
 
-  /** Ends the session, and with it the user's access to the chat. */
-  private static void logOut(RoutingContext context) {
-    context.session().destroy();
+  /** Ends the login, and with it the user's access to the chat. */
+  private void logOut(RoutingContext context) {
+    logins.logOut(context.session());
     context.redirect("/login");
   }
 
