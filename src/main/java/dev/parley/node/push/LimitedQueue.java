@@ -1,22 +1,31 @@
 package dev.parley.node.push;
 
 import io.vertx.core.Future;
+import io.vertx.core.eventbus.ReplyException;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs tasks in order, with limited concurrency. An item that is already waiting is not added
- * again. Confined to one Vert.x context.
+ * again. A task that fails or throws stops no other. Confined to one Vert.x context.
  */
 final class LimitedQueue<T> {
+
+  private static final Logger LOG = LoggerFactory.getLogger(LimitedQueue.class);
+
+  private static final long LOG_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   private final int maxRunning;
   private final Function<T, Future<?>> task;
   private final Set<T> waiting = new LinkedHashSet<>();
   private int running;
   private boolean starting;
+  private long loggedAt = System.nanoTime() - LOG_INTERVAL_NANOS;
 
   LimitedQueue(int maxRunning, Function<T, Future<?>> task) {
     this.maxRunning = maxRunning;
@@ -39,12 +48,25 @@ final class LimitedQueue<T> {
       T subject = first.next();
       first.remove();
       running++;
-      task.apply(subject)
+      Future.succeededFuture()
+          .compose(_ -> task.apply(subject))
+          .onFailure(this::log)
           .onComplete(done -> {
             running--;
             next();
           });
     }
     starting = false;
+  }
+
+  /** Logs a failure. A store that is overloaded or unavailable reports that itself. */
+  private void log(Throwable failure) {
+    long now = System.nanoTime();
+    if (!(failure instanceof ReplyException) && now - loggedAt >= LOG_INTERVAL_NANOS) {
+      loggedAt = now;
+      LOG.error("cannot process a push notification", failure);
+    } else {
+      LOG.debug("cannot process a push notification: {}", failure.toString());
+    }
   }
 }
