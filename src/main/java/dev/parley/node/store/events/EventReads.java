@@ -3,6 +3,7 @@ package dev.parley.node.store.events;
 import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.bus.events.Event;
 import dev.parley.node.store.db.Database;
+import dev.parley.node.store.db.StoreException;
 import dev.parley.node.store.inbox.DialogRows;
 import dev.parley.node.store.inbox.InboxChats;
 import dev.parley.node.store.rows.Arrival;
@@ -31,18 +32,26 @@ import dev.parley.protocol.records.ReadMark;
 import dev.parley.protocol.records.RecordCodec;
 import dev.parley.protocol.records.SignedRecord;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Builds the event for an arrival from the stored record. */
 final class EventReads {
+
+  private static final Logger LOG = LoggerFactory.getLogger(EventReads.class);
+
+  private static final long LOG_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   private final Database database;
   private final GroupRows groups;
   private final RosterRows roster;
   private final InboxChats chats;
   private final NodeIdCache origins = new NodeIdCache();
+  private long loggedAt = System.nanoTime() - LOG_INTERVAL_NANOS;
 
   EventReads(Database database) {
     this.database = database;
@@ -62,9 +71,27 @@ final class EventReads {
 
   /**
    * The event of an arrival, without the receiver's role. Null if the record has expired, was
-   * replaced by a later one, or is not visible to members.
+   * replaced by a later one, is not visible to members, or cannot be decoded.
+   *
+   * @throws StoreException if the storage fails, since a later attempt may succeed
    */
   @Nullable Event event(Arrival arrival) {
+    try {
+      return load(arrival);
+    } catch (StoreException storageFailure) {
+      throw storageFailure;
+    } catch (RuntimeException e) {
+      // Every attempt would fail in the same way, so no stream would ever get past this arrival.
+      long now = System.nanoTime();
+      if (now - loggedAt >= LOG_INTERVAL_NANOS) {
+        loggedAt = now;
+        LOG.error("skipping the event of record {}, which cannot be read", arrival.key(), e);
+      }
+      return null;
+    }
+  }
+
+  private @Nullable Event load(Arrival arrival) {
     byte[] seen = database.get(Column.seen(arrival.domain()), arrival.key().view());
     if (seen == null) {
       return null;
