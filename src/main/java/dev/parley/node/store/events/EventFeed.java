@@ -130,9 +130,11 @@ final class EventFeed {
     }
   }
 
-  /** Returns the events that a stream has missed. Without a cursor it starts at the next record. */
+  /**
+   * Returns the events that a stream has missed. Without a cursor it starts at the next record.
+   * Call {@link #advance} first, until the feed has caught up.
+   */
   EventPage read(EventQuery.Read query) {
-    while (advance()) {}
     Listener listener = registry.touchListener(query.listener(), clock.getAsLong());
     registry.close(listener, query.stream());
     Subscriber subscriber = reads.subscriber(query.user());
@@ -246,7 +248,10 @@ final class EventFeed {
     return arrival.domain() == Domain.IDENTITY && database.options().network() == null;
   }
 
-  /** Sends the next arrivals to live streams; returns whether there may be more. */
+  /**
+   * Sends the next arrivals to live streams; returns whether there may be more. After an exception
+   * the feed must be discarded, since it may have skipped an arrival.
+   */
   boolean advance() {
     int count =
         ArrivalLog.after(

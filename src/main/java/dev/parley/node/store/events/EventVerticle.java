@@ -90,8 +90,18 @@ public final class EventVerticle extends VerticleBase {
    * later cursors.
    */
   private void confirm(EventQuery.Confirm confirm) {
-    while (feed != null && feed.advance()) {}
+    catchUp();
     cursors.confirm(confirm.peerId(), confirm.cursor());
+  }
+
+  /** Sends all new arrivals to live streams. A failure resets the feed, as in {@link #advance}. */
+  private void catchUp() {
+    try {
+      while (feed != null && feed.advance()) {}
+    } catch (RuntimeException e) {
+      feed = null;
+      throw e;
+    }
   }
 
   private void forgetSilent() {
@@ -113,6 +123,7 @@ public final class EventVerticle extends VerticleBase {
     EventQuery query = message.body();
     try {
       if (query instanceof EventQuery.Read read) {
+        catchUp();
         message.reply(feed().read(read));
       } else if (query instanceof EventQuery.Check check) {
         message.reply(feed().check(check));

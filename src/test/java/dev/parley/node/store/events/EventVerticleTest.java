@@ -5,6 +5,7 @@ import static dev.parley.node.store.RecordFactory.NOW;
 import static dev.parley.node.store.RecordFactory.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.ExpectedErrors;
 import dev.parley.Wait;
 import dev.parley.node.bus.events.EventPage;
 import dev.parley.node.bus.events.EventQuery;
@@ -12,7 +13,11 @@ import dev.parley.node.bus.events.LiveEvents;
 import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.RunningStore;
 import dev.parley.node.store.TestStore;
+import dev.parley.node.store.rows.Column;
+import dev.parley.node.store.rows.GroupKeys;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.Message;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -83,5 +88,20 @@ class EventVerticleTest {
     EventQuery.Checked checked = await(ask(new EventQuery.Check("listener")));
     assertThat(checked.session()).isEqualTo(page.session());
     assertThat(checked.sent()).isEqualTo(1);
+  }
+
+  @Test
+  @ExpectedErrors("cannot answer Read")
+  void listeners_read_again_if_a_query_fails_to_deliver_their_events() {
+    EventPage page = await(ask(new EventQuery.Read("listener", 7, bob, null, 0, 1_000)));
+    // Bypasses the writer, so that the next query is the first to see the arrival.
+    MemberOp create = RecordFactory.create(bob, 1, ChatKind.GROUP, "Crew", NOW);
+    store.local(create);
+    store.damage(Column.MEMBERS, GroupKeys.member(create.chat(), bob), new byte[0]);
+
+    Wait.failure(ask(new EventQuery.Read("listener", 8, alice, null, 0, 1_000)));
+
+    EventQuery.Checked checked = await(ask(new EventQuery.Check("listener")));
+    assertThat(checked.session()).isNotEqualTo(page.session());
   }
 }

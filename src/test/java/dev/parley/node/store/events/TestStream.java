@@ -29,6 +29,7 @@ public final class TestStream {
 
   /** Reads pages until nothing is missing. */
   TestStream open(EventFeed feed, String listener, int maxBytes) {
+    while (feed.advance()) {}
     while (!live) {
       page(
           feed.read(
