@@ -101,13 +101,16 @@ public final class WriteQueue<T> {
     List<Message<T>> taken = waiting;
     waiting = new ArrayList<>();
     waitingBytes = 0;
-    disk.checkIfDue();
-    List<Message<T>> allowed = disk.mayWrite() ? taken : refuseAllButUrgent(taken);
-    if (!allowed.isEmpty()) {
-      health.timeWrite(() -> commit.accept(allowed));
-      health.committedAfter(System.nanoTime() - waitingSince);
+    try {
+      disk.checkIfDue();
+      List<Message<T>> allowed = disk.mayWrite() ? taken : refuseAllButUrgent(taken);
+      if (!allowed.isEmpty()) {
+        health.timeWrite(() -> commit.accept(allowed));
+        health.committedAfter(System.nanoTime() - waitingSince);
+      }
+    } finally {
+      taken.forEach(request -> queued.addAndGet(-bounds.changes().applyAsInt(request.body())));
     }
-    taken.forEach(request -> queued.addAndGet(-bounds.changes().applyAsInt(request.body())));
   }
 
   private List<Message<T>> refuseAllButUrgent(List<Message<T>> requests) {
