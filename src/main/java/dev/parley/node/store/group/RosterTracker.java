@@ -14,12 +14,16 @@ import dev.parley.protocol.clock.Hlc;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the summary of the roster current. Any thread may read it; the rest is for the writer's
  * thread.
  */
 public final class RosterTracker {
+
+  private static final Logger LOG = LoggerFactory.getLogger(RosterTracker.class);
 
   private final GroupRows groups;
   private final RosterRows rows;
@@ -90,7 +94,13 @@ public final class RosterTracker {
     current = next;
     isChanged = false;
     hasRemoval = false;
-    listeners.forEach(listener -> listener.accept(next));
+    for (Consumer<RosterSummary> listener : listeners) {
+      try {
+        listener.accept(next);
+      } catch (RuntimeException e) {
+        LOG.error("a roster listener failed", e);
+      }
+    }
   }
 
   private RosterSummary read(long version, long lastRemoval) {
