@@ -206,7 +206,12 @@ public final class GroupReplayQueue {
         return;
       }
       LOG.warn(describeFrozen(chat, cause.mainAuthor));
-      groups.freeze(chat, cause);
+      try {
+        groups.freeze(chat, cause);
+      } catch (RuntimeException e) {
+        LOG.error("cannot freeze group {}", chat, e);
+        groups.repeatReplay(chat);
+      }
       updateWarning();
       coolDown(chat, COOLDOWN_FACTOR * tookMs, false);
     }
