@@ -267,8 +267,11 @@ public final class Sync implements PeerListener {
     peers.put(peer.peer(), peer);
     SyncSession session = new SyncSession(loop, peer, counters, this::received);
     sessions.put(peer.peer(), session);
+    // An exception in the preparation must fail this session, and not the tick that starts it.
     Future<LongConsumer> position =
-        preparation.apply(peer.peer()).compose(prepared -> positions.apply(peer.peer()));
+        Future.succeededFuture(peer.peer())
+            .compose(preparation)
+            .compose(prepared -> positions.apply(peer.peer()));
     session
         .run(protocol, position.mapEmpty())
         .onComplete(done -> {

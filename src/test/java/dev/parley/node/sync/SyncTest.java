@@ -80,6 +80,22 @@ class SyncTest {
   }
 
   @Test
+  void sync_continues_after_the_preparation_of_a_session_has_thrown() {
+    AtomicInteger sessions = new AtomicInteger();
+    Sync sync = second.peers().sync();
+    sync.beforeEachSession(_ -> {
+      if (sessions.getAndIncrement() == 0) {
+        throw new IllegalStateException("a bug");
+      }
+      return Future.succeededFuture();
+    });
+
+    network.connectAll().run(3 * SimulatedPeers.TICK_MILLIS);
+
+    assertThat(sync.lastSessionWith(first.host().peerId())).isEqualTo("equal");
+  }
+
+  @Test
   void both_sides_pull_their_missing_records_after_connecting() {
     for (int i = 0; i < 300; i++) {
       first.write(message("first " + i));
