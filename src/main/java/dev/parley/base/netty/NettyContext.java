@@ -71,7 +71,10 @@ public final class NettyContext {
     return Vertx.currentContext() == context;
   }
 
-  /** A promise whose handlers run on this context. */
+  /**
+   * A promise whose handlers run on this context, which reports their exceptions. Vert.x discards
+   * those of a plain {@link Promise#promise()}.
+   */
   public <T> Promise<T> promise() {
     return context.promise();
   }

@@ -1,5 +1,6 @@
 package dev.parley.node.bus;
 
+import dev.parley.base.netty.NettyContext;
 import dev.parley.base.netty.RequestSpan;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.protocol.Address;
@@ -118,7 +119,7 @@ public final class WriterClient {
     }
 
     Future<Outcome> add(SignedRecord record) {
-      Promise<Outcome> promise = Promise.promise();
+      Promise<Outcome> promise = NettyContext.of(context).promise();
       records.add(record);
       waiting.add(promise);
       return promise.future();

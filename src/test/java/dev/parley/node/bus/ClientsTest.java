@@ -11,6 +11,7 @@ import dev.parley.protocol.records.RandomRecords;
 import dev.parley.protocol.records.SignedRecord;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
 import io.vertx.junit5.VertxExtension;
@@ -99,6 +100,27 @@ class ClientsTest {
         assertThat(Refusal.of(failure(outcome))).isEqualTo(Refusal.UNAVAILABLE);
       }
     }
+  }
+
+  @Test
+  void an_exception_in_the_callback_of_a_submission_is_reported() throws Exception {
+    Queue<Throwable> reported = new ConcurrentLinkedQueue<>();
+    context.exceptionHandler(reported::add);
+    WriterClient client = writer(100);
+    Handler<Outcome> failing =
+        _ -> {
+          throw new IllegalStateException("a bug");
+        };
+    Future<Outcome> second =
+        onContext(() -> {
+          client.submit(random.message(), false).onSuccess(failing);
+          return client.submit(random.message(), false);
+        });
+
+    answer(next(submitted));
+
+    await(second);
+    assertThat(reported).extracting(Throwable::getMessage).containsExactly("a bug");
   }
 
   @Test

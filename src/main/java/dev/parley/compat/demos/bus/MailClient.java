@@ -1,6 +1,7 @@
 package dev.parley.compat.demos.bus;
 
 import dev.parley.base.MalformedException;
+import dev.parley.base.netty.NettyContext;
 import dev.parley.compat.demos.bus.MailChange.Done;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.Refusal;
@@ -133,11 +134,12 @@ public final class MailClient {
       return Future.failedFuture(Refusal.OVERLOADED.toException("too many messages wait"));
     }
     inFlight++;
-    Promise<PostResult> promise = Promise.promise();
+    NettyContext context = NettyContext.of(vertx.getOrCreateContext());
+    Promise<PostResult> promise = context.promise();
     changes.add(change);
     promises.add(promise);
     if (changes.size() == 1) {
-      vertx.getOrCreateContext().runOnContext(turn -> send());
+      context.runOnContext(turn -> send());
     }
     return promise.future();
   }

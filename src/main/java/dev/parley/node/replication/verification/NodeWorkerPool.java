@@ -1,5 +1,6 @@
 package dev.parley.node.replication.verification;
 
+import dev.parley.base.netty.NettyContext;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -41,7 +42,7 @@ public final class NodeWorkerPool implements WorkerPool, AutoCloseable {
 
   @Override
   public <T> Future<T> run(Callable<T> work) {
-    Promise<T> promise = Promise.promise();
+    Promise<T> promise = NettyContext.of(context).promise();
     try {
       threads.execute(() -> run(work, promise));
     } catch (RejectedExecutionException e) {
