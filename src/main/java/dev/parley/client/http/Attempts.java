@@ -62,10 +62,22 @@ final class Attempts {
     boolean sent = !(failure instanceof UnreachableException absent) || wasConnected(absent);
     if (sent && !answered) {
       unconfirmed.add(node);
+    } else if (failure instanceof ApiException refusal && isVerdictOnOps(refusal)) {
+      unconfirmed.remove(node);
     }
     boolean isStale =
         failure instanceof ApiException refusal && refusal.code().equals("stale_timestamp");
     stale = isStale ? node : null;
+  }
+
+  /**
+   * Whether a node has refused the ops themselves, rather than the request that carries them. A
+   * node reports success for an op that it has already applied, so such a refusal also answers the
+   * earlier attempts at that node.
+   */
+  private static boolean isVerdictOnOps(ApiException refusal) {
+    return refusal.status() < 500 && refusal.problem().containsKey("results")
+        || refusal.code().equals("invitation_ended");
   }
 
   /**

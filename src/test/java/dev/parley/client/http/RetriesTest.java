@@ -18,6 +18,7 @@ import dev.parley.client.UnreachableException;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.content.Draft;
 import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.SignedMessage;
 import io.vertx.core.Future;
@@ -108,6 +109,16 @@ class RetriesTest {
   void a_lost_message_is_signed_again_after_a_long_outage() {
     proxy.loseNextWrites(IMMEDIATE_ATTEMPTS, () -> SKIPPED_SECONDS.addAndGet(120));
     assertIsStoredOnce(ParleyClient.create(vertx, options(proxy.url())));
+  }
+
+  @Test
+  void a_lost_op_is_signed_again_after_a_long_outage() {
+    ParleyClient client = ParleyClient.create(vertx, options(proxy.url()));
+    proxy.loseNextWrites(IMMEDIATE_ATTEMPTS, () -> SKIPPED_SECONDS.addAndGet(120));
+
+    await(client.groups().create(ChatKind.GROUP, "Crew"));
+
+    assertThat(await(client.conversations(10, null)).conversations()).hasSize(1);
   }
 
   @ParameterizedTest
