@@ -28,7 +28,10 @@ import dev.parley.client.devices.DeviceMap;
 import dev.parley.client.devices.DevicesClient;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.e2ee.EncryptedClient.Delivery;
+import dev.parley.client.e2ee.Protection;
+import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.client.files.FileClient;
+import dev.parley.client.http.Results.ReceiptImpl;
 import dev.parley.client.http.Results.SentImpl;
 import dev.parley.client.http.Retries;
 import dev.parley.client.store.FullMessage;
@@ -43,6 +46,7 @@ import dev.parley.protocol.records.Directive;
 import dev.parley.protocol.records.Message;
 import io.vertx.core.Future;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -89,16 +93,37 @@ final class ChatWriter {
    */
   static class Attempts {
 
-    /** The first signed attempt, which retries must reference. */
-    volatile Repeats.@Nullable Attempt first;
+    /**
+     * Bounds the attempts during a long outage. The oldest repeat is dropped, which the node has
+     * reported as missing before each later one.
+     */
+    private static final int MAX_TRACKED = 64;
+
+    /** The attempts, oldest first. A repeat of a text references the first. */
+    volatile List<Repeats.Attempt> all = List.of();
+
+    /**
+     * Returns the callback for the records of one more attempt. Each replaces the previous one,
+     * since a request is signed anew only if the node has refused it.
+     */
+    final Consumer<Message> next(Content content) {
+      List<Repeats.Attempt> earlier = new ArrayList<>(all);
+      if (earlier.size() == MAX_TRACKED) {
+        earlier.remove(1);
+      }
+      return record ->
+          signed(
+              content,
+              Stream.concat(earlier.stream(), Stream.of(Repeats.Attempt.of(record))).toList());
+    }
 
     /**
      * Called before each signed attempt is sent. Throwing aborts the send.
      *
      * @param content the content, including the ids and keys of its files
      */
-    void signed(Content content, Repeats.Attempt firstAttempt) {
-      first = firstAttempt;
+    void signed(Content content, List<Repeats.Attempt> attempts) {
+      all = attempts;
     }
   }
 
@@ -119,32 +144,40 @@ final class ChatWriter {
    * @param how the attachments, the write concern, and whether to encrypt
    */
   void resume(Recipient to, Content.Text text, Outgoing how, Attempts attempts) {
-    if (attempts.first == null) {
+    if (attempts.all.isEmpty()) {
       sendWithFiles(to, text, how, attempts);
-    } else if (!hasArrived(to, attempts.first)) {
+    } else if (findArrived(to, attempts).isEmpty()) {
       send(to, text, how, attempts);
     } else {
-      hints.send(to, text, attempts.first.id(self));
+      hints.send(to, text, attempts.all.getFirst().id(self));
     }
   }
 
   /**
-   * Whether the device or the node has stored an earlier attempt. Fails if the node becomes
-   * unreachable before the device has fetched the copy that it needs for re-upload.
+   * Returns the id of an earlier attempt that the device or the node has stored. A message must not
+   * be encrypted again unless there is none, since the chat may have new readers. Fails if the node
+   * does not respond, or becomes unreachable before the device has fetched the copy that it needs
+   * for re-upload.
    */
-  private boolean hasArrived(Recipient to, Repeats.Attempt attempt) {
-    Hash id = attempt.id(self);
-    if (history.has(to.chat(self), id)) {
-      return true;
-    } else if (!await(client.plain().isStored(id))) {
-      return false;
+  private Optional<Hash> findArrived(Recipient to, Attempts attempts) {
+    List<Hash> ids = attempts.all.stream().map(attempt -> attempt.id(self)).toList();
+    Optional<Hash> arrived = findStored(to, ids);
+    if (arrived.isEmpty() || history.has(to.chat(self), arrived.get())) {
+      return arrived;
     }
-    RuntimeException failure = ChatReader.tryToFetch(() -> reader.find(to, id));
+    RuntimeException failure = ChatReader.tryToFetch(() -> reader.find(to, arrived.get()));
     if (Retries.isTemporary(failure)) {
       throw failure;
     }
     // Checks again, since the node may have been restored from a backup in the meantime.
-    return history.has(to.chat(self), id) || await(client.plain().isStored(id));
+    return findStored(to, ids);
+  }
+
+  private Optional<Hash> findStored(Recipient to, List<Hash> ids) {
+    return ids.stream()
+        .filter(id -> history.has(to.chat(self), id))
+        .findFirst()
+        .or(() -> reader.sync.storedAtNode(ids).stream().findFirst());
   }
 
   /** Uploads the attachments of a text, and then sends the text. */
@@ -179,16 +212,19 @@ final class ChatWriter {
    * @param how the write concern, and whether to encrypt
    */
   Sent send(Recipient to, Content.Text text, Outgoing how, Attempts attempts) {
+    Sent sent = deliver(to, text, how, attempts);
+    hints.send(to, text, sent.receipt().key());
+    if (to instanceof Recipient.Peer peer && peer.address().equals(self)) {
+      // Accepts the note-to-self dialog, so that it appears in the chat list once it has a message.
+      accept(to);
+    }
+    return sent;
+  }
+
+  private Sent deliver(Recipient to, Content.Text text, Outgoing how, Attempts attempts) {
     for (int left = MAX_ATTEMPTS; ; left--) {
       try {
-        Sent sent = attempt(to, text, how, attempts);
-        hints.send(to, text, sent.receipt().key());
-        if (to instanceof Recipient.Peer peer && peer.address().equals(self)) {
-          // Accepts the note-to-self dialog, so that it appears in the chat list once it has a
-          // message.
-          accept(to);
-        }
-        return sent;
+        return attempt(to, text, how, attempts);
       } catch (UnconfirmedException lost) {
         boolean needsNewSignature =
             ApiException.hasCode(lost.getCause(), "stale_timestamp")
@@ -196,8 +232,43 @@ final class ChatWriter {
         if (!needsNewSignature || left == 1) {
           throw lost;
         }
+        Optional<Sent> arrived = confirm(to, attempts, lost);
+        if (arrived.isPresent()) {
+          return arrived.get();
+        }
       }
     }
+  }
+
+  /**
+   * Returns the result of the attempt that has arrived, if any. Throws {@code lost} if that stays
+   * unknown, or if the device cannot fetch the attempt.
+   */
+  private Optional<Sent> confirm(Recipient to, Attempts attempts, UnconfirmedException lost) {
+    Optional<Hash> arrived;
+    try {
+      arrived = findArrived(to, attempts);
+    } catch (RuntimeException e) {
+      lost.addSuppressed(e);
+      throw lost;
+    }
+    return arrived.map(id -> {
+      FullMessage stored = history.find(to.chat(self), id);
+      if (stored == null) {
+        throw lost;
+      }
+      return sentAs(stored.read());
+    });
+  }
+
+  private static Sent sentAs(ReadMessage stored) {
+    Message record = stored.record();
+    return new SentImpl(
+        new ReceiptImpl(
+            record.key(), record.chat(), record.signed().originTs(), record.hlc(), "known"),
+        !(stored.protection() instanceof Protection.None),
+        stored.isShared(),
+        List.of());
   }
 
   /**
@@ -205,15 +276,14 @@ final class ChatWriter {
    * to disappear keeps its timer, even if the chat has none by now.
    */
   private Sent attempt(Recipient to, Content.Text text, Outgoing how, Attempts attempts) {
-    Repeats.Attempt earlier = attempts.first;
+    Repeats.Attempt first = attempts.all.isEmpty() ? null : attempts.all.getFirst();
     Duration known = knownTimer(to, text, how);
     Function<Duration, Draft> compose =
         ofGroup -> {
           requireMayWrite(to);
-          return draft(to, text.withTimer(known == null ? ofGroup : known), earlier);
+          return draft(to, text.withTimer(known == null ? ofGroup : known), first);
         };
-    Consumer<Message> note =
-        record -> attempts.signed(text, earlier == null ? Repeats.Attempt.of(record) : earlier);
+    Consumer<Message> note = attempts.next(text);
     return post(
         to,
         onSigned ->
@@ -305,13 +375,13 @@ final class ChatWriter {
    * @throws RefusedException if other clients would ignore the change
    */
   @Nullable Sent change(Recipient chat, Content change, Attempts attempts) {
-    Consumer<Message> check = record -> attempts.signed(change, Repeats.Attempt.of(record));
+    Consumer<Message> check = attempts.next(change);
     if (change instanceof Content.Delete) {
       return delete(
           chat,
           change.targets().stream().distinct().map(id -> deletable(chat, id, attempts)).toList(),
           check);
-    } else if (attempts.first != null && hasArrived(chat, attempts.first)) {
+    } else if (findArrived(chat, attempts).isPresent()) {
       // Skips the retry, which would undo what another device has changed since the first attempt.
       return null;
     } else if (change instanceof Content.Timer timer) {
@@ -350,7 +420,7 @@ final class ChatWriter {
     return target(
         chat,
         id,
-        actions -> actions.delete() || attempts.first != null,
+        actions -> actions.delete() || !attempts.all.isEmpty(),
         "you cannot delete this message");
   }
 

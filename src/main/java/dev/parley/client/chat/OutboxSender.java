@@ -1,7 +1,5 @@
 package dev.parley.client.chat;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.client.ApiException;
 import dev.parley.client.ClosedException;
 import dev.parley.client.Recipient;
@@ -52,15 +50,15 @@ final class OutboxSender {
 
     Journal(Item item) {
       this.item = item;
-      this.first = item.attempt();
+      this.all = item.attempts();
     }
 
     @Override
-    void signed(Content content, Repeats.Attempt attempt) {
-      if (!store.compareAndSetAttempt(item, first, attempt, content)) {
+    void signed(Content content, List<Repeats.Attempt> attempts) {
+      if (!store.compareAndSetAttempts(item, all, attempts, content)) {
         throw new StaleEntryException();
       }
-      super.signed(content, attempt);
+      super.signed(content, attempts);
     }
   }
 
@@ -129,7 +127,7 @@ final class OutboxSender {
   private @Nullable Hash send(Item item) {
     Outbox.Entry entry = item.entry();
     Journal journal = new Journal(item);
-    boolean isSigned = item.attempt() != null;
+    boolean isSigned = item.isSigned();
     Content content = isSigned ? entry.content() : resolver.apply(entry.content());
     if (!(content instanceof Content.Text text)) {
       client.writer().change(entry.chat(), content, journal);
@@ -154,7 +152,7 @@ final class OutboxSender {
       uploads.remove(entry.id());
       files.forEach(FileUpload::close);
     }
-    return requireNonNull(journal.first).id(client.address());
+    return journal.all.getFirst().id(client.address());
   }
 
   private void handleFailure(Item item, RuntimeException failure) {

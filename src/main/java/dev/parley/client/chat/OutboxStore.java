@@ -28,7 +28,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -43,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>{@code queues}: the sequence numbers and the size of each chat's entries
- *   <li>{@code CHAT/SEQUENCE}: an entry, and its first attempt once it is signed
+ *   <li>{@code CHAT/SEQUENCE}: an entry, and its attempts once it is signed
  *   <li>{@code CHAT/SEQUENCE/INDEX}: the content of a file that has no path
  * </ul>
  *
@@ -82,11 +81,17 @@ final class OutboxStore {
       return new OutboxImpl.EntryImpl(id(), chat, Content.of(draft));
     }
 
-    /** Returns the entry's first attempt, once it has been signed. */
-    Repeats.@Nullable Attempt attempt() {
-      return json.containsKey("digest")
-          ? new Repeats.Attempt(JsonFields.hash(json, "digest"), json.getLong("ts"))
-          : null;
+    boolean isSigned() {
+      return json.containsKey("digest");
+    }
+
+    /** Returns the first attempt, which is in the entry's own fields, and then the later ones. */
+    List<Repeats.Attempt> attempts() {
+      List<JsonObject> later =
+          json.containsKey("repeats") ? JsonFields.objects(json, "repeats") : List.of();
+      return Stream.concat(isSigned() ? Stream.of(json) : Stream.empty(), later.stream())
+          .map(one -> new Repeats.Attempt(JsonFields.hash(one, "digest"), one.getLong("ts")))
+          .toList();
     }
 
     boolean isEncrypted() {
@@ -94,7 +99,7 @@ final class OutboxStore {
     }
 
     boolean needsUpload() {
-      return !paths().isEmpty() && attempt() == null;
+      return !paths().isEmpty() && !isSigned();
     }
 
     private Hash id() {
@@ -303,21 +308,25 @@ final class OutboxStore {
   }
 
   /**
-   * Records the attempt that is about to be sent.
+   * Records the attempts, the last of which is about to be sent.
    *
    * @param content the signed content, with the ids and keys of its files
-   * @return false if the entry is gone, or has another attempt than the expected one
+   * @return false if the entry is gone, or has other attempts than the expected ones
    */
-  boolean compareAndSetAttempt(
-      Item item, Repeats.@Nullable Attempt expected, Repeats.Attempt attempt, Content content) {
+  boolean compareAndSetAttempts(
+      Item item, List<Repeats.Attempt> expected, List<Repeats.Attempt> attempts, Content content) {
+    List<JsonObject> encoded =
+        attempts.stream()
+            .map(one -> JsonObject.of("digest", one.digest().toHex(), "ts", one.ts()))
+            .toList();
     JsonObject json =
         item.json
             .copy()
             .mergeIn(contentJson(content))
-            .put("digest", attempt.digest().toHex())
-            .put("ts", attempt.ts());
+            .mergeIn(encoded.getFirst())
+            .put("repeats", new JsonArray(encoded.subList(1, encoded.size())));
     return storage.write(() -> {
-      if (!has(item) || !Objects.equals(item(item.chat, item.sequence).attempt(), expected)) {
+      if (!has(item) || !item(item.chat, item.sequence).attempts().equals(expected)) {
         return false;
       }
       write(document(item.chat, item.sequence), json);
@@ -342,14 +351,14 @@ final class OutboxStore {
       Queue queue = queue(chat);
       long tail =
           items(Lane.main(chat))
-              .filter(item -> item.attempt() != null)
+              .filter(Item::isSigned)
               .mapToLong(item -> item.sequence + 1)
               .max()
               .orElse(queue.head);
       List<Item> removed =
           items(chat)
-              .filter(item ->
-                  item.sequence >= tail || item.sequence < queue.head && item.attempt() == null)
+              .filter(
+                  item -> item.sequence >= tail || item.sequence < queue.head && !item.isSigned())
               .toList();
       removed.forEach(this::delete);
       List<Long> uploads = new ArrayList<>(queue.uploads);

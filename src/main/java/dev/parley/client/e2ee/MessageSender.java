@@ -113,6 +113,9 @@ final class MessageSender {
      */
     private @Nullable UnconfirmedException lost;
 
+    /** Whether the node lacks the grant of {@link #key}. */
+    private boolean isGrantLost;
+
     Sending(Function<Duration, Draft> compose, Delivery delivery) {
       this.compose = compose;
       this.delivery = delivery;
@@ -161,11 +164,10 @@ final class MessageSender {
                 delivery.replacedTs(),
                 to.needing(stored.grant),
                 delivery.onSigned()));
-      } catch (UnconfirmedException e) {
-        lost = e;
-        throw e;
-      } catch (ApiException e) {
-        if (Audiences.changed(e).contains("record")) {
+      } catch (UnconfirmedException | ApiException e) {
+        lost = e instanceof UnconfirmedException unconfirmed ? unconfirmed : null;
+        isGrantLost = Audiences.changed(e).contains("record");
+        if (isGrantLost) {
           retire(chat);
         }
         throw e;
@@ -173,8 +175,8 @@ final class MessageSender {
     }
 
     private Receipt postAgain(Audiences.Destination to) {
-      if (!exchange.isOwnDialog(to.to()) && !to.audience().isCurrent(key)) {
-        throw new RefusedException(CONFLICT, "the readers have changed");
+      if (isGrantLost || !exchange.isOwnDialog(to.to()) && !to.audience().isCurrent(key)) {
+        throw new RefusedException(CONFLICT, "the message's key is no longer usable");
       }
       return await(
           client.sendAgain(

@@ -38,6 +38,7 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
@@ -336,6 +337,12 @@ public final class DeviceSync {
           stored.isAccepted = true;
           stored.addFirst(message.hlc());
         });
+  }
+
+  /** Returns those of the user's own messages that the node has. */
+  public List<Hash> storedAtNode(List<Hash> messages) {
+    Set<Hash> missing = api.missing("messages", messages);
+    return messages.stream().filter(id -> !missing.contains(id)).toList();
   }
 
   /** Stores an op from a live event. In an accepted group, also fetches its ancestors. */
