@@ -2,14 +2,17 @@ package dev.parley.client.devices;
 
 import static dev.parley.client.Procedures.await;
 
+import dev.parley.base.Backoff;
 import dev.parley.base.MalformedException;
 import dev.parley.base.Utf8;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Procedures;
+import dev.parley.client.UnconfirmedException;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.e2ee.MissingKeysException;
 import dev.parley.client.events.LiveEventRecords.NewMessageImpl;
+import dev.parley.client.http.Retries;
 import dev.parley.crypto.SharedRandom;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -17,6 +20,7 @@ import io.vertx.core.Future;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -26,13 +30,15 @@ import java.util.function.Supplier;
  *
  * <p>A change takes effect locally at once. Its future completes after one attempt to send it, and
  * fails only if it could not be stored. {@link SharedSettings#hasUnsent Unsent} changes go out with
- * the next {@link #sync}. A chat client with an event stream syncs automatically.
+ * the next {@link #sync}. A failed sync is retried with backoff, except by a blocking client. A
+ * chat client with an event stream syncs automatically.
  */
 public final class DevicesClient {
 
   /** The minimum interval between background syncs. */
   private static final long MIN_INTERVAL_MS = 5_000;
 
+  private static final Backoff BACKOFF = new Backoff(1_000, 60_000);
   private static final int DEVICE_ID_BYTES = 16;
 
   private final ParleyClientImpl client;
@@ -41,6 +47,8 @@ public final class DevicesClient {
   private final MapExchange exchange;
   private final Supplier<Future<?>> apply;
   private final AtomicInteger running = new AtomicInteger();
+  private final AtomicInteger failures = new AtomicInteger();
+  private final AtomicBoolean isRetryScheduled = new AtomicBoolean();
   private volatile long lastRunMs;
 
   /**
@@ -75,10 +83,30 @@ public final class DevicesClient {
       exchange.read();
       await(apply.get());
       exchange.send();
+      failures.set(0);
+    } catch (RuntimeException e) {
+      if (e instanceof UnconfirmedException || Retries.isTemporary(e)) {
+        scheduleRetry();
+      }
+      throw e;
     } finally {
       lastRunMs = nowMs();
       running.decrementAndGet();
     }
+  }
+
+  /** Closing the client ends the pause, and no procedure starts afterwards. */
+  private void scheduleRetry() {
+    if (client.isBlocking() || !isRetryScheduled.compareAndSet(false, true)) {
+      return;
+    }
+    client
+        .requests()
+        .pause(BACKOFF.jittered(failures.getAndIncrement(), SharedRandom.INSTANCE))
+        .onSuccess(_ -> {
+          isRetryScheduled.set(false);
+          procedures.start(this::readAndSendIfDue);
+        });
   }
 
   /** Syncs if something is unsent, or the last check was hours ago. Never fails. */
