@@ -202,7 +202,11 @@ public final class ChatClient {
     return flowable(() -> delegate.events());
   }
 
-  /** Streams the events after the one with this {@link ChatEvent#cursor}. */
+  /**
+   * Streams the events after the one with this {@link ChatEvent#cursor}. After a resync it emits
+   * the missed messages at least once; see {@link
+   * dev.parley.client.chat.ChatClient#events(String)}.
+   */
   public Flowable<ChatEvent> events(@Nullable String after) {
     return flowable(() -> delegate.events(after));
   }

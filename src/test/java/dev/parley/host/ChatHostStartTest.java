@@ -5,17 +5,27 @@ import static dev.parley.Wait.failure;
 import static dev.parley.protocol.Role.MEMBER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Wait;
+import dev.parley.client.LiveEvent;
 import dev.parley.client.Recipient;
+import dev.parley.client.chat.ChatEvent;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
 import dev.parley.protocol.Hash;
 import io.vertx.core.Deployable;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -123,6 +133,38 @@ class ChatHostStartTest {
       assertThat(second.texts("cleo", new Recipient.Group(group)))
           .hasSize(121)
           .contains("under the first key", "notice 0", "notice 119");
+    }
+  }
+
+  @Test
+  void a_cursor_delivers_the_missed_messages_from_a_copy_of_the_data(@TempDir Path copy)
+      throws IOException {
+    String cursor;
+    try (TestHost first = new TestHost(data)) {
+      first.put("anna");
+      Promise<ChatEvent> ready = Promise.promise();
+      first.host.chat().events().handler(ready::tryComplete);
+      cursor = await(ready.future()).cursor();
+      await(first.device("anna").send(new Recipient.Peer(first.host.chat().address()), "missed"));
+    }
+    try (Stream<Path> files = Files.walk(data)) {
+      for (Path file : files.skip(1).toList()) {
+        Files.copy(file, copy.resolve(data.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
+      }
+    }
+
+    try (TestHost second = new TestHost(copy)) {
+      BlockingQueue<ChatEvent> events = new LinkedBlockingQueue<>();
+      second.host.chat().events(cursor).handler(events::add);
+
+      assertThat(((ChatEvent.Other) Wait.next(events)).event())
+          .isInstanceOf(LiveEvent.Resync.class);
+      await()
+          .untilAsserted(() ->
+              assertThat(events)
+                  .anyMatch(event ->
+                      event instanceof ChatEvent.Received it
+                          && it.message().text().equals("missed")));
     }
   }
 

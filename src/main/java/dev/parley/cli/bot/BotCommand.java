@@ -227,7 +227,7 @@ public final class BotCommand extends Command implements Callable<Void> {
     Receiver receiver = new Receiver(chat, stored.root, stored.secrets, updates, clock);
     BlockingEvents events = client.events(receiver.cursor());
     // Waits for the first event, after which no message is missed. This must precede sending, since
-    // the stream uses the newest stored message to estimate when it last stopped.
+    // the newest stored message stands in for the time that an earlier version's cursor lacks.
     receiver.handle(events.next());
     SendQueue queue = new SendQueue(chat, stored.root, stored.numbers);
     // Shutdown can halt at once, since all accepted jobs are already persisted.

@@ -187,8 +187,16 @@ public interface ChatClient {
 
   /**
    * Streams all events in the user's chats after a cursor. The stream connects and reconnects as
-   * {@link ParleyClient#events(String)} does. After a {@link LiveEvent.Resync} the client syncs all
-   * chats, and emits the missed messages.
+   * {@link ParleyClient#events(String)} does.
+   *
+   * <p>If the node cannot resume at the cursor, as after a reboot of its machine, the stream emits
+   * a {@link LiveEvent.Resync}, and then the missed messages at least once, with any storage.
+   * Messages from the two hours before the cursor can come again, so deduplicate by id. An older
+   * message that has reached the node only after the cursor is not emitted. Other missed events are
+   * lost.
+   *
+   * <p>A {@link LiveEvent#cursor} does not tell what was missed. With such a cursor and a storage
+   * in memory, a resync fails the stream with a {@link RefusedException}.
    *
    * @param after the {@link ChatEvent#cursor} of the last handled event; null to begin now
    */

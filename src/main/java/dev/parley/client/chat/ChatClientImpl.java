@@ -327,9 +327,10 @@ public final class ChatClientImpl implements ChatClient {
 
   private <T> ReadStream<T> chatStream(
       @Nullable String after, BiFunction<LiveEvent, List<ChatEvent>, List<T>> select) {
-    ChatStream<T> stream = new ChatStream<>(this, after != null, select);
+    ChatCursor cursor = ChatCursor.parse(after);
+    ChatStream<T> stream = new ChatStream<>(this, cursor, select);
     streams.add(stream);
-    return client.plain().events(after, stream);
+    return client.plain().events(cursor.ofNode(), stream);
   }
 
   /** Checks the keys after each connection, and when the user's identity has changed. */

@@ -9,7 +9,11 @@ import org.jspecify.annotations.Nullable;
 @Preview
 public sealed interface ChatEvent {
 
-  /** Returns the cursor for resuming after this event; see {@link LiveEvent#cursor}. */
+  /**
+   * Returns the cursor with which {@link ChatClient#events(String)} resumes after this event, even
+   * in another process. Null until a node has responded. Unlike a {@link LiveEvent#cursor}, it
+   * outlasts a resync.
+   */
   @Nullable String cursor();
 
   /** A new visible message has arrived. It may be the user's own. */
@@ -50,8 +54,8 @@ public sealed interface ChatEvent {
   non-sealed interface NotAllowed extends ChatEvent {}
 
   /**
-   * An event could not be processed and was skipped. Transient errors of the node are retried
-   * instead.
+   * An event could not be processed and was skipped, or some missed messages could not be fetched
+   * after a resync. Transient errors of the node are retried instead.
    */
   non-sealed interface Failed extends ChatEvent {
 

@@ -26,11 +26,5 @@ final class ChatEventRecords {
   record FailedImpl(@Nullable String cursor, @Nullable Recipient chat, Throwable cause)
       implements ChatEvent.Failed {}
 
-  record OtherImpl(LiveEvent event) implements ChatEvent.Other {
-
-    @Override
-    public @Nullable String cursor() {
-      return event.cursor();
-    }
-  }
+  record OtherImpl(@Nullable String cursor, LiveEvent event) implements ChatEvent.Other {}
 }

@@ -107,24 +107,26 @@ final class ChatFeed {
   private long lastKeyArrival;
 
   /**
-   * @param isResumed whether the stream begins at a cursor, and not now
+   * @param after the cursor at which the stream begins
    * @param wake see {@link EventMapper#attach}
    */
-  ChatFeed(ChatReader reader, DevicesClient devices, boolean isResumed, Runnable wake) {
+  ChatFeed(ChatReader reader, DevicesClient devices, ChatCursor after, Runnable wake) {
     this.reader = reader;
     this.client = reader.client;
     this.devices = devices;
     this.self = client.plain().address();
-    this.missed = new MissedMessages(reader, isResumed, wake);
+    this.missed = new MissedMessages(reader, after, wake);
     this.lastEventMs = reader.nowMs();
     this.lastKeyArrival = client.keyArrivals().values().stream().reduce(0L, Math::max);
   }
 
   /**
    * Stores an event, and returns the chat events to emit. Throws if the client is closed, if its
-   * storage fails, or if the event must be retried later.
+   * storage fails, if it cannot tell what it has missed, or if the event must be retried later.
    */
   List<ChatEvent> apply(LiveEvent event) {
+    missed.note(event);
+    boolean wasBehind = missed.isBehind();
     List<ChatEvent> events;
     try {
       events = convert(event);
@@ -142,9 +144,9 @@ final class ChatFeed {
         reader.storage.skipped().log(it.message().chat(), it.message().key(), failure);
       }
       failures = 0;
-      events = List.of(new FailedImpl(event.cursor(), chatOf(event), failure));
+      events = List.of(new FailedImpl(missed.advance(event), chatOf(event), failure));
     }
-    return orCheckpoint(events, event.cursor());
+    return withCheckpoint(events, event, wasBehind && !missed.isBehind());
   }
 
   /**
@@ -184,22 +186,25 @@ final class ChatFeed {
 
   /**
    * Emits a periodic checkpoint while all events are hidden, so that the application's saved cursor
-   * does not expire.
+   * does not expire. Another one ends a resync, which a restart would otherwise repeat.
    */
-  private List<ChatEvent> orCheckpoint(List<ChatEvent> events, @Nullable String cursor) {
+  private List<ChatEvent> withCheckpoint(
+      List<ChatEvent> events, LiveEvent event, boolean endsResync) {
     long nowMs = reader.nowMs();
-    if (events.isEmpty() && nowMs - lastEventMs < CHECKPOINT_MS) {
-      return events;
+    List<ChatEvent> all = new ArrayList<>(events);
+    if (endsResync || events.isEmpty() && nowMs - lastEventMs >= CHECKPOINT_MS) {
+      all.add(new OtherImpl(missed.advance(event), new CheckpointImpl(event.cursor())));
     }
-    lastEventMs = nowMs;
-    return events.isEmpty() ? List.of(new OtherImpl(new CheckpointImpl(cursor))) : events;
+    if (!all.isEmpty()) {
+      lastEventMs = nowMs;
+    }
+    return all;
   }
 
   private List<ChatEvent> convert(LiveEvent event) {
     await(client.note(event));
-    missed.note(event);
     if (event instanceof LiveEvent.Interrupted) {
-      return List.of(new OtherImpl(event));
+      return List.of(new OtherImpl(missed.advance(event), event));
     }
     await(devices.note(event));
     boolean isHidden = isHidden(event, reader.blocking());
@@ -209,22 +214,24 @@ final class ChatFeed {
     // event.
     List<Recipient> opened = decryptWaiting();
     List<StoredMessage> found = missed.take();
-    opened.forEach(chat -> emitDecrypted(chat, event.cursor(), events));
+    String cursor = missed.advance(event);
+    missed.takeFailure().ifPresent(cause -> events.add(new FailedImpl(cursor, null, cause)));
+    opened.forEach(chat -> emitDecrypted(chat, cursor, events));
     for (StoredMessage message : found) {
       Recipient chat = Recipient.of(message.read().message(), self);
       StoreView view = reader.view();
       if (view.isAccepted(reader.storage.chats().get(chat))
           || !view.blocking.isInvitation(chat, view.facts(chat).group())) {
-        view.find(chat, message.id()).ifPresent(one -> emit(one, event.cursor(), events));
+        view.find(chat, message.id()).ifPresent(one -> emit(one, cursor, events));
       }
     }
     if (event instanceof NewMessageImpl it && !isHidden) {
-      emit(it, events);
+      emit(it, cursor, events);
     } else if (!isHidden && !(event instanceof LiveEvent.Checkpoint)) {
-      events.add(new OtherImpl(event));
+      events.add(new OtherImpl(cursor, event));
     }
     if (event instanceof GroupChangeImpl it && it.isOfNetwork() && !unadmitted.isEmpty()) {
-      emitAdmitted(event.cursor(), events);
+      emitAdmitted(cursor, events);
     }
     return events;
   }
@@ -370,10 +377,10 @@ final class ChatFeed {
         });
   }
 
-  private void emit(NewMessageImpl arrived, List<ChatEvent> events) {
+  private void emit(NewMessageImpl arrived, @Nullable String cursor, List<ChatEvent> events) {
     Message record = arrived.message();
     if (client.ephemeral().isSubscribed(record)) {
-      events.add(new OtherImpl(arrived));
+      events.add(new OtherImpl(cursor, arrived));
       return;
     }
     if (record.directive().isAddressed() || missed.isOld(record)) {
@@ -381,12 +388,11 @@ final class ChatFeed {
     }
     StoreView view = reader.view();
     if (view.isByNonMember(arrived.chat(), record.author(), record.hlc())) {
-      events.add(new NotAllowedImpl(arrived.cursor()));
+      events.add(new NotAllowedImpl(cursor));
     } else if (view.facts(arrived.chat()).isStranger(record.author())) {
       unadmitted.put(record.key(), arrived.chat());
     } else {
-      view.find(arrived.chat(), record.key())
-          .ifPresent(message -> emit(message, arrived.cursor(), events));
+      view.find(arrived.chat(), record.key()).ifPresent(message -> emit(message, cursor, events));
     }
   }
 

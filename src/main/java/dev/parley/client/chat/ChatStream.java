@@ -23,10 +23,10 @@ final class ChatStream<T> implements EventMapper<T> {
    */
   ChatStream(
       ChatClientImpl chat,
-      boolean isResumed,
+      ChatCursor after,
       BiFunction<LiveEvent, List<ChatEvent>, List<T>> select) {
     this.chat = chat;
-    this.feed = new ChatFeed(chat.reader(), chat.devices(), isResumed, this::wake);
+    this.feed = new ChatFeed(chat.reader(), chat.devices(), after, this::wake);
     this.procedures = chat.encrypted().plain().procedures();
     this.select = select;
   }

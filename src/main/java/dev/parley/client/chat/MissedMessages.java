@@ -1,26 +1,32 @@
 package dev.parley.client.chat;
 
+import static dev.parley.client.RefusedException.Reason.NOT_FOUND;
+
 import dev.parley.base.Backoff;
 import dev.parley.client.ApiException;
+import dev.parley.client.ClosedException;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.ParleyClientImpl;
+import dev.parley.client.RefusedException;
+import dev.parley.client.StorageException;
 import dev.parley.client.http.Retries;
 import dev.parley.client.store.History;
 import dev.parley.client.store.Position;
 import dev.parley.client.store.StoredMessage;
 import dev.parley.crypto.SharedRandom;
-import dev.parley.protocol.Bytes;
 import dev.parley.protocol.clock.Hlc;
 import dev.parley.protocol.records.Message;
-import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the messages whose events a stream has missed. After a {@link LiveEvent.Resync} it compares
- * all chats in the background, and then wakes the stream. The methods block.
+ * Finds the messages whose events a stream has missed, and keeps the stream's cursor. After a
+ * {@link LiveEvent.Resync} it compares all chats in the background, and then wakes the stream. The
+ * methods block.
  */
 final class MissedMessages {
 
@@ -30,11 +36,24 @@ final class MissedMessages {
   private final ParleyClientImpl plain;
   private final History history;
   private final Runnable wake;
-  private final boolean isResumed;
   private final long createdMs;
 
-  /** Messages written before this time are not emitted. It is 0 until the stream's first event. */
+  /** The cursor after the last event. */
+  private ChatCursor cursor;
+
+  /**
+   * The cursor that events carry while the stream {@link #isBehind}, so that a restart repeats the
+   * resync.
+   */
+  private ChatCursor held;
+
+  private boolean hasBegun;
+
+  /** Messages written before this time are not emitted; 0 if it is not known yet. */
   private long sinceMs;
+
+  /** The {@link ChatCursor#pendingMs} when the stream fell behind. */
+  private long pendingMs;
 
   /** The {@link History#lastArrival} when the stream last had all events. */
   private long arrival;
@@ -61,48 +80,82 @@ final class MissedMessages {
   /** Whether a run in the background has stored messages since the last {@link #take}. */
   private final AtomicBoolean hasFetched = new AtomicBoolean();
 
+  /** Why a run in the background has given up, until the stream has reported that. */
+  private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
+
   /**
-   * @param isResumed whether the stream begins at a cursor, and not now
+   * @param after the cursor at which the stream begins
    */
-  MissedMessages(ChatReader reader, boolean isResumed, Runnable wake) {
+  MissedMessages(ChatReader reader, ChatCursor after, Runnable wake) {
     this.reader = reader;
     this.plain = reader.client.plain();
     this.history = reader.storage.history();
     this.wake = wake;
-    this.isResumed = isResumed;
+    this.cursor = after;
+    this.held = after;
     this.createdMs = reader.nowMs();
   }
 
+  /**
+   * Notes an event before it is stored.
+   *
+   * @throws RefusedException if it is a resync, and nothing tells where to begin
+   */
   void note(LiveEvent event) {
-    if (sinceMs == 0) {
-      // A cursor carries no time, so the newest stored message serves as a lower bound for when the
-      // application stopped.
-      long newest = history.newestHlc();
-      long stoppedMs = newest == 0 ? firstListenedMs() : Hlc.physicalMs(newest);
-      sinceMs = isResumed ? Math.min(reader.nowMs(), stoppedMs) : reader.nowMs();
-      arrival = history.lastArrival();
-      firstArrival = arrival;
-      isReplaying = isResumed;
+    if (!hasBegun) {
+      begin();
     }
+    sinceMs = sinceMs == 0 ? cursor.sinceMs() : sinceMs;
     isReplaying &= !(event instanceof LiveEvent.Resync || event instanceof LiveEvent.Ready);
     if (event instanceof LiveEvent.Resync) {
-      resyncs.incrementAndGet();
+      fallBehind();
     } else if (event instanceof LiveEvent.Ready && started < resyncs.get()) {
       started = resyncs.get();
       fetchLater(started, 0);
-    } else if (event instanceof LiveEvent.NewMessage && taken == resyncs.get() && next == null) {
+    } else if (event instanceof LiveEvent.NewMessage && !isBehind()) {
       arrival = history.lastArrival();
     }
   }
 
-  /**
-   * Returns the persisted time of this device's first event stream, which is used while no message
-   * is stored.
-   */
-  private long firstListenedMs() {
-    Bytes now = Bytes.of(ByteBuffer.allocate(Long.BYTES).putLong(reader.nowMs()).array());
-    Bytes first = reader.storage.document("listened").update(old -> old.isEmpty() ? now : old);
-    return ByteBuffer.wrap(first.view()).getLong();
+  private void begin() {
+    arrival = history.lastArrival();
+    firstArrival = arrival;
+    isReplaying = cursor.ofNode() != null;
+    if (!isReplaying) {
+      cursor = cursor.startingAt(reader.nowMs());
+    } else if (!cursor.hasTimes() && reader.storage.isPersistent()) {
+      // The newest stored message shows approximately when the application has stopped.
+      long newestMs = Hlc.physicalMs(history.newestHlc());
+      cursor = cursor.startingAt(Math.min(reader.nowMs(), newestMs + 1));
+    }
+    hasBegun = true;
+  }
+
+  private void fallBehind() {
+    if (!cursor.hasTimes()) {
+      throw new RefusedException(
+          NOT_FOUND,
+          "the node cannot resume at this cursor, and a storage in memory cannot tell what was"
+              + " missed: call events() without a cursor, read the chats for the missed messages,"
+              + " and save the cursor of a ChatEvent from then on");
+    }
+    if (!isBehind()) {
+      pendingMs = cursor.pendingMs();
+      // After a restart, the storage may have messages that the application has not got yet.
+      held = cursor.startingAt(cursor.sinceMs());
+    }
+    resyncs.incrementAndGet();
+  }
+
+  /** Whether a resync has messages left to fetch or to emit. */
+  boolean isBehind() {
+    return taken < resyncs.get() || next != null;
+  }
+
+  /** Moves the cursor past an event, and returns the cursor for the chat events that it causes. */
+  @Nullable String advance(LiveEvent event) {
+    cursor = cursor.after(event, reader.nowMs());
+    return (isBehind() ? held : cursor).encode();
   }
 
   /**
@@ -122,12 +175,15 @@ final class MissedMessages {
         .pause(failures == 0 ? 0 : BACKOFF.jittered(failures - 1, SharedRandom.INSTANCE))
         .compose(paused -> plain.procedures().start(() -> fetch(resync, fromMs)))
         .onComplete(result -> {
+          Throwable cause = result.cause();
           boolean isTransient =
-              Retries.isTemporary(result.cause())
-                  || ApiException.hasCode(result.cause(), "not_member");
+              Retries.isTemporary(cause)
+                  || cause instanceof StorageException it && it.isTemporary()
+                  || ApiException.hasCode(cause, "not_member");
           if (isTransient && resync == resyncs.get()) {
             fetchLater(resync, failures + 1);
           } else {
+            failure.set(isTransient || cause instanceof ClosedException ? null : cause);
             caughtUp.accumulateAndGet(resync, Math::max);
           }
           hasFetched.set(true);
@@ -156,11 +212,16 @@ final class MissedMessages {
     if (next == null) {
       return List.of();
     }
-    List<StoredMessage> some = history.arrivedAfter(arrival, next);
-    next = some.isEmpty() ? null : some.get(some.size() - 1).position().next();
+    List<StoredMessage> some = history.arrivedOrWrittenAfter(arrival, pendingMs, next);
+    next = some.isEmpty() ? null : some.getLast().position().next();
     if (next != null || hasFetched.get()) {
       wake.run();
     }
     return some;
+  }
+
+  /** Returns, only once, the failure that has kept a resync from fetching some messages. */
+  Optional<Throwable> takeFailure() {
+    return Optional.ofNullable(failure.getAndSet(null));
   }
 }

@@ -77,6 +77,11 @@ public final class ChatStorageImpl implements ChatStorage {
     return List.of(file.resolveSibling(file.getFileName() + "-journal"), file);
   }
 
+  /** Whether the storage is a file, which outlives the process. */
+  public boolean isPersistent() {
+    return database.isPersistent();
+  }
+
   /** The user's secret, the identities of others, and the keys of chats. */
   public DeviceStore keys() {
     return keys;

@@ -303,6 +303,10 @@ final class DeviceDatabase {
         cause);
   }
 
+  boolean isPersistent() {
+    return file != null;
+  }
+
   /** Closes the file until it is needed again. An in-memory database stays open. */
   synchronized void release() {
     if (file != null) {

@@ -609,8 +609,11 @@ public final class History {
         .orElse(0);
   }
 
-  /** Returns the next batch of messages stored after a {@link #lastArrival} value, oldest first. */
-  public List<StoredMessage> arrivedAfter(long arrival, Position from) {
-    return rows.arrivedAfter(arrival, from, BATCH);
+  /**
+   * Returns the next batch of messages that were stored after a {@link #lastArrival} value, or
+   * written at a time or later. The oldest come first.
+   */
+  public List<StoredMessage> arrivedOrWrittenAfter(long arrival, long timeMs, Position from) {
+    return rows.arrivedOrWrittenAfter(arrival, Hlc.of(timeMs, 0), from, BATCH);
   }
 }

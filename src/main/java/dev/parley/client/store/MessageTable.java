@@ -239,13 +239,15 @@ final class MessageTable {
   }
 
   /**
-   * The messages that were stored after an arrival and lie at a position or later, the oldest
-   * first.
+   * The messages from a position on that were stored after an arrival, or have at least an HLC
+   * timestamp. The oldest come first.
    */
-  List<StoredMessage> arrivedAfter(long arrival, Position from, int limit) {
+  List<StoredMessage> arrivedOrWrittenAfter(long arrival, long hlc, Position from, int limit) {
     return select(
-        "WHERE arrival > ? AND (stamp, prefix) >= (?, ?) ORDER BY stamp, prefix LIMIT ?",
+        "WHERE (+arrival > ? OR +stamp >= ?) AND (stamp, prefix) >= (?, ?)"
+            + " ORDER BY stamp, prefix LIMIT ?",
         arrival,
+        hlc,
         from.hlc(),
         from.column(),
         limit);

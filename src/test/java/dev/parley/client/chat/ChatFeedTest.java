@@ -48,7 +48,8 @@ class ChatFeedTest {
       ChatClientImpl client =
           ChatClientImpl.of(
               ParleyClientImpl.blocking(ClientOptions.of(late.url(), bob.key)), bob.storage);
-      ChatFeed feed = new ChatFeed(client.reader(), client.devices(), false, () -> {});
+      ChatFeed feed =
+          new ChatFeed(client.reader(), client.devices(), ChatCursor.parse(null), () -> {});
       late.change(crew.path() + "/messages", page -> page.put("messages", new JsonArray()));
 
       List<ChatEvent> first = feed.apply(new NewMessageImpl(null, crew, false, text));
@@ -85,7 +86,8 @@ class ChatFeedTest {
                           .create(ChatKind.CHANNEL, "News", Map.of(bob.address, Role.MEMBER)))
                   .chat());
       await(alice.chat.block(blocked.address));
-      ChatFeed feed = new ChatFeed(alice.chat.reader(), alice.chat.devices(), false, () -> {});
+      ChatFeed feed =
+          new ChatFeed(alice.chat.reader(), alice.chat.devices(), ChatCursor.parse(null), () -> {});
 
       assertThat(showsTyping(feed, bob.dialog, bob.address)).isTrue();
       assertThat(showsTyping(feed, crew, bob.address)).isTrue();

@@ -74,7 +74,7 @@ class StalledStreamAttackTest {
   }
 
   private static ChatFeed feedOf(ChatClientImpl client) {
-    return new ChatFeed(client.reader(), client.devices(), false, () -> {});
+    return new ChatFeed(client.reader(), client.devices(), ChatCursor.parse(null), () -> {});
   }
 
   private static void assertFails(ChatFeed feed, LiveEvent event, int times) {
