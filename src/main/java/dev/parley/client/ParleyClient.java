@@ -71,7 +71,11 @@ public interface ParleyClient {
    */
   Future<Boolean> isStored(Hash id);
 
-  /** Lists messages of a chat, and verifies each of them. */
+  /**
+   * Lists messages of a chat, and verifies each of them. It omits those whose author may not write
+   * in the group, such as the reactions of a channel's readers, so even an empty page can have a
+   * {@link MessagePage#next}.
+   */
   Future<MessagePage> messages(Recipient with, MessageFilter filter);
 
   /** Streams the items of all pages of {@link #messages}. Pages are fetched on demand. */
@@ -124,6 +128,9 @@ public interface ParleyClient {
    * it is paused, and disconnects when the handler is set to null. It reconnects automatically,
    * also to another node, and resumes where it stopped. It fails only if the nodes refuse the user,
    * and ends when the client or its Vert.x is closed.
+   *
+   * <p>Like {@link #messages}, the stream omits a message whose author may not write in its group.
+   * If a post in a channel reaches the node before its author's promotion, only that list has it.
    *
    * @param after the {@link LiveEvent#cursor} of the last event that the program has handled; null
    *     to begin now

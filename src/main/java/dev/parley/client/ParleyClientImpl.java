@@ -11,6 +11,9 @@ import dev.parley.client.content.SendConditions;
 import dev.parley.client.events.EventMapper;
 import dev.parley.client.events.EventStream;
 import dev.parley.client.events.LiveEventReader;
+import dev.parley.client.events.LiveEventRecords.NewMessageImpl;
+import dev.parley.client.events.LiveEventRecords.RejectedImpl;
+import dev.parley.client.groups.AuthorFilter;
 import dev.parley.client.groups.GroupClientImpl;
 import dev.parley.client.groups.GroupMode;
 import dev.parley.client.groups.JoinBudget;
@@ -21,6 +24,7 @@ import dev.parley.client.http.NodeInfo;
 import dev.parley.client.http.RequestFields;
 import dev.parley.client.http.ResponseReader;
 import dev.parley.client.http.Results.MessagePageImpl;
+import dev.parley.client.http.Retries;
 import dev.parley.client.http.SignedRequests;
 import dev.parley.client.http.VertxHttp;
 import dev.parley.crypto.SigningKey;
@@ -71,6 +75,7 @@ public final class ParleyClientImpl implements ParleyClient {
   private final SignedRequests requests;
   private final GroupClientImpl groups;
   private final GroupMode mode;
+  private final AuthorFilter authors;
 
   /** Limits the joins that this client confirms. Absent if the user has allowed any number. */
   private final @Nullable JoinBudget joins;
@@ -102,6 +107,7 @@ public final class ParleyClientImpl implements ParleyClient {
     this.mode = mode;
     this.joins = joins;
     this.groups = new GroupClientImpl(requests, mode, joins);
+    this.authors = new AuthorFilter(groups);
   }
 
   public static ParleyClientImpl create(Vertx vertx, ClientOptions options) {
@@ -270,7 +276,12 @@ public final class ParleyClientImpl implements ParleyClient {
 
   @Override
   public Future<MessagePage> messages(Recipient with, MessageFilter filter) {
-    return recordPage(with, filter).map(page -> page);
+    return recordPage(with, filter)
+        .compose(page ->
+            authors
+                .apply(page.records())
+                .map(allowed ->
+                    new MessagePageImpl(allowed, page.rejected(), page.next(), page.peerRead())));
   }
 
   @Override
@@ -282,7 +293,7 @@ public final class ParleyClientImpl implements ParleyClient {
         MessagePage::messages);
   }
 
-  /** Lists messages of a chat as verified protocol records. */
+  /** Lists all that the node lists for a chat, as verified records; see {@link AuthorFilter}. */
   public Future<MessagePageImpl> recordPage(Recipient with, MessageFilter filter) {
     Hash chat = with.chat(address());
     boolean isDialog = with instanceof Recipient.Peer;
@@ -464,7 +475,25 @@ public final class ParleyClientImpl implements ParleyClient {
 
   @Override
   public ReadStream<LiveEvent> events(@Nullable String after) {
-    return events(after, event -> Future.succeededFuture(List.of(event)));
+    return events(after, this::unlessUnauthorized);
+  }
+
+  /** Drops a message whose author may not write. One whose author cannot be checked is rejected. */
+  private Future<List<LiveEvent>> unlessUnauthorized(LiveEvent event) {
+    if (!(event instanceof NewMessageImpl arrived)) {
+      return Future.succeededFuture(List.of(event));
+    }
+    return authors
+        .apply(List.of(arrived.message()))
+        .map(allowed -> allowed.isEmpty() ? List.<LiveEvent>of() : List.of(event))
+        .recover(failure -> {
+          if (Retries.isTemporary(failure) || failure instanceof ClosedException) {
+            return Future.failedFuture(failure);
+          }
+          String reason = "cannot check the author: " + failure.getMessage();
+          return Future.succeededFuture(
+              List.of(new RejectedImpl(event.cursor(), "message", reason)));
+        });
   }
 
   /** Streams the events after a cursor, transformed by {@code mapper}. */
