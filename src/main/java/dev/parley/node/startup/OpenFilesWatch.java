@@ -27,7 +27,13 @@ final class OpenFilesWatch {
   /** Monitors the number of open files until the current verticle is undeployed. */
   static void start(Vertx vertx, LongSupplier limit, LongSupplier open) {
     OpenFilesWatch watch = new OpenFilesWatch(limit, open);
-    vertx.setPeriodic(CHECK_MS, tick -> vertx.executeBlocking(watch::check));
+    vertx.setPeriodic(
+        CHECK_MS,
+        _ ->
+            vertx
+                .executeBlocking(watch::check)
+                .onFailure(
+                    failure -> LOG.warn("cannot count the open files: {}", failure.toString())));
   }
 
   private @Nullable Void check() {

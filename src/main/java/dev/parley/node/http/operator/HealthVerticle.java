@@ -23,9 +23,13 @@ import java.time.InstantSource;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Checks the node's health every ten seconds, and reports its problems to operators. */
 public final class HealthVerticle extends VerticleBase {
+
+  private static final Logger LOG = LoggerFactory.getLogger(HealthVerticle.class);
 
   /** The event bus request for the health overview as JSON. */
   static final String OVERVIEW = "overview";
@@ -84,7 +88,13 @@ public final class HealthVerticle extends VerticleBase {
     reader = new ReaderClient(vertx, node.addresses(), MAX_QUERIES);
     files = new FilesClient(vertx, node.addresses(), MAX_QUERIES);
     network = new P2pClient(vertx, node.addresses(), System::nanoTime);
-    vertx.setPeriodic(PERIOD_MS, timer -> refresh().onSuccess(seen -> updateMetrics(seen.now())));
+    vertx.setPeriodic(
+        PERIOD_MS,
+        _ ->
+            refresh()
+                .onComplete(
+                    seen -> updateMetrics(seen.now()),
+                    failure -> LOG.error("cannot check the node's health", failure)));
     return vertx
         .eventBus()
         .<String>localConsumer(node.addresses().health())

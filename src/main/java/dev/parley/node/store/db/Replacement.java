@@ -1,6 +1,7 @@
 package dev.parley.node.store.db;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileStore;
 import java.nio.file.FileSystemException;
@@ -111,7 +112,7 @@ record Replacement(Path database, Path unfinished, Path finished, String keptPre
           deleted.add(kept);
         }
       }
-    } catch (IOException e) {
+    } catch (IOException | UncheckedIOException e) {
       throw new StoreException("cannot read " + database.getParent() + ": " + e, e);
     }
     return deleted;
@@ -129,7 +130,7 @@ record Replacement(Path database, Path unfinished, Path finished, String keptPre
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
         Files.delete(file);
       }
-    } catch (IOException e) {
+    } catch (IOException | UncheckedIOException e) {
       throw new StoreException("cannot delete " + directory + ": " + e, e);
     }
   }
