@@ -53,8 +53,10 @@ public final class AuthorFilter {
     return groups
         .history(chat, known == null ? History.NONE : known.history())
         .map(history -> {
-          boolean isUnchanged = known != null && known.history().ops().equals(history.ops());
-          GroupState state = isUnchanged ? known.state() : GroupState.of(history.ops());
+          GroupState state =
+              known != null && known.history().ops().equals(history.ops())
+                  ? known.state()
+                  : GroupState.of(history.ops());
           cache.put(chat, new Resolved(history, state));
           return state;
         });
