@@ -108,7 +108,8 @@ public final class Parley {
    *
    * <ul>
    *   <li>Anybody can write a dialog message.
-   *   <li>A removal that reaches this node late cannot recall a message that was already emitted.
+   *   <li>A late removal cannot recall a message that was already emitted. A removal counts once
+   *       this node has applied it, which takes seconds if it has to resolve a large group again.
    *   <li>With a modified node, a former member can backdate a message into their membership.
    * </ul>
    *

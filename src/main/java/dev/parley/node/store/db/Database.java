@@ -27,6 +27,7 @@ import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
+import org.rocksdb.Slice;
 import org.rocksdb.Status.Code;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteBatchWithIndex;
@@ -352,6 +353,23 @@ public final class Database implements AutoCloseable {
   /** An iterator within a key prefix, which uses the bloom filters. The caller closes it. */
   public RocksIterator within(Family family) {
     return checked(rocks.newIterator(handle(family), prefixed));
+  }
+
+  /**
+   * Returns at most {@code limit} keys from {@code from} up to, but not including, {@code end}.
+   * Both have the same key prefix. Unlike a plain iterator, it does not skip over the tombstones
+   * after {@code end}.
+   */
+  public List<byte[]> keysBetween(Family family, byte[] from, byte[] end, int limit) {
+    List<byte[]> keys = new ArrayList<>();
+    try (Slice bound = new Slice(end);
+        ReadOptions bounded = new ReadOptions(prefixed).setIterateUpperBound(bound);
+        RocksIterator rows = checked(rocks.newIterator(handle(family), bounded))) {
+      for (rows.seek(from); keys.size() < limit && rows.isValid(); rows.next()) {
+        keys.add(rows.key());
+      }
+    }
+    return keys;
   }
 
   /** An iterator over a column in key order. The caller closes it. */

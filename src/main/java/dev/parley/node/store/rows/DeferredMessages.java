@@ -8,11 +8,9 @@ import dev.parley.protocol.membership.Group;
 import dev.parley.protocol.membership.Membership.RoleChange;
 import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.Message;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.RocksIterator;
 
 /**
  * The index of the group messages that a stream of committed messages has skipped, because their
@@ -128,15 +126,15 @@ public final class DeferredMessages {
     }
 
     private void addRange(Address author, long from, long until) throws RocksDBException {
+      if (isFull()) {
+        return;
+      }
+      byte[] first = GroupKeys.deferredAt(chat, author, from);
       byte[] end = GroupKeys.deferredAt(chat, author, until);
-      try (RocksIterator rows = database.within(Column.MEMBERS)) {
-        rows.seek(GroupKeys.deferredAt(chat, author, from));
-        while (!isFull() && rows.isValid() && Arrays.compareUnsigned(rows.key(), end) < 0) {
-          batch.delete(Column.MEMBERS, rows.key());
-          batch.arrived(Domain.MESSAGES, GroupKeys.opOf(rows.key()), Tag.NONE, Tag.NONE);
-          released++;
-          rows.next();
-        }
+      for (byte[] key : database.keysBetween(Column.MEMBERS, first, end, MAX_RELEASED - released)) {
+        batch.delete(Column.MEMBERS, key);
+        batch.arrived(Domain.MESSAGES, GroupKeys.opOf(key), Tag.NONE, Tag.NONE);
+        released++;
       }
     }
   }

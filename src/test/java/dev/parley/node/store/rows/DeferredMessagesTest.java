@@ -12,6 +12,7 @@ import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.membership.Group;
 import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.Message;
@@ -26,6 +27,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.PerfLevel;
+import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
 class DeferredMessagesTest {
@@ -81,6 +84,25 @@ class DeferredMessagesTest {
 
     assertThat(loggedSinceTheSkip()).hasSameSizeAs(early);
     assertThat(deferred()).isEmpty();
+  }
+
+  @Test
+  void a_release_does_not_walk_over_the_tombstones_of_other_authors() throws RocksDBException {
+    MemberOp added = op(OpType.ADD, create);
+    receiveAndSkip(Stream.generate(this::message).limit(20).toList());
+    receive(List.of(added));
+    Group group = new GroupRows(store.database).group(create.chat());
+    RocksDB rocks = store.database.rocks();
+
+    try (Batch batch = new Batch(store.database, store.index, store.recentMessages)) {
+      rocks.setPerfLevel(PerfLevel.ENABLE_COUNT);
+      rocks.getPerfContext().reset();
+      new DeferredMessages(store.database, batch)
+          .release(create.chat(), group)
+          .add(Address.of(new byte[Address.LENGTH]), Role.MEMBER, List.of());
+
+      assertThat(rocks.getPerfContext().getInternalDeleteSkippedCount()).isZero();
+    }
   }
 
   @Test
