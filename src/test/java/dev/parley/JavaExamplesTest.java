@@ -27,6 +27,7 @@ import dev.parley.libp2p.keys.KeyType;
 import dev.parley.libp2p.keys.PrivateKey;
 import dev.parley.node.ParleyOptions;
 import dev.parley.protocol.Address;
+import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
@@ -86,18 +87,25 @@ public class JavaExamplesTest {
   private static final Pattern KEY_FILE = Pattern.compile("Account.open\\(Path.of\\(\"(.+?)\"");
   private static final String LOGIN = "login";
 
-  /** Logs in and out as the guide says. The session outlives the logout, as a thief's can. */
+  /**
+   * Continues the guide's login. A thief's request is in flight while Anna logs out everywhere and
+   * logs in again; only then is it passed on to the chat.
+   */
   private static final String LOGIN_ROUTES =
       """
+      Promise<Void> loggedInAgain = Promise.promise();
       router.get("/login").handler(context -> {
-        String userId = "4711";
-        logins.put(context.session().regenerateId().id(), userId);
+        logIn.accept(context, "4711");
         context.end();
       });
-      router.get("/revoke").handler(context -> {
-        String userId = "4711";
-        logins.values().removeIf(userId::equals);
-        context.end();
+      router.get("/login-again").handler(context -> {
+        logIn.accept(context, "4711");
+        context.end().onComplete(loggedInAgain);
+      });
+      router.get("/held").handler(context -> {
+        logOutEverywhere.accept("4711");
+        out.print(" held");
+        loggedInAgain.future().onComplete(_ -> context.reroute("/chat/account"));
       });
       out.print(vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1").await().actualPort());
       """;
@@ -264,7 +272,9 @@ public class JavaExamplesTest {
         }
       }
     }
-    snippets.add(new Snippet(LOGIN, withContext(HOST_PAGE, LOGIN_ROUTES)));
+    String login =
+        blocks(HOST_PAGE, "java").filter(code -> code.contains("logIn =")).findAny().orElseThrow();
+    snippets.add(new Snippet(LOGIN, withContext(HOST_PAGE, login + LOGIN_ROUTES)));
     return snippets;
   }
 
@@ -334,28 +344,38 @@ public class JavaExamplesTest {
   }
 
   @Test
-  void a_revoked_login_has_no_chat_although_its_session_still_exists() throws Exception {
+  void a_request_in_flight_gains_nothing_from_the_next_login() throws Exception {
     Given application = (Given) compiled.loadClass(LOGIN).getConstructor().newInstance();
-    try (HttpClient browser = HttpClient.newBuilder().cookieHandler(new CookieManager()).build()) {
+    try (HttpClient browser =
+        HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .cookieHandler(new CookieManager())
+            .build()) {
       application.run();
       URI url =
           URI.create("http://127.0.0.1:" + application.output.toString(StandardCharsets.UTF_8));
 
-      statusOf(browser, url.resolve("/login"));
-      assertThat(statusOf(browser, url.resolve("/chat/account"))).isEqualTo(200);
-      statusOf(browser, url.resolve("/revoke"));
-      assertThat(statusOf(browser, url.resolve("/chat/account"))).isEqualTo(401);
+      await(statusOf(browser, url.resolve("/login")));
+      assertThat(await(statusOf(browser, url.resolve("/chat/account")))).isEqualTo(200);
+
+      Future<Integer> thiefs = statusOf(browser, url.resolve("/held"));
+      await().until(() -> application.output.toString(StandardCharsets.UTF_8).contains("held"));
+      await(statusOf(browser, url.resolve("/login-again")));
+
+      assertThat(await(thiefs)).isEqualTo(401);
     } finally {
       application.vertx.close().await();
     }
   }
 
-  private static int statusOf(HttpClient browser, URI url) throws Exception {
+  private static Future<Integer> statusOf(HttpClient browser, URI url) {
     HttpRequest request =
         HttpRequest.newBuilder(url)
             .headers("Sec-Fetch-Site", "same-origin", "Sec-Fetch-Dest", "empty")
             .build();
-    return browser.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
+    return Future.fromCompletionStage(
+            browser.sendAsync(request, HttpResponse.BodyHandlers.discarding()))
+        .map(HttpResponse::statusCode);
   }
 
   /** The guide says itself that direct sessions are internal. */

@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>{@code
  * ChatHost host = ChatHost.create(vertx, node, secret, "Hill School").await();
  * router.route("/chat/*").subRouter(
- *     host.router(context -> Future.succeededFuture(logins.get(context.session().id())), "/login"));
+ *     host.router(context -> Future.succeededFuture(logins.userOf(context)), "/login"));
  * host.put("4711", "Anna Smith").await();
  * }</pre>
  *
@@ -172,9 +172,9 @@ public final class ChatHost {
    * put no authentication handler in front of it.
    *
    * @param userId returns the id of the logged-in user, or null if there is none. It is called on
-   *     an event loop, for each signed request. It must consult a record of the application, and
-   *     not only the session, which a request in flight can restore after a logout. A future that
-   *     fails, or takes ten seconds, counts as an outage and not as a logout.
+   *     an event loop, for each signed request. It must look the request's cookie up in a record of
+   *     the application, and not rely on the session, which a request in flight can restore after a
+   *     logout. A future that fails, or takes ten seconds, counts as an outage and not as a logout.
    * @param loginUrl where the browser is sent without a session, such as {@code /login}
    */
   public Router router(Function<RoutingContext, Future<@Nullable String>> userId, String loginUrl) {

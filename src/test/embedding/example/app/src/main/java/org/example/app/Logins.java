@@ -1,6 +1,8 @@
 package org.example.app;
 
-import io.vertx.ext.web.Session;
+import io.vertx.core.http.Cookie;
+import io.vertx.ext.web.RoutingContext;
+import io.vertx.ext.web.handler.SessionHandler;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -26,21 +28,27 @@ final class Logins {
 
   private final Map<String, Login> bySession = new ConcurrentHashMap<>();
 
-  void logIn(Session session, String userId) {
-    bySession.remove(session.id());
+  void logIn(RoutingContext context, String userId) {
+    bySession.remove(sessionId(context));
     bySession.values().removeIf(Login::hasExpired);
     // A new session id prevents session fixation.
-    bySession.put(session.regenerateId().id(), new Login(userId, Instant.now().plus(LIFETIME)));
+    bySession.put(context.session().regenerateId().value(), new Login(userId, Instant.now().plus(LIFETIME)));
   }
 
-  void logOut(Session session) {
-    bySession.remove(session.id());
-    session.destroy();
+  void logOut(RoutingContext context) {
+    bySession.remove(sessionId(context));
+    context.session().destroy();
   }
 
   /** Returns the id of the logged-in user, or null. */
-  String userId(Session session) {
-    Login login = bySession.get(session.id());
+  String userId(RoutingContext context) {
+    Login login = bySession.get(sessionId(context));
     return login == null || login.hasExpired() ? null : login.userId();
+  }
+
+  /** Reads the cookie, since the session of a request in flight gets the id of the next login. */
+  private static String sessionId(RoutingContext context) {
+    Cookie cookie = context.request().getCookie(SessionHandler.DEFAULT_SESSION_COOKIE_NAME);
+    return cookie == null ? "" : cookie.getValue();
   }
 }

@@ -57,7 +57,7 @@ record Routes(ChatHost host, ClassGroups groups, Logins logins) {
 
   /** Returns the id of the logged-in user, or null. The chat needs to know nothing else. */
   private String userId(RoutingContext context) {
-    return logins.userId(context.session());
+    return logins.userId(context);
   }
 
   private Handler<RoutingContext> loggedIn(BiConsumer<RoutingContext, User> handler) {
@@ -84,13 +84,13 @@ record Routes(ChatHost host, ClassGroups groups, Logins logins) {
       sendHtml(context, Pages.login("Wrong user or password."));
       return;
     }
-    logins.logIn(context.session(), user.get().id());
+    logins.logIn(context, user.get().id());
     context.redirect("/");
   }
 
   /** Ends the login, and with it the user's access to the chat. */
   private void logOut(RoutingContext context) {
-    logins.logOut(context.session());
+    logins.logOut(context);
     context.redirect("/login");
   }
 
