@@ -1,8 +1,9 @@
 import type { ChatId, Parley } from '../model';
 import { undoToast } from './components/toast';
+import { searchedChat } from './screens/chat/search-state';
 import { closeView, endSearch, view } from './screens/list/view';
-import { focusComposer, focusSearch, isComposerFocused, isInSelectedMessage } from './shared/focus';
-import { back, startOver, route } from './shared/route';
+import { deselectMessage, focusComposer, focusSearch, isComposerFocused, isInSelectedMessage } from './shared/focus';
+import { closePanel, isPanel, route, startOver } from './shared/route';
 
 /** The conversation before or after the open one; with `unread`, the next one with unread messages. */
 function neighbour(parley: Parley, step: 1 | -1, unread: boolean): ChatId | undefined {
@@ -47,9 +48,12 @@ function redirectToComposer(key?: string): boolean {
  * where a key is not typed, and can be switched off.
  */
 export function listenToKeys(parley: Parley, help: () => void): () => void {
+  /** Never leaves a chat, since the user may be in the middle of a sentence. */
   const escape = (): void => {
     if (parley.found.value) endSearch(parley);
-    else if (route.value.at !== 'list') back();
+    else if (document.activeElement?.closest('.message')) deselectMessage();
+    else if (isPanel(route.value)) closePanel();
+    else if (searchedChat.value) searchedChat.value = null;
     else closeView();
   };
   const singleKeys: Record<string, () => void> = { '/': focusSearch, '?': help };

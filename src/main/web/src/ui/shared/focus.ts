@@ -50,6 +50,12 @@ export function selectMessage(row: HTMLElement | undefined): void {
   row?.focus();
 }
 
+/** Moves the focus from a message to the composer, or to the log if there is none. */
+export function deselectMessage(): void {
+  focusComposer();
+  if (!isComposerFocused()) focusLog();
+}
+
 export const selectLastMessage = (): void =>
   selectMessage([...document.querySelectorAll<HTMLElement>('.log .message')].at(-1));
 

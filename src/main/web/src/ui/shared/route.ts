@@ -39,6 +39,8 @@ interface HistoryEntry {
   readonly depth: number;
   /** How many entries before this one count as the same route: those of layers, and those that `startOver` has left. */
   readonly extra: number;
+  /** The entry from which a panel was opened. */
+  readonly opener?: HistoryEntry | undefined;
 }
 
 const LIST: HistoryEntry = { route: { at: 'list' }, depth: 0, extra: 0 };
@@ -68,6 +70,9 @@ export const previousRoute = (): Route => lastTwo[0];
 const layers: (() => void)[] = [];
 
 const same = (a: Route, b: Route): boolean => JSON.stringify(a) === JSON.stringify(b);
+
+/** Whether a route is shown in place of the list or a chat, or beside them, until the user closes it. */
+export const isPanel = ({ at }: Route): boolean => at !== 'list' && at !== 'chat';
 
 /** The fragment of an invite link that has not been used yet. */
 let linkFragment = '';
@@ -108,7 +113,7 @@ addEventListener('popstate', () => {
     if (isHistoryEntry(history.state)) store(here, 'replaceState');
     return show(here.route);
   }
-  store({ route: from.route, depth: here.depth, extra: from.extra - 1 }, 'replaceState');
+  store({ ...from, depth: here.depth, extra: from.extra - 1 }, 'replaceState');
   if (layers.length > 0) layers.pop()!();
   else skipExtraEntries();
 });
@@ -124,7 +129,7 @@ export function addLayer(close: () => void): () => void {
 
 export function go(next: Route): void {
   if (same(route.peek(), next)) return;
-  store({ route: next, depth: here.depth + 1, extra: 0 }, 'pushState');
+  store({ route: next, depth: here.depth + 1, extra: 0, opener: isPanel(next) ? here : undefined }, 'pushState');
   show(next);
 }
 
@@ -148,4 +153,16 @@ export function startOver(next: Route): void {
 export function back(): void {
   if (here.depth === here.extra) replace(LIST.route);
   else skipExtraEntries();
+}
+
+/**
+ * Closes a chat's details to that chat, and any other panel to the route from which it was opened. Unlike `back`, it
+ * takes effect at once, so a repeated call cannot overshoot into an earlier chat.
+ */
+export function closePanel(): void {
+  const { route: panel, depth, opener = LIST } = here;
+  const next: Route = panel.at === 'details' ? { at: 'chat', chat: panel.chat } : opener.route;
+  if (!same(next, opener.route)) return replace(next);
+  store({ ...opener, depth, extra: opener.extra + depth - opener.depth }, 'replaceState');
+  show(next);
 }

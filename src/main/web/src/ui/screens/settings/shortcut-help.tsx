@@ -4,7 +4,7 @@ import { type Key, t } from '../../shared/texts';
 
 const KEYS: readonly (readonly [keys: readonly string[], does: Key])[] = [
   [['Ctrl K'], 'search'],
-  [['Esc'], 'keys.back'],
+  [['Esc'], 'close'],
   [['Alt ↑', 'Alt ↓'], 'keys.next'],
   [['Alt Shift ↑', 'Alt Shift ↓'], 'keys.unread'],
   [['↑'], 'keys.editLast'],

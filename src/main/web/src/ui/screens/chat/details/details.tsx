@@ -8,7 +8,7 @@ import { Card } from '../../../components/row';
 import { useParley } from '../../../shared/context';
 import { offers } from '../../../shared/offers';
 import { titleOf } from '../../../shared/person';
-import { back } from '../../../shared/route';
+import { back, closePanel } from '../../../shared/route';
 import { t } from '../../../shared/texts';
 import { columns } from '../../../shared/viewport';
 import { GroupLinkRow } from '../../../widgets/invitations/group-link-row';
@@ -70,7 +70,7 @@ function Overview({ chat, hidden, onGallery }: Props): JSX.Element {
         <span class="bar-title truncated" aria-hidden="true">
           <bdi class="name">{titleOf(conversation)}</bdi>
         </span>
-        {isBeside ? <IconButton icon="close" label={t('close')} onClick={back} /> : pencil}
+        {isBeside ? <IconButton icon="close" label={t('close')} onClick={closePanel} /> : pencil}
       </header>
       <div class="page-content stack" onScroll={event => setScrolled(event.currentTarget.scrollTop > BAR_APPEARS_PX)}>
         <Profile conversation={conversation} />
