@@ -3,7 +3,7 @@ import { undoToast } from './components/toast';
 import { searchedChat } from './screens/chat/search-state';
 import { closeView, endSearch, view } from './screens/list/view';
 import { deselectMessage, focusComposer, focusSearch, isComposerFocused, isInSelectedMessage } from './shared/focus';
-import { closePanel, isPanel, route, startOver } from './shared/route';
+import { allowChatSwitch, closePanel, isPanel, route, startOver } from './shared/route';
 
 /** The conversation before or after the open one; with `unread`, the next one with unread messages. */
 function neighbour(parley: Parley, step: 1 | -1, unread: boolean): ChatId | undefined {
@@ -67,6 +67,7 @@ export function listenToKeys(parley: Parley, help: () => void): () => void {
     if (isTyping(event) && redirectToComposer(key)) return;
     if (event.altKey && (key === 'ArrowUp' || key === 'ArrowDown')) {
       const chat = neighbour(parley, key === 'ArrowUp' ? -1 : 1, event.shiftKey);
+      allowChatSwitch();
       if (chat) startOver({ at: 'chat', chat });
     } else if ((event.ctrlKey || event.metaKey) && key.toLowerCase() === 'k') {
       focusSearch();

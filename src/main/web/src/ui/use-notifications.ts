@@ -6,7 +6,7 @@ import { showRequests } from './screens/list/club-rows';
 import { hasAttention } from './shared/attention';
 import { useParley } from './shared/context';
 import { reportUnexpected } from './shared/errors';
-import { go, route } from './shared/route';
+import { allowChatSwitch, go, route } from './shared/route';
 import { language } from './shared/texts';
 import { closeAllNotifications, closeNotification, notifyIfAway } from './widgets/notifications/notify';
 import { canPush } from './widgets/notifications/permission';
@@ -67,6 +67,7 @@ function openPressedChats({ conversations, archived, network, colleagues }: Parl
   let stopWaiting = (): void => undefined;
   const open = (chat: ChatId): void => {
     stopWaiting();
+    allowChatSwitch();
     if (!chat) return go({ at: 'list' });
     const from = route.peek();
     let isDone = false;

@@ -1,5 +1,5 @@
-// Escape never moves the user's typing to another chat.
-import { chat, details, press } from '../screens/steps.mjs';
+// Neither Escape nor a delayed navigation moves the user's typing to another chat.
+import { chat, details, inNetwork, press } from '../screens/steps.mjs';
 import { expect } from '../support/expect.mjs';
 import { test } from '../support/fixtures.ts';
 
@@ -80,4 +80,28 @@ test('a held Escape closes the panels, and stops at the chat that they were open
     await isIn(page, 'Ada');
     await page.evaluate(() => history.back());
     await isIn(page, 'Harbour crew');
+  }));
+
+test('a group that was joined slowly does not open while the user writes in another chat', ({ visit }) =>
+  visit('', {}, async page => {
+    await inNetwork()(page);
+    await page.evaluate(() => {
+      const { listed } = window.parley;
+      const join = listed.join.bind(listed);
+      const { promise, resolve } = Promise.withResolvers();
+      listed.join = id => (window.joined = promise.then(() => join(id)));
+      window.finishJoining = resolve;
+    });
+    await press('Browse groups')(page);
+    await page.getByRole('button', { name: /Juniors.*Join/ }).click();
+    await page.locator('.chat-row', { hasText: 'Ada' }).first().click();
+    await composer(page).pressSequentially('just between');
+
+    await page.evaluate(() => (window.finishJoining(), window.joined));
+    await page.keyboard.type(' us');
+
+    await isIn(page, 'Ada');
+    await expect(composer(page)).toHaveValue('just between us');
+    await page.keyboard.press('Alt+ArrowDown');
+    await expect(page.locator('.chat-header')).not.toContainText('Ada');
   }));

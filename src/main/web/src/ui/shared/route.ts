@@ -127,20 +127,38 @@ export function addLayer(close: () => void): () => void {
   };
 }
 
+/** Whether the user's latest action was to type a message. */
+let isWriting = false;
+
+/** Lets the next navigation leave the chat in which the user is writing. A click does that by itself. */
+export const allowChatSwitch = (): void => void (isWriting = false);
+
+addEventListener('input', ({ target }) => (isWriting = (target as Element).id === 'composer'), { capture: true });
+addEventListener('click', allowChatSwitch, { capture: true });
+
+/**
+ * Whether a navigation would send the rest of a sentence to another chat. Such a navigation is dropped: it is the late
+ * result of an earlier action, such as joining a group.
+ */
+const divertsWriting = (next: Route): boolean =>
+  isWriting && 'chat' in here.route && 'chat' in next && next.chat !== here.route.chat;
+
 export function go(next: Route): void {
-  if (same(route.peek(), next)) return;
+  if (same(route.peek(), next) || divertsWriting(next)) return;
   store({ route: next, depth: here.depth + 1, extra: 0, opener: isPanel(next) ? here : undefined }, 'pushState');
   show(next);
 }
 
 /** Navigates so that Back does not return to the current route. */
 export function replace(next: Route): void {
+  if (divertsWriting(next)) return;
   store({ ...here, route: next }, 'replaceState');
   show(next);
 }
 
 /** Navigates at the end of a task. Back then leads to the list, and not through the task's steps. */
 export function startOver(next: Route): void {
+  if (divertsWriting(next)) return;
   if (next.at !== 'list' && here.depth === here.extra) {
     replace(LIST.route);
     return go(next);

@@ -10,7 +10,7 @@ import { describeProblem } from '../../shared/descriptions';
 import { isNodeRemoved, isOutside } from '../../shared/membership';
 import { offersMemberChanges } from '../../shared/offers';
 import { titleOf } from '../../shared/person';
-import { replace, route } from '../../shared/route';
+import { allowChatSwitch, replace, route } from '../../shared/route';
 import { t } from '../../shared/texts';
 import { useConnectionTrouble } from '../../shared/use-connection';
 import { columns } from '../../shared/viewport';
@@ -48,7 +48,10 @@ export function ChatPane({ chat }: { chat: Chat }): JSX.Element {
   useEffect(() => closeSearch, []);
   useEffect(() => closeMember, []);
   useLayoutEffect(() => {
-    if (continuedIn) replace({ at: 'chat', chat: continuedIn });
+    if (!continuedIn) return;
+    // The new dialog is with the same person, who no longer reads this one.
+    allowChatSwitch();
+    replace({ at: 'chat', chat: continuedIn });
   }, [continuedIn]);
   return (
     <section class="chat" aria-label={titleOf(chat.conversation.value)}>

@@ -4,7 +4,7 @@ import type { ChatId, Parley } from '../../../model';
 import { soundOptions } from '../../../workarounds';
 import { pageEnvironment } from '../../shared/environment';
 import { offers } from '../../shared/offers';
-import { go } from '../../shared/route';
+import { allowChatSwitch, go } from '../../shared/route';
 import { t } from '../../shared/texts';
 import { mayRing } from './alert-limit';
 import { notificationText } from './notification-text';
@@ -37,6 +37,7 @@ export async function show(
   shown.set(text.tag, notification);
   notification.onclick = () => {
     window.focus();
+    allowChatSwitch();
     go('chat' in about ? { at: 'chat', chat: about.chat.id } : { at: 'list' });
     notification.close();
   };
