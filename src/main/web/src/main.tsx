@@ -3,12 +3,14 @@ import { show, showFailure } from './ui/app';
 import { painted, prepareFirstScreen } from './ui/first-screen';
 import { pageEnvironment } from './ui/shared/environment';
 import { reportUnexpected } from './ui/shared/errors';
+import { confineFocus } from './ui/shared/frame';
 import { watchErrors } from './ui/uncaught-errors';
 
 const root = document.getElementById('parley')!;
 
 async function start(): Promise<void> {
   watchErrors();
+  confineFocus();
   try {
     // The first formatter loads the browser's locale data. That is best done while the database opens.
     setTimeout(() => new Intl.DateTimeFormat());
