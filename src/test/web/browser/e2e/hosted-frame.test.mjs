@@ -1,9 +1,9 @@
-// The chat in a frame leaves the keyboard to the host's page.
+// The chat in a frame leaves the keyboard to the host's page, and marks as read only what is on the screen.
 import { CALL_FLAGS } from '../support/calls.mjs';
 import { expect } from '../support/expect.mjs';
 import { independentTests, test } from '../support/fixtures.ts';
 import { Portal } from '../support/portal.mjs';
-import { press, sees } from '../support/user.mjs';
+import { press, row, sees } from '../support/user.mjs';
 
 independentTests({ flags: CALL_FLAGS });
 
@@ -103,3 +103,23 @@ test('a call that rings and ends leaves the focus in the host’s field', async 
     await expectKeysIn(field);
   }
 });
+
+for (const phone of [false, true])
+  test(`only messages in the host’s viewport are read ${phone ? 'on a phone' : 'on a computer'}`, async ({
+    browser,
+  }) => {
+    const id = phone ? 'finn' : 'gina';
+    const link = await linkFor(id, 'First', `Second${'\n.'.repeat(4)}`, 'Third');
+    const { page, field, frame } = await hostPage(browser, id, link, { phone });
+    await sees(frame, 'Third');
+    await effects(page);
+    await field.focus();
+
+    const second = await row(frame, 'Second').boundingBox();
+    await page.evaluate(y => scrollBy(0, y - innerHeight), second.y + second.height / 2);
+    await expect.poll(() => portal.unread(id)).toBe(1);
+
+    await scrollToFrame(page);
+    await expect.poll(() => portal.unread(id)).toBe(0);
+    await expect(field).toBeFocused();
+  });

@@ -1,13 +1,13 @@
 import { useComputed } from '@preact/signals';
 import type { RefObject } from 'preact';
-import { useEffect, useRef } from 'preact/hooks';
+import { useEffect, useMemo, useRef } from 'preact/hooks';
 import type { Chat, Message } from '../../../model';
 import { UI_FEATURES } from '../../../registry/ui';
 import { openModals } from '../../components/modal';
-import { hasAttention } from '../../shared/attention';
+import { hasAttention, isInFront } from '../../shared/attention';
 import { useParley } from '../../shared/context';
 import type { Entry } from './entries';
-import { visibleRange } from './visible-rows';
+import { RowsOnScreen, rowsOf, visibleRange } from './visible-rows';
 
 /** More messages are loaded when the user is this many rows from an end of the log. */
 const AHEAD_ROWS = 5;
@@ -19,6 +19,12 @@ const AHEAD_ROWS = 5;
 const KEPT_MESSAGES = 200;
 
 const isOutgoing = ({ delivery }: Message): boolean => ['waiting', 'sending', 'failed'].includes(delivery?.state ?? '');
+
+/** The indexes of the first and the last message of some entries. */
+const spanOf = (entries: readonly Entry[]): [first: number, last: number] => [
+  Math.min(...entries.map(entry => entry.first)),
+  entries.at(-1)?.last ?? -1,
+];
 
 /**
  * Marks the messages that the user can see as read, and loads more when an end of the window comes near.
@@ -36,6 +42,7 @@ export function useReading(
   const isDeferred = useComputed(
     () => !hasAttention.value || openModals.value > 0 || UI_FEATURES.some(one => one.defersReading?.(parley)),
   );
+  const onScreen = useMemo(() => new RowsOnScreen(() => look()), []);
 
   const load = (more: Promise<void>): void => {
     state.isLoading = true;
@@ -47,18 +54,20 @@ export function useReading(
     if (!scroller.current || isCovered || messages !== chat.messages.peek()) return;
     const [from, to] = visibleRange(scroller.current);
     if (hasScrolled) onScroll(entries[from]);
+    const rows = rowsOf(scroller.current);
     const visible = entries.slice(from, to);
-    const first = Math.min(...visible.map(entry => entry.first));
-    const last = visible.at(-1)?.last ?? -1;
+    const [first, last] = spanOf(visible);
+    const [firstSeen, lastSeen] = spanOf(visible.filter((_, index) => onScreen.has(rows[from + index]!)));
 
-    const isReading = !isDeferred.peek();
-    const read = messages.findLast((message, index) => index <= last && !isOutgoing(message));
+    const isReading = !isDeferred.peek() && isInFront();
+    const read = messages.findLast((message, index) => index <= lastSeen && !isOutgoing(message));
     if (read && read.id !== state.readId && read.time >= state.readTime && isReading) {
       [state.readId, state.readTime] = [read.id, read.time];
       chat.markRead(read.id);
     }
 
-    if (chat.unseen.peek().length > 0 && isReading) chat.markSeen(messages.slice(first, last + 1).map(({ id }) => id));
+    if (chat.unseen.peek().length > 0 && isReading)
+      chat.markSeen(messages.slice(firstSeen, lastSeen + 1).map(({ id }) => id));
 
     const wantsEarlier = from <= AHEAD_ROWS && chat.earlier.peek() === 'more';
     const wantsLater = to >= entries.length - AHEAD_ROWS && chat.later.peek();
@@ -81,6 +90,7 @@ export function useReading(
     return () => {
       listeners.abort();
       resizes.disconnect();
+      onScreen.stop();
     };
   }, []);
 }
