@@ -540,7 +540,7 @@ export interface Outgoing {
   readonly time: Time;
   /** The signed request. Retries resend it unchanged, which is idempotent. */
   readonly signed?: Signed | undefined;
-  /** A text's first send attempt, and the ids of all attempts. A node may have stored any of them. */
+  /** The first send attempt, and the ids of all attempts. A node may have stored any of them. */
   readonly first?: Attempt | undefined;
   readonly attempts?: readonly MessageId[] | undefined;
   /** The ids of the attempts that the user's former key has made in the same group. */

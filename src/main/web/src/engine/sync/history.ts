@@ -3,12 +3,12 @@
  * it compares the digests of ranges, skips the equal ones, and passes the others' messages to `Ingest`. One step runs
  * per chat at a time.
  */
-import { type ChatId, Refusal, type Time } from '../../model';
+import { type ChatId, type MessageId, Refusal, type Time } from '../../model';
 import { required } from '../base/errors';
 import { TEXT } from '../protocol/content';
 import { type Digest, digestOf, hlcOf, isBefore, isCursor, LAST, orderBefore } from '../protocol/cursors';
-import { compareHlc, hlcAt, pathOf } from '../protocol/records';
-import { require, type WireMessage } from '../protocol/wire';
+import { compareHlc, hlcAt, pathOf, timeOf } from '../protocol/records';
+import { isHlc, require, type WireMessage } from '../protocol/wire';
 import { withRecheck } from '../store/chat-state';
 import type { Edit } from '../store/database';
 import type { Chat } from '../store/documents';
@@ -115,6 +115,23 @@ export class History {
   async fetchNewest(id: ChatId): Promise<void> {
     const { messages } = await this.session.api.get<MessagesPage>(`${pathOf(this.chat(id))}/messages?limit=${NEWEST}`);
     await this.ingest.take(id, messages.slice(0, NEWEST));
+  }
+
+  /** Fetches one of the user's messages, if the node lists it. */
+  async fetchOwn(id: ChatId, message: MessageId): Promise<void> {
+    const { api } = this.session;
+    const record = await api
+      .get<{ hlc: string }>(`/records/${message}`)
+      .catch(e => (hasCode(e, 'not_found') ? undefined : Promise.reject(e)));
+    if (!record) return;
+    require(isHlc(record.hlc), 'an HLC timestamp');
+    const period = `from_ts=${timeOf(record.hlc)}&to_ts=${timeOf(record.hlc) + 1}`;
+    const page = await api.get<MessagesPage>(`${pathOf(this.chat(id))}/messages?limit=${LARGEST_PAGE}&${period}`);
+    require(Array.isArray(page.messages), 'a page of messages');
+    await this.ingest.take(
+      id,
+      page.messages.filter(({ msg_id }) => msg_id === message),
+    );
   }
 
   /** Whether the next step is a comparison. Below the oldest stored message there is nothing to compare. */

@@ -34,7 +34,7 @@ import { isAmendment } from '../protocol/conversation/responses';
 import { encodeErasure, isErasure } from '../protocol/erasure';
 import { encryptedFiles } from '../protocol/files/item';
 import type { Previous } from '../protocol/items';
-import type { WireMessage } from '../protocol/wire';
+import { require, type WireMessage } from '../protocol/wire';
 import { isHeld } from '../store/chat-state';
 import type { Edit } from '../store/database';
 import type { Chat, Message, Outgoing, Signed } from '../store/documents';
@@ -257,17 +257,14 @@ export class Outbox {
     const { switched = 0 } = this.session.store.tables.nodes.at('current').peek() ?? {};
     if (outgoing.uploaded && outgoing.uploaded < switched && switched <= this.session.env.now())
       return void (await this.table.change(outgoing.id, old => old && { ...old, uploaded: undefined }));
-    // Readers cannot deduplicate across keys, and the node confirms a record only to its author.
-    if (outgoing.formerAttempts && !outgoing.signed && chat.role) await this.history.resync(chat.id);
     const delivered = await deliveredAttemptOf(this.session.store, outgoing);
     if (delivered) return this.finish(outgoing, delivered);
     const { signed } = outgoing;
-    const mayResend = signed && (await this.mayResend(chat, outgoing, signed));
-    // Check before signing a change again, since a duplicate would override newer changes from another device.
-    if (signed && !mayResend && outgoing.content.type !== TEXT && (await this.isAtNode(signed)))
-      return this.finish(outgoing, signed.id);
-    let wire = mayResend && (await this.sendAgain(chat, signed));
+    let wire = signed && (await this.mayResend(chat, outgoing, signed)) && (await this.sendAgain(chat, signed));
     if (!wire) {
+      // A new attempt could reach people who have joined since, or override a newer change from another device.
+      const arrived = await this.fetchArrivedAttempt(chat, outgoing);
+      if (arrived) return this.finish(outgoing, arrived);
       if (filesToSend(outgoing) && this.session.env.now() - (outgoing.uploaded ?? 0) > UPLOAD_VALID_MS)
         return void (await this.table.change(
           outgoing.id,
@@ -313,9 +310,22 @@ export class Outbox {
     return Boolean(await this.sealer.confirm(chat, keyId, isShared));
   }
 
-  private async isAtNode({ id }: Signed): Promise<boolean> {
-    const { messages } = await this.session.api.post<{ messages: unknown }>('/records/missing', { messages: [id] });
-    return Array.isArray(messages) && messages.length === 0;
+  /** Returns the id of an earlier attempt that the node has, after storing its record for re-upload. */
+  private async fetchArrivedAttempt(chat: Chat, outgoing: Outgoing): Promise<MessageId | undefined> {
+    // The node confirms a record only to its author, so a former key's attempts must be found in the history.
+    if (outgoing.formerAttempts && chat.role) await this.history.resync(chat.id);
+    const arrived = await this.storedAtNode(attemptsIn(outgoing));
+    for (const id of arrived) await this.history.fetchOwn(chat.id, id);
+    // Asks again if nothing was fetched, since the node may have been restored from a backup meanwhile.
+    return (await deliveredAttemptOf(this.session.store, outgoing)) ?? (await this.storedAtNode(arrived))[0];
+  }
+
+  private async storedAtNode(ids: readonly MessageId[]): Promise<MessageId[]> {
+    if (ids.length === 0) return [];
+    const { api } = this.session;
+    const { messages: missing } = await api.post<{ messages: MessageId[] }>('/records/missing', { messages: ids });
+    require(Array.isArray(missing), 'a list of ids');
+    return ids.filter(id => !missing.includes(id));
   }
 
   /**
@@ -441,14 +451,13 @@ export class Outbox {
   }
 }
 
-/** Records a new send attempt. For a text it keeps the first attempt, which repeats must reference. */
+/** The ids of an entry's attempts. Earlier versions listed only those of texts. */
+const attemptsIn = ({ attempts, signed }: Outgoing): readonly MessageId[] => attempts ?? (signed ? [signed.id] : []);
+
+/** Records a new send attempt. It keeps the first attempt, which the repeats of a text must reference. */
 function withAttempt(outgoing: Outgoing, chat: Chat, signed: Signed): Outgoing {
-  if (outgoing.content.type !== TEXT) return { ...outgoing, signed };
-  const {
-    first = { digest: hex(blake3(contentOfRecord(chat, fieldsOf(signed)))), ts: signed.write.ts },
-    attempts = [],
-  } = outgoing;
-  return { ...outgoing, signed, first, attempts: [...attempts.slice(0, MAX_ATTEMPTS - 1), signed.id] };
+  const { first = { digest: hex(blake3(contentOfRecord(chat, fieldsOf(signed)))), ts: signed.write.ts } } = outgoing;
+  return { ...outgoing, signed, first, attempts: [...attemptsIn(outgoing).slice(0, MAX_ATTEMPTS - 1), signed.id] };
 }
 
 /** Encodes an entry's content. A text of maximum length has room for only one of the items `previous` and `repeats`. */
@@ -460,7 +469,7 @@ function encode({ content, first: repeats }: Outgoing, timer: number, previous: 
   return fits || !repeats ? fields : encodeContent({ ...content, timer, repeats });
 }
 
-/** Returns the id of an attempt to send a text, also by a former key, if this device has received one. */
+/** Returns the id of an attempt, also by a former key, that this device has stored with a row of its own. */
 export async function deliveredAttemptOf({ db, tables }: Store, outgoing: Outgoing): Promise<MessageId | undefined> {
   const { chat, attempts = [], formerAttempts = [] } = outgoing;
   for (const id of [...formerAttempts, ...attempts])
