@@ -42,7 +42,8 @@ export class StoreOracle {
         const name = nameOf(text.wire.msg_id, chat);
         this.checkErasure(text, stored.find(isOfText), expected, disk, name);
         const rows = shown.filter(({ row }) => isOfText(row));
-        assert.ok(rows.length <= 1, `${name} is shown twice`);
+        // A repeat that is erased before its key arrives never reveals its first attempt, and keeps its own placeholder.
+        assert.ok(rows.length <= 1 || rows.every(({ row }) => row.erased), `${name} is shown twice`);
         this.checkText(text, rows[0], expected, name);
       }
     }

@@ -21,7 +21,7 @@ import { Corpus, type Entry, entryOf } from '../../histories/corpus';
 import { SeededRandom, type Table } from '../../histories/seeded-random';
 import { StoreDevice } from '../../store-device';
 import { Draw, MAX_SKEW_MS } from '../draw';
-import { isTextEntry, type TextEntry } from '../expected-chat';
+import { firstAttemptOf, isTextEntry, type TextEntry } from '../expected-chat';
 import { draftOf, someIds } from '../generators';
 import { series, typesOf } from '../series';
 import { ADMIN, ATTACKER, type Chat, CREATOR, Ledger, MEMBER, NAMES, READER, SUCCESSOR } from './ledger';
@@ -243,13 +243,15 @@ class Search {
     const { author, msg_id: target } = text.wire;
     const [anybody, number] = [this.honestAuthorIn(chat, false), ledger.entries.length];
     const owner = author === ATTACKER ? anybody : author;
+    // A client names all attempts that it knows, and a repeat tells it of the first.
+    const targets = [...new Set([target, firstAttemptOf(text)])];
     const changes: Table<() => [Address, Content]> = {
       edit: [3, () => [owner, { type: EDIT, target, text: `edit ${number}.` }]],
       reaction: [3, () => [anybody, { type: REACTION, target, emoji: String.fromCodePoint(0x1f400 + (number % 256)) }]],
       response: [4, () => [anybody, this.responseTo(rng.pick(texts.filter(({ hash }) => hash)) ?? text)]],
-      'own delete': [1, () => [owner, { type: DELETE, targets: [target] }]],
-      delete: [2, () => [anybody, { type: DELETE, targets: [target] }]],
-      restore: [2, () => [anybody, { type: RESTORE, targets: [target] }]],
+      'own delete': [1, () => [owner, { type: DELETE, targets }]],
+      delete: [2, () => [anybody, { type: DELETE, targets }]],
+      restore: [2, () => [anybody, { type: RESTORE, targets }]],
     };
     this.send(chat, ...rng.pickFrom(changes)());
   }
