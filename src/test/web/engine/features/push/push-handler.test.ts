@@ -12,6 +12,7 @@ import type { WireMessage } from 'engine/protocol/wire';
 import type { Address, Chat, MessageId } from 'model';
 import { PushHandler } from '../../../../../main/web/src/ui/widgets/notifications/push-handler';
 import { expectTestPush } from '../../../../../main/web/src/ui/widgets/notifications/test-push';
+import { Database } from 'engine/store/database';
 import { env } from '../../../support/environment';
 import {
   addressOf,
@@ -253,6 +254,22 @@ describe('a push', () => {
     await write(await openGroup(ben, group), 'Wake up');
     await editDocuments(ada, 'chat', old => ({ ...old, muted: true }));
     broken.add(group);
+
+    assert.deepEqual(await push(), ['New messages |  (silent)']);
+  });
+
+  test('attack: a purged text that the node still serves is not shown', async context => {
+    const { ada, ben, group, tray, push, write } = await closedPage(context);
+    const { msg_id } = await write(await openGroup(ben, group), 'Insult');
+    assert.deepEqual(await push(), ['Rowing | Ben: Insult']);
+    tray.all = [];
+    const purge = { id: msg_id, by: addressOf(ben), until: 0, receivedAt: env.now(), chats: [], authors: [] };
+    const db = await Database.open(env, databaseOf(ada), () => undefined);
+    await db.change(
+      'purges',
+      new Map([['current', () => ({ active: [{ ...purge, records: [msg_id] }], unswept: [] })]]),
+    );
+    db.close();
 
     assert.deepEqual(await push(), ['New messages |  (silent)']);
   });

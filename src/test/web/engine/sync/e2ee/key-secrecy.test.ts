@@ -7,6 +7,7 @@ import { GRANT } from 'engine/protocol/content';
 import { groupAudience } from 'engine/protocol/e2ee/audience';
 import { newKey } from 'engine/protocol/e2ee/chat-key';
 import { encodeGrant, parseGrant } from 'engine/protocol/e2ee/grant';
+import { isSealed } from 'engine/protocol/e2ee/sealed';
 import type { Op } from 'engine/protocol/group';
 import { hlcAt } from 'engine/protocol/records';
 import { KeyChanges } from 'engine/protocol/rules/key-changes';
@@ -214,6 +215,26 @@ test('a text that was queued offline is not encrypted for somebody who was remov
   assert.deepEqual(await readableBy(xaver, id), ['for all']);
   await closeTabs(again);
 });
+
+for (const history of [false, true])
+  test(`an edit after a removal is encrypted with the new key, ${history ? 'with' : 'without'} history`, async () => {
+    const [ben, xaver] = [await colleague('Ben'), await rogue('Xaver')];
+    const id = await admin.groups.create('group', 'Club', [addressOf(ben), xaver.address], history);
+    const chat = await openGroup(admin, id);
+    await say(chat, 'for all');
+    await admin.groups.remove(id, xaver.address);
+
+    await chat.edit(chat.messages.value.find(({ content }) => content.type === 'text')!.id, { text: 'not for Xaver' });
+
+    await until(async () => (await allRecords(id)).length > 1, 'the edit');
+    assert.ok(
+      (await allRecords(id)).every(wire => isSealed(wire.text, controlOf(wire))),
+      'all is encrypted',
+    );
+    assert.deepEqual(await readableBy(xaver, id), ['for all']);
+    await sees(ben, id, 'not for Xaver');
+    await closeTabs(ben);
+  });
 
 test('a newcomer gets the edits and reactions of shared texts, and not those of others', async () => {
   const [id, mara] = [await admin.groups.create('group', 'Club', []), await rogue('Mara')];
