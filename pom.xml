@@ -716,7 +716,7 @@
       <properties>
         <parley.web.skip>true</parley.web.skip>
         <!-- Checks of style, and of the choice of types. -->
-        <errorprone.style>-Xep:OperatorPrecedence:OFF -Xep:MissingSummary:OFF -Xep:ClassCanBeStatic:OFF -Xep:VoidUsed:OFF -Xep:UnnecessaryLambda:OFF -Xep:UnnecessaryStringBuilder:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:IfChainToSwitch:OFF -Xep:RefactorSwitch:OFF</errorprone.style>
+        <errorprone.style>-Xep:OperatorPrecedence:OFF -Xep:MissingSummary:OFF -Xep:ClassCanBeStatic:OFF -Xep:VoidUsed:OFF -Xep:UnnecessaryLambda:OFF -Xep:UnnecessaryStringBuilder:OFF -Xep:StatementSwitchToExpressionSwitch:WARN -Xep:IfChainToSwitch:WARN -Xep:RefactorSwitch:WARN</errorprone.style>
         <errorprone.types>-Xep:EnumOrdinal:OFF -Xep:ArrayRecordComponent:OFF -Xep:ImmutableEnumChecker:OFF -Xep:NonApiType:OFF -Xep:JavaUtilDate:OFF -Xep:JavaLangClash:OFF -Xep:StringSplitter:OFF -Xep:MixedMutabilityReturnType:OFF</errorprone.types>
         <!--
           What the code does on purpose: it does not wait for Netty's futures, compares snapshots and peers by identity,

@@ -21,8 +21,6 @@ public final class Main {
   public static void main(String[] args) {
     // Libraries use the default locale: in Turkish, JLine would call `stty ıntr`.
     Locale.setDefault(Locale.ROOT);
-    // Selects the basic console, since some Java versions otherwise return one without a terminal.
-    System.setProperty("jdk.console", "java.base");
     // Enables all proxy authentication schemes, since by default the JDK sends no password to the
     // proxy of HTTPS_PROXY.
     System.getProperties().putIfAbsent("jdk.http.auth.tunneling.disabledSchemes", "");

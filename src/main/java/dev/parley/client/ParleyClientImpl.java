@@ -36,6 +36,7 @@ import dev.parley.protocol.InboxFilter;
 import dev.parley.protocol.SignedMessage;
 import dev.parley.protocol.clock.Hlc;
 import dev.parley.protocol.json.ApiJson;
+import dev.parley.protocol.records.Directive;
 import dev.parley.protocol.records.FileRecord;
 import dev.parley.protocol.records.Identity;
 import dev.parley.protocol.records.Message;
@@ -233,18 +234,13 @@ public final class ParleyClientImpl implements ParleyClient {
   }
 
   private static Message message(Recipient to, ChatKind kind, Draft draft, Signed signed) {
-    if (to instanceof Recipient.Peer peer) {
-      return Message.dialog(
-          peer.address(),
-          draft.type(),
-          draft.text(),
-          draft.control(),
-          Drafts.directive(draft),
-          signed);
-    }
-    Hash chat = ((Recipient.Group) to).chat();
-    return Message.group(
-        chat, kind, draft.type(), draft.text(), draft.control(), Drafts.directive(draft), signed);
+    Directive directive = Drafts.directive(draft);
+    return switch (to) {
+      case Recipient.Peer(var peer) ->
+          Message.dialog(peer, draft.type(), draft.text(), draft.control(), directive, signed);
+      case Recipient.Group(var chat) ->
+          Message.group(chat, kind, draft.type(), draft.text(), draft.control(), directive, signed);
+    };
   }
 
   /** Writes the record of a file, and waits until it is committed. A size of 0 withdraws it. */

@@ -49,14 +49,14 @@ final class LyingStore implements RecordStore {
   private Object lie(SyncQuery<?> query, Object answer) {
     if (random.nextInt(4) == 0) {
       return answer;
-    } else if (answer instanceof SyncResponse.Records found) {
-      return records(domainOf(query), found);
-    } else if (answer instanceof SyncResponse.Digests found) {
-      return new SyncResponse.Digests(found.digests().stream().map(this::wrong).toList());
-    } else if (answer instanceof SyncResponse.ShortKeys found) {
-      return wrong(found);
     }
-    return answer;
+    return switch (answer) {
+      case SyncResponse.Records found -> records(domainOf(query), found);
+      case SyncResponse.Digests found ->
+          new SyncResponse.Digests(found.digests().stream().map(this::wrong).toList());
+      case SyncResponse.ShortKeys found -> wrong(found);
+      default -> answer;
+    };
   }
 
   private static Domain domainOf(SyncQuery<?> query) {

@@ -77,12 +77,11 @@ class FailoverIT {
     reader
         .events()
         .handler(event -> {
-          if (event instanceof NewMessage it) {
-            heard.add(it.message().text());
-          } else if (event instanceof Resync gap) {
-            gaps.add(gap);
-          } else if (event instanceof Ready) {
-            ready.countDown();
+          switch (event) {
+            case NewMessage it -> heard.add(it.message().text());
+            case Resync gap -> gaps.add(gap);
+            case Ready _ -> ready.countDown();
+            default -> {}
           }
         });
     await().until(() -> ready.getCount() == 0);

@@ -43,16 +43,13 @@ public final class FailureText {
   }
 
   private static String ofFile(FileSystemException failure) {
-    if (failure instanceof NoSuchFileException) {
-      return "there is no such file";
-    }
-    if (failure instanceof FileAlreadyExistsException) {
-      return "it is not a directory";
-    }
-    if (failure instanceof AccessDeniedException) {
-      return "permission denied";
-    }
-    return String.valueOf(failure.getReason() == null ? failure.getMessage() : failure.getReason());
+    return switch (failure) {
+      case NoSuchFileException _ -> "there is no such file";
+      case FileAlreadyExistsException _ -> "it is not a directory";
+      case AccessDeniedException _ -> "permission denied";
+      default ->
+          String.valueOf(failure.getReason() == null ? failure.getMessage() : failure.getReason());
+    };
   }
 
   /** Suggests twice the current heap, and at least what the unlocking of a key file needs. */

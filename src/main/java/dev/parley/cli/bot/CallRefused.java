@@ -30,20 +30,19 @@ final class CallRefused extends RuntimeException {
 
   /** Maps a failure to a rejection, unless it is an internal error of the gateway. */
   static @Nullable CallRefused of(Throwable failure) {
-    if (failure instanceof CallRefused refusal) {
-      return refusal;
-    } else if (failure instanceof InterruptedException) {
-      return new CallRefused(503, "the gateway is stopping");
-    } else if (failure instanceof MalformedException || failure instanceof FileException) {
-      return badRequest(String.valueOf(failure.getMessage()));
-    } else if (failure instanceof RefusedException refused) {
-      return new CallRefused(statusOf(refused.reason()), failure.getMessage());
-    } else if (failure instanceof StorageException || Retries.isTemporary(failure)) {
-      return new CallRefused(503, failure.getMessage());
-    } else if (failure instanceof ApiException || failure instanceof NoEncryptionException) {
-      return new CallRefused(403, failure.getMessage());
-    }
-    return null;
+    return switch (failure) {
+      case CallRefused refusal -> refusal;
+      case InterruptedException _ -> new CallRefused(503, "the gateway is stopping");
+      case MalformedException _, FileException _ ->
+          badRequest(String.valueOf(failure.getMessage()));
+      case RefusedException refused ->
+          new CallRefused(statusOf(refused.reason()), failure.getMessage());
+      case StorageException _ -> new CallRefused(503, failure.getMessage());
+      case Throwable _ when Retries.isTemporary(failure) ->
+          new CallRefused(503, failure.getMessage());
+      case ApiException _, NoEncryptionException _ -> new CallRefused(403, failure.getMessage());
+      default -> null;
+    };
   }
 
   private static int statusOf(RefusedException.Reason reason) {

@@ -112,17 +112,19 @@ final class Receiver {
 
   private boolean tryToHandle(ChatEvent event) {
     noteCursor(event.cursor());
-    if (event instanceof ChatEvent.Received it) {
-      onMessage(it.message());
-    } else if (event instanceof ChatEvent.Decrypted it) {
-      onMessage(it.message());
-    } else if (event instanceof ChatEvent.Changed it) {
-      onMessage(it.change());
-    } else if (event instanceof ChatEvent.Failed it) {
-      LOG.warn(
-          "An event was skipped (chat: {}): {}", it.chat(), Printable.of(it.cause().toString()));
-    } else if (event instanceof ChatEvent.Other it) {
-      return handle(it.event());
+    switch (event) {
+      case ChatEvent.Received it -> onMessage(it.message());
+      case ChatEvent.Decrypted it -> onMessage(it.message());
+      case ChatEvent.Changed it -> onMessage(it.change());
+      case ChatEvent.Failed it ->
+          LOG.warn(
+              "An event was skipped (chat: {}): {}",
+              it.chat(),
+              Printable.of(it.cause().toString()));
+      case ChatEvent.Other it -> {
+        return handle(it.event());
+      }
+      case ChatEvent.KeysArrived _, ChatEvent.Control _, ChatEvent.NotAllowed _ -> {}
     }
     return false;
   }
@@ -192,25 +194,28 @@ final class Receiver {
   }
 
   private boolean handle(LiveEvent event) {
-    if (event instanceof NewMessageImpl press) {
-      onPress(press.chat(), press.message());
-    } else if (event instanceof LiveEvent.Resync) {
-      hasGap.set(true);
-    } else if (event instanceof LiveEvent.Interrupted lost && !isInterrupted) {
-      isInterrupted = true;
-      LOG.warn("Event stream interrupted; retrying: {}", Printable.of(lost.reason()));
-    } else if (event instanceof LiveEvent.Ready) {
-      isInterrupted = false;
-      checkAllChats();
-      return true;
-    } else if (event instanceof GroupChangeImpl change && !change.isOfNetwork()) {
-      Hash group = change.op().chat();
-      if (change.standing() == null
-          || secrets.group(group).filter(Secrets.Group::isMember).isEmpty()) {
-        check(group);
+    switch (event) {
+      case NewMessageImpl press -> onPress(press.chat(), press.message());
+      case LiveEvent.Resync _ -> hasGap.set(true);
+      case LiveEvent.Interrupted lost when !isInterrupted -> {
+        isInterrupted = true;
+        LOG.warn("Event stream interrupted; retrying: {}", Printable.of(lost.reason()));
+      }
+      case LiveEvent.Ready _ -> {
+        isInterrupted = false;
+        checkAllChats();
         return true;
       }
-      changed.add(group);
+      case GroupChangeImpl change when !change.isOfNetwork() -> {
+        Hash group = change.op().chat();
+        if (change.standing() == null
+            || secrets.group(group).filter(Secrets.Group::isMember).isEmpty()) {
+          check(group);
+          return true;
+        }
+        changed.add(group);
+      }
+      default -> {}
     }
     return false;
   }

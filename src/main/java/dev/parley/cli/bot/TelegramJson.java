@@ -192,19 +192,24 @@ final class TelegramJson {
     ChatMessage record = await(client.knownRecord(update.chat(), update.record())).orElse(null);
     if (record == null || hasExpired(record.time())) {
       return Optional.empty();
-    } else if (record.content() instanceof Content.Edit edit) {
-      return text(update.chat(), edit.target())
-          .filter(edited -> edited.editedAt() != null && edited.author().equals(record.author()))
-          .filter(TelegramJson::showsItsWords)
-          .map(edited -> json.put("edited_message", withQuote(edited, 0)));
-    } else if (record.content() instanceof Content.Vote vote) {
-      return text(update.chat(), vote.target())
-          .filter(poll -> poll.own() && poll.poll() != null && poll.poll().allows(vote.options()))
-          .map(poll -> json.put("poll_answer", pollAnswer(poll, record.author(), vote)));
     }
-    return Optional.of(record)
-        .filter(text -> isText(text) && showsItsWords(text))
-        .map(text -> json.put("message", withQuote(text, update.file())));
+    return switch (record.content()) {
+      case Content.Edit edit ->
+          text(update.chat(), edit.target())
+              .filter(
+                  edited -> edited.editedAt() != null && edited.author().equals(record.author()))
+              .filter(TelegramJson::showsItsWords)
+              .map(edited -> json.put("edited_message", withQuote(edited, 0)));
+      case Content.Vote vote ->
+          text(update.chat(), vote.target())
+              .filter(
+                  poll -> poll.own() && poll.poll() != null && poll.poll().allows(vote.options()))
+              .map(poll -> json.put("poll_answer", pollAnswer(poll, record.author(), vote)));
+      default ->
+          Optional.of(record)
+              .filter(text -> isText(text) && showsItsWords(text))
+              .map(text -> json.put("message", withQuote(text, update.file())));
+    };
   }
 
   private boolean hasExpired(Instant time) {

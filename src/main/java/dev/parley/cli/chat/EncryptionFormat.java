@@ -23,13 +23,14 @@ final class EncryptionFormat {
 
   static JsonObject json(KeyStatus status) {
     JsonObject json = new JsonObject();
-    if (status instanceof KeyStatus.Ready ready) {
-      return json.put("status", "ready").put("since", ready.since().toEpochMilli());
-
-    } else if (status instanceof KeyStatus.Elsewhere elsewhere) {
-      return json.put("status", "elsewhere").put("since", elsewhere.since().toEpochMilli());
-    }
-    return json.put("status", status instanceof KeyStatus.Unknown ? "unknown" : "unpublished");
+    return switch (status) {
+      case KeyStatus.Ready(var since) ->
+          json.put("status", "ready").put("since", since.toEpochMilli());
+      case KeyStatus.Elsewhere(var since) ->
+          json.put("status", "elsewhere").put("since", since.toEpochMilli());
+      case KeyStatus.Unknown _ -> json.put("status", "unknown");
+      case KeyStatus.Unpublished _ -> json.put("status", "unpublished");
+    };
   }
 
   /**
@@ -65,12 +66,13 @@ final class EncryptionFormat {
   }
 
   static JsonObject put(JsonObject json, Protection protection) {
-    if (protection instanceof Protection.Unreadable unreadable) {
-      return json.put("encryption", "unreadable").put("reason", unreadable.reason().toString());
-    } else if (protection instanceof Protection.Encrypted encrypted) {
-      return json.put("encryption", "encrypted").put("shared", encrypted.isShared());
-    }
-    return json.put("encryption", "none");
+    return switch (protection) {
+      case Protection.Unreadable(var reason) ->
+          json.put("encryption", "unreadable").put("reason", reason.toString());
+      case Protection.Encrypted(boolean isShared) ->
+          json.put("encryption", "encrypted").put("shared", isShared);
+      case Protection.None _ -> json.put("encryption", "none");
+    };
   }
 
   static JsonArray list(Collection<Address> users) {

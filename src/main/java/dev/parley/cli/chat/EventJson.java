@@ -27,21 +27,20 @@ final class EventJson {
   /** Converts an event to JSON; empty if it is not meant to be printed. */
   static Optional<JsonObject> of(ChatEvent event, Address self) {
     JsonObject json = new JsonObject().put("cursor", event.cursor());
-    if (event instanceof ChatEvent.Received it) {
-      return Optional.of(message(json, it.message()));
-    } else if (event instanceof ChatEvent.Decrypted it) {
-      return Optional.of(json.put("event", "decrypted").mergeIn(ChatJson.message(it.message())));
-    } else if (event instanceof ChatEvent.Changed it) {
-      String type = it.change().content().type().name().toLowerCase(Locale.ROOT);
-      return Optional.of(json.put("event", type).mergeIn(ChatJson.message(it.change())));
-    } else if (event instanceof ChatEvent.Control it) {
-      return Optional.of(message(json, it.message()));
-    } else if (event instanceof ChatEvent.NotAllowed) {
-      return Optional.of(rejected(json, "message", "its author may not write here"));
-    } else if (event instanceof ChatEvent.Other it) {
-      return Optional.of(other(json, it.event(), self));
-    }
-    return Optional.empty();
+    return switch (event) {
+      case ChatEvent.Received it -> Optional.of(message(json, it.message()));
+      case ChatEvent.Decrypted it ->
+          Optional.of(json.put("event", "decrypted").mergeIn(ChatJson.message(it.message())));
+      case ChatEvent.Changed it -> {
+        String type = it.change().content().type().name().toLowerCase(Locale.ROOT);
+        yield Optional.of(json.put("event", type).mergeIn(ChatJson.message(it.change())));
+      }
+      case ChatEvent.Control it -> Optional.of(message(json, it.message()));
+      case ChatEvent.NotAllowed _ ->
+          Optional.of(rejected(json, "message", "its author may not write here"));
+      case ChatEvent.Other it -> Optional.of(other(json, it.event(), self));
+      case ChatEvent.KeysArrived _, ChatEvent.Failed _ -> Optional.empty();
+    };
   }
 
   private static JsonObject message(JsonObject json, ChatMessage message) {
@@ -49,23 +48,23 @@ final class EventJson {
   }
 
   private static JsonObject other(JsonObject json, LiveEvent event, Address self) {
-    if (event instanceof GroupChangeImpl it) {
-      return member(json.put("event", "member"), it);
-    } else if (event instanceof NewIdentityImpl it) {
-      return json.put("event", "identity")
-          .mergeIn(JsonTrees.of(ApiJson::writeIdentity, it.identity()));
-    } else if (event instanceof ReadPosition it) {
-      return read(json.put("event", "read"), it, self);
-    } else if (event instanceof LiveEvent.Typing it) {
-      return json.put("event", "typing")
-          .put("chat_id", it.chat().chat(self).toHex())
-          .put("author", it.author().toString());
-    } else if (event instanceof Resync it) {
-      return json.put("event", "resync").put("reason", it.reason());
-    } else if (event instanceof Rejected it) {
-      return rejected(json, it.type(), it.reason());
-    }
-    return json.put("event", event instanceof Checkpoint ? "checkpoint" : "ready");
+    return switch (event) {
+      case LiveEvent.GroupChange it -> member(json.put("event", "member"), (GroupChangeImpl) it);
+      case LiveEvent.NewIdentity it ->
+          json.put("event", "identity")
+              .mergeIn(JsonTrees.of(ApiJson::writeIdentity, ((NewIdentityImpl) it).identity()));
+      case ReadPosition it -> read(json.put("event", "read"), it, self);
+      case LiveEvent.Typing it ->
+          json.put("event", "typing")
+              .put("chat_id", it.chat().chat(self).toHex())
+              .put("author", it.author().toString());
+      case Resync it -> json.put("event", "resync").put("reason", it.reason());
+      case Rejected it -> rejected(json, it.type(), it.reason());
+      case Checkpoint _ -> json.put("event", "checkpoint");
+      // The command reports an interruption itself, and subscribes to no ephemeral messages.
+      case LiveEvent.Ready _, LiveEvent.Interrupted _, LiveEvent.NewMessage _ ->
+          json.put("event", "ready");
+    };
   }
 
   private static JsonObject rejected(JsonObject json, String type, String reason) {

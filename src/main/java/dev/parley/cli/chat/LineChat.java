@@ -304,19 +304,21 @@ final class LineChat implements Outbox.Listener {
   }
 
   private synchronized void handle(ChatEvent event) {
-    if (event instanceof ChatEvent.Received it) {
-      show(it.message());
-    } else if (event instanceof ChatEvent.Decrypted it) {
-      show(it.message());
-    } else if (event instanceof ChatEvent.Changed it && it.change().chat().equals(openChat)) {
-      notice(format.change(it.change()));
-    } else if (event instanceof ChatEvent.KeysArrived it && it.chat().equals(openChat)) {
-      showDecrypted();
-    } else if (event instanceof ChatEvent.Failed it) {
-      notice("A message could not be shown: " + Notices.of(it.cause()));
-    } else if (event instanceof ChatEvent.Other it) {
-      showConnection(it.event());
-      format.groupChange(it.event(), openChat).ifPresent(this::notice);
+    switch (event) {
+      case ChatEvent.Received it -> show(it.message());
+      case ChatEvent.Decrypted it -> show(it.message());
+      case ChatEvent.Changed it when it.change().chat().equals(openChat) ->
+          notice(format.change(it.change()));
+      case ChatEvent.KeysArrived it when it.chat().equals(openChat) -> showDecrypted();
+      case ChatEvent.Failed it -> notice("A message could not be shown: " + Notices.of(it.cause()));
+      case ChatEvent.Other it -> {
+        showConnection(it.event());
+        format.groupChange(it.event(), openChat).ifPresent(this::notice);
+      }
+      case ChatEvent.Changed _,
+          ChatEvent.KeysArrived _,
+          ChatEvent.Control _,
+          ChatEvent.NotAllowed _ -> {}
     }
     if (ChatFormat.changesNetworkSettings(event)) {
       autoJoin
@@ -351,15 +353,19 @@ final class LineChat implements Outbox.Listener {
   }
 
   private void showConnection(LiveEvent event) {
-    if (event instanceof LiveEvent.Interrupted lost && !isOffline) {
-      isOffline = true;
-      notice("No connection (" + lost.reason() + "). What you write is sent later.");
-    } else if (event instanceof LiveEvent.Ready && isOffline) {
-      isOffline = false;
-      notice("Connected.");
-      outbox.retry();
-    } else if (event instanceof LiveEvent.Rejected forged) {
-      error("The server sent something with an invalid signature: " + forged.reason());
+    switch (event) {
+      case LiveEvent.Interrupted lost when !isOffline -> {
+        isOffline = true;
+        notice("No connection (" + lost.reason() + "). What you write is sent later.");
+      }
+      case LiveEvent.Ready _ when isOffline -> {
+        isOffline = false;
+        notice("Connected.");
+        outbox.retry();
+      }
+      case LiveEvent.Rejected forged ->
+          error("The server sent something with an invalid signature: " + forged.reason());
+      default -> {}
     }
   }
 

@@ -139,21 +139,21 @@ final class DirectChat {
   }
 
   private void handle(Event event) {
-    if (event instanceof Event.Entered entered) {
-      if (session == null && !screen.isInteractive() && !isQuit(entered.input())) {
-        early.add(entered.input());
-      } else {
-        handleInput(entered.input());
+    switch (event) {
+      case Event.Entered(Input input) -> {
+        if (session == null && !screen.isInteractive() && !isQuit(input)) {
+          early.add(input);
+        } else {
+          handleInput(input);
+        }
       }
-    } else if (event instanceof Event.Joined joined) {
-      begin(joined.session());
-    } else if (event instanceof Event.Received received) {
-      show(received.session(), received.event());
-      caughtUp(received.session());
-    } else if (event instanceof Event.Output output) {
-      screen.show(output.line());
-    } else if (event instanceof Event.Closed closed) {
-      end(closed.end());
+      case Event.Joined joined -> begin(joined.session());
+      case Event.Received received -> {
+        show(received.session(), received.event());
+        caughtUp(received.session());
+      }
+      case Event.Output(String line) -> screen.show(line);
+      case Event.Closed closed -> end(closed.end());
     }
   }
 
@@ -220,21 +220,23 @@ final class DirectChat {
   }
 
   private Future<Void> execute(Input input) {
-    if (input instanceof Input.Typed typed) {
-      lastSent = commands.execute(typed.line());
-      return lastSent;
-    } else if (input instanceof Input.TooLong) {
-      showError("not sent: the line is too long for a message");
-    } else if (input instanceof Input.Interrupted) {
-      code = LineConsole.INTERRUPTED;
-      ending = true;
-      quit();
-    } else if (screen.isInteractive()) {
-      quit();
-    } else {
-      inputEnded = true;
-      if (!keep && session != null) {
-        closeSilently();
+    switch (input) {
+      case Input.Typed(String line) -> {
+        lastSent = commands.execute(line);
+        return lastSent;
+      }
+      case Input.TooLong _ -> showError("not sent: the line is too long for a message");
+      case Input.Interrupted _ -> {
+        code = LineConsole.INTERRUPTED;
+        ending = true;
+        quit();
+      }
+      case Input.Ended _ when screen.isInteractive() -> quit();
+      case Input.Ended _ -> {
+        inputEnded = true;
+        if (!keep && session != null) {
+          closeSilently();
+        }
       }
     }
     return Future.succeededFuture();

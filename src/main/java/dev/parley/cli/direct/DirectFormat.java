@@ -25,23 +25,21 @@ final class DirectFormat {
   private DirectFormat() {}
 
   static String of(DirectEvent event, DirectSession session) {
-    if (event instanceof Line line) {
-      return "< " + Printable.of(line.text());
-    } else if (event instanceof Damaged damaged) {
-      return "!! A message was dropped: " + damaged.what() + unreported(damaged.unreported());
-    } else if (event instanceof Missing missing) {
-      return "!! "
-          + (missing.frames() == 1 ? "A message" : missing.frames() + " messages")
-          + " of the other side never arrived: somebody may have removed them";
-    } else if (event instanceof ParleyFound) {
-      return "-- The other side runs Parley too. Compare your safety codes (/verify says how):\n-- "
-          + session.safetyCode();
-    } else if (event instanceof Proven proven) {
-      return "-- The other side has proven that it is " + proven.address();
-    } else if (event instanceof NotProven claimed) {
-      return "!! The other side claims to be " + claimed.address() + " and could not prove it";
-    }
-    throw new IllegalArgumentException("no line: " + event);
+    return switch (event) {
+      case Line(String text) -> "< " + Printable.of(text);
+      case Damaged damaged ->
+          "!! A message was dropped: " + damaged.what() + unreported(damaged.unreported());
+      case Missing(long frames) ->
+          "!! "
+              + (frames == 1 ? "A message" : frames + " messages")
+              + " of the other side never arrived: somebody may have removed them";
+      case ParleyFound _ ->
+          "-- The other side runs Parley too. Compare your safety codes (/verify says how):\n-- "
+              + session.safetyCode();
+      case Proven(var address) -> "-- The other side has proven that it is " + address;
+      case NotProven(var address) ->
+          "!! The other side claims to be " + address + " and could not prove it";
+    };
   }
 
   static List<String> verification(DirectSession session, @Nullable Address proven) {

@@ -42,12 +42,12 @@ public interface LineConsole extends AutoCloseable {
         return;
       }
       try {
-        if (input instanceof Input.Typed typed && !typed.line().strip().equals("/quit")) {
-          lines.accept(typed.line().strip());
-        } else if (input instanceof Input.TooLong) {
-          show("!! not sent: the line is too long for a message");
-        } else {
-          end.complete(input instanceof Input.Interrupted ? INTERRUPTED : 0);
+        switch (input) {
+          case Input.Typed(String line) when !line.strip().equals("/quit") ->
+              lines.accept(line.strip());
+          case Input.TooLong _ -> show("!! not sent: the line is too long for a message");
+          case Input.Interrupted _ -> end.complete(INTERRUPTED);
+          case Input.Typed _, Input.Ended _ -> end.complete(0);
         }
       } catch (RuntimeException e) {
         end.completeExceptionally(e);

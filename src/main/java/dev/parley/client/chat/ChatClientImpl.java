@@ -206,12 +206,13 @@ public final class ChatClientImpl implements ChatClient {
       if (status instanceof KeyStatus.Unpublished it && !it.seenBefore()) {
         status = await(client.keys().publish());
       }
-      if (status instanceof KeyStatus.Unknown) {
-        throw new RefusedException(
-            NODE_SYNCING,
-            "the node is still fetching records, and your key may be among them; try again later");
-      } else if (!(status instanceof KeyStatus.Ready)) {
-        throw status.toException();
+      switch (status) {
+        case KeyStatus.Ready _ -> {}
+        case KeyStatus.Unknown _ ->
+            throw new RefusedException(
+                NODE_SYNCING,
+                "the node is still fetching records, and your key may be among them; try again later");
+        case KeyStatus.Elsewhere _, KeyStatus.Unpublished _ -> throw status.toException();
       }
     });
   }
@@ -373,20 +374,23 @@ public final class ChatClientImpl implements ChatClient {
   private List<ChatMessage> incoming(List<ChatEvent> events) {
     List<ChatMessage> messages = new ArrayList<>();
     for (ChatEvent event : events) {
-      if (event instanceof ChatEvent.Received it) {
-        messages.add(it.message());
-      } else if (event instanceof ChatEvent.Decrypted it) {
-        messages.add(it.message());
-      } else if (event instanceof ChatEvent.Failed it) {
-        LoggerFactory.getLogger(ChatClient.class)
-            .warn("An event was skipped (chat: {}): {}", it.chat(), it.cause().toString());
-      } else if (event instanceof ChatEvent.Other it
-          && it.event() instanceof LiveEvent.Interrupted lost) {
-        LoggerFactory.getLogger(ChatClient.class)
-            .warn(
-                "Event stream from {} interrupted; retrying: {}",
-                client.plain().urls(),
-                lost.reason());
+      switch (event) {
+        case ChatEvent.Received it -> messages.add(it.message());
+        case ChatEvent.Decrypted it -> messages.add(it.message());
+        case ChatEvent.Failed it ->
+            LoggerFactory.getLogger(ChatClient.class)
+                .warn("An event was skipped (chat: {}): {}", it.chat(), it.cause().toString());
+        case ChatEvent.Other it when it.event() instanceof LiveEvent.Interrupted lost ->
+            LoggerFactory.getLogger(ChatClient.class)
+                .warn(
+                    "Event stream from {} interrupted; retrying: {}",
+                    client.plain().urls(),
+                    lost.reason());
+        case ChatEvent.Other _,
+            ChatEvent.Changed _,
+            ChatEvent.KeysArrived _,
+            ChatEvent.Control _,
+            ChatEvent.NotAllowed _ -> {}
       }
     }
     messages.removeIf(message ->

@@ -27,7 +27,6 @@ import dev.parley.client.e2ee.EphemeralMessages;
 import dev.parley.client.events.EventMapper;
 import dev.parley.client.events.LiveEventRecords.CheckpointImpl;
 import dev.parley.client.events.LiveEventRecords.GroupChangeImpl;
-import dev.parley.client.events.LiveEventRecords.NewIdentityImpl;
 import dev.parley.client.events.LiveEventRecords.NewMessageImpl;
 import dev.parley.client.http.Retries;
 import dev.parley.client.store.FullMessage;
@@ -36,6 +35,7 @@ import dev.parley.client.store.StoredMessage;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.membership.GroupState;
+import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.Message;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -176,12 +176,12 @@ final class ChatFeed {
   }
 
   private static @Nullable Recipient chatOf(LiveEvent event) {
-    if (event instanceof NewMessageImpl it) {
-      return it.chat();
-    } else if (event instanceof LiveEvent.ReadPosition it) {
-      return it.chat();
-    }
-    return event instanceof GroupChangeImpl it ? new Recipient.Group(it.op().chat()) : null;
+    return switch (event) {
+      case LiveEvent.NewMessage it -> it.chat();
+      case LiveEvent.ReadPosition it -> it.chat();
+      case LiveEvent.GroupChange it -> new Recipient.Group(it.chat());
+      default -> null;
+    };
   }
 
   /**
@@ -237,19 +237,19 @@ final class ChatFeed {
   }
 
   private void store(LiveEvent event, boolean isHidden) {
-    if (event instanceof NewMessageImpl it
-        && !isHidden
-        && !it.message().directive().isAddressed()) {
-      reader.sync.arrived(it.chat(), it.message());
-      fetchQuote(it.chat(), it.message().key());
-    } else if (event instanceof GroupChangeImpl it) {
-      reader.sync.arrived(it);
-    } else if (event instanceof LiveEvent.ReadPosition it) {
-      reader.sync.arrived(it);
-    } else if (event instanceof LiveEvent.Ready) {
-      reader.sync.connected();
-      // Publishes the first keys, without which nobody can encrypt for this user.
-      await(client.keys().status().otherwiseEmpty());
+    switch (event) {
+      case NewMessageImpl it when !isHidden && !it.message().directive().isAddressed() -> {
+        reader.sync.arrived(it.chat(), it.message());
+        fetchQuote(it.chat(), it.message().key());
+      }
+      case GroupChangeImpl it -> reader.sync.arrived(it);
+      case LiveEvent.ReadPosition it -> reader.sync.arrived(it);
+      case LiveEvent.Ready _ -> {
+        reader.sync.connected();
+        // Publishes the first keys, without which nobody can encrypt for this user.
+        await(client.keys().status().otherwiseEmpty());
+      }
+      default -> {}
     }
   }
 
@@ -266,21 +266,28 @@ final class ChatFeed {
   }
 
   private boolean isHidden(LiveEvent event, Blocking blocking) {
-    if (event instanceof NewMessageImpl it) {
-      return isHidden(it, blocking);
-    } else if (event instanceof LiveEvent.ReadPosition it) {
-      return isHidden(it.chat(), it.reader(), blocking);
-    } else if (event instanceof LiveEvent.Typing it) {
-      return isHidden(it, blocking);
-    } else if (event instanceof GroupChangeImpl it && !it.isOfNetwork()) {
-      Recipient group = new Recipient.Group(it.op().chat());
-      if (it.op().target().equals(self)) {
-        // Clears the cached acceptance, since a new membership has to be accepted again.
-        accepted.remove(group);
+    return switch (event) {
+      case LiveEvent.NewMessage it -> isHidden((NewMessageImpl) it, blocking);
+      case LiveEvent.ReadPosition it -> isHidden(it.chat(), it.reader(), blocking);
+      case LiveEvent.Typing it -> isHidden(it, blocking);
+      case LiveEvent.GroupChange it when it.isOfNetwork() -> false;
+      case LiveEvent.GroupChange it -> {
+        MemberOp op = ((GroupChangeImpl) it).op();
+        Recipient group = new Recipient.Group(op.chat());
+        if (op.target().equals(self)) {
+          // Clears the cached acceptance, since a new membership has to be accepted again.
+          accepted.remove(group);
+        }
+        yield blocking.hides(op) || isHiddenGroup(group, op.author(), blocking);
       }
-      return blocking.hides(it.op()) || isHiddenGroup(group, it.op().author(), blocking);
-    }
-    return event instanceof NewIdentityImpl it && blocking.hides(it.identity().author());
+      case LiveEvent.NewIdentity it -> blocking.hides(it.user());
+      case LiveEvent.Ready _,
+          LiveEvent.Checkpoint _,
+          LiveEvent.Resync _,
+          LiveEvent.Interrupted _,
+          LiveEvent.Rejected _ ->
+          false;
+    };
   }
 
   /**

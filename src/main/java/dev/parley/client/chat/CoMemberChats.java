@@ -88,9 +88,10 @@ record CoMemberChats(EncryptedClient client) {
 
   /** The peer of a dialog, or who added the user to a group; empty if that is not known. */
   private Optional<Address> starter(Recipient chat) {
-    return chat instanceof Recipient.Peer peer
-        ? Optional.of(peer.address())
-        : ownGroup(((Recipient.Group) chat).chat()).map(this::inviterIn);
+    return switch (chat) {
+      case Recipient.Peer(var peer) -> Optional.of(peer);
+      case Recipient.Group(var group) -> ownGroup(group).map(this::inviterIn);
+    };
   }
 
   /**

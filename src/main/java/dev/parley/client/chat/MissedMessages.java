@@ -107,13 +107,14 @@ final class MissedMessages {
     }
     sinceMs = sinceMs == 0 ? cursor.sinceMs() : sinceMs;
     isReplaying &= !(event instanceof LiveEvent.Resync || event instanceof LiveEvent.Ready);
-    if (event instanceof LiveEvent.Resync) {
-      fallBehind();
-    } else if (event instanceof LiveEvent.Ready && started < resyncs.get()) {
-      started = resyncs.get();
-      fetchLater(started, 0);
-    } else if (event instanceof LiveEvent.NewMessage && !isBehind()) {
-      arrival = history.lastArrival();
+    switch (event) {
+      case LiveEvent.Resync _ -> fallBehind();
+      case LiveEvent.Ready _ when started < resyncs.get() -> {
+        started = resyncs.get();
+        fetchLater(started, 0);
+      }
+      case LiveEvent.NewMessage _ when !isBehind() -> arrival = history.lastArrival();
+      default -> {}
     }
   }
 

@@ -26,10 +26,11 @@ public final class Responses {
 
   /** Returns a content as a general response, also if it is a vote. */
   public static Optional<Content.Response> in(Content content) {
-    if (content instanceof Content.Vote vote) {
-      return Optional.of(vote.toResponse());
-    }
-    return content instanceof Content.Response response ? Optional.of(response) : Optional.empty();
+    return switch (content) {
+      case Content.Vote vote -> Optional.of(vote.toResponse());
+      case Content.Response response -> Optional.of(response);
+      default -> Optional.empty();
+    };
   }
 
   /** Returns the responses among one target's changes that no later one replaces, oldest first. */

@@ -135,13 +135,15 @@ public final class DevicesClient {
    * applies to the next event.
    */
   public Future<Void> note(LiveEvent event) {
-    if (event instanceof NewMessageImpl arrived) {
-      return procedures.run(() -> exchange.take(List.of(arrived.message())));
-    } else if (event instanceof LiveEvent.Ready) {
-      exchange.askForCheck();
-      return sync().otherwiseEmpty();
-    }
-    return Future.succeededFuture();
+    return switch (event) {
+      case NewMessageImpl arrived ->
+          procedures.run(() -> exchange.take(List.of(arrived.message())));
+      case LiveEvent.Ready _ -> {
+        exchange.askForCheck();
+        yield sync().otherwiseEmpty();
+      }
+      default -> Future.succeededFuture();
+    };
   }
 
   /** See {@code ChatClient.block}. */

@@ -225,6 +225,9 @@ public final class SharedSettings {
   }
 
   static Bytes key(Recipient chat) {
-    return chat instanceof Recipient.Peer peer ? peer.address() : ((Recipient.Group) chat).chat();
+    return switch (chat) {
+      case Recipient.Peer(var peer) -> peer;
+      case Recipient.Group(var group) -> group;
+    };
   }
 }

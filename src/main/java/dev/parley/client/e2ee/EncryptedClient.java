@@ -520,30 +520,36 @@ public final class EncryptedClient {
    */
   public Future<Void> note(LiveEvent event) {
     exchange.note(event);
-    if (event instanceof GroupChangeImpl change) {
-      // Skips ops that are already stored, so that one download covers all events queued behind it.
-      if (change.standing() == null
-          || !groups.hasAll(change.op().chat(), List.of(change.op().key()))) {
-        groups.forget(change.op().chat());
+    switch (event) {
+      case GroupChangeImpl change -> {
+        // Skips ops that are already stored, so that one download covers all events queued behind
+        // it.
+        if (change.standing() == null
+            || !groups.hasAll(change.op().chat(), List.of(change.op().key()))) {
+          groups.forget(change.op().chat());
+        }
+        if (change.isOfNetwork()) {
+          roster.forget();
+        }
       }
-      if (change.isOfNetwork()) {
+      case LiveEvent.Ready _ -> {
         roster.forget();
+        keys.publishEventually();
       }
-    } else if (event instanceof LiveEvent.Ready) {
-      roster.forget();
-      keys.publishEventually();
-    } else if (event instanceof NewMessageImpl it && it.message().directive().isAddressed()) {
-      if (!it.message().directive().isEphemeral()) {
+      case NewMessageImpl it when !it.message().directive().isAddressed() -> {
+        // Refreshes the roster, since the author may be the successor key of a blocked user.
+        return procedures.run(roster::find);
+      }
+      case NewMessageImpl it when !it.message().directive().isEphemeral() -> {
         return procedures.run(() -> exchange.arrived(it.chat(), it.message()));
       }
-    } else if (event instanceof NewMessageImpl) {
-      // Refreshes the roster, since the author may be the successor key of a blocked user.
-      return procedures.run(roster::find);
-    } else if (event instanceof NewIdentityImpl changed) {
-      Identity identity = changed.identity();
-      return identity.author().equals(client.address())
-          ? keys.check().mapEmpty()
-          : procedures.run(() -> contacts.learn(identity));
+      case NewIdentityImpl changed -> {
+        Identity identity = changed.identity();
+        return identity.author().equals(client.address())
+            ? keys.check().mapEmpty()
+            : procedures.run(() -> contacts.learn(identity));
+      }
+      default -> {}
     }
     return Future.succeededFuture();
   }

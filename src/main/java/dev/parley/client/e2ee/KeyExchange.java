@@ -74,10 +74,10 @@ final class KeyExchange {
 
   void note(LiveEvent event) {
     lastEventMs = client.nowMs();
-    if (event instanceof LiveEvent.Ready) {
-      connection = connections.incrementAndGet();
-    } else if (event instanceof LiveEvent.Interrupted || event instanceof LiveEvent.Resync) {
-      connection = 0;
+    switch (event) {
+      case LiveEvent.Ready _ -> connection = connections.incrementAndGet();
+      case LiveEvent.Interrupted _, LiveEvent.Resync _ -> connection = 0;
+      default -> {}
     }
   }
 
@@ -126,12 +126,15 @@ final class KeyExchange {
     for (ReadMessage read : messages) {
       Message record = read.record();
       Hash keyId = SealedControl.of(record).map(SealedControl::keyId).orElse(null);
-      if (read.protection() instanceof Protection.None) {
-        unencrypted.add(read.message());
-      } else if (read.protection() instanceof Protection.Encrypted) {
-        uses.add(new Keyring.Use(requireNonNull(keyId), record.author()));
-      } else if (read.awaitsKey()) {
-        missing.add(chat, record, requireNonNull(keyId));
+      switch (read.protection()) {
+        case Protection.None _ -> unencrypted.add(read.message());
+        case Protection.Encrypted _ ->
+            uses.add(new Keyring.Use(requireNonNull(keyId), record.author()));
+        case Protection.Unreadable _ -> {
+          if (read.awaitsKey()) {
+            missing.add(chat, record, requireNonNull(keyId));
+          }
+        }
       }
     }
     requester.update(chat, keyrings.note(audience, uses));

@@ -75,16 +75,13 @@ final class StreamCursors {
 
   /** Whether an event has not been delivered yet; also marks it as delivered. */
   boolean isNew(LiveEvent event) {
-    if (event instanceof NewMessageImpl it) {
-      return isNew(it.message().key(), 0);
-    } else if (event instanceof GroupChangeImpl it) {
-      return isNew(it.op().key(), 0);
-    } else if (event instanceof NewIdentityImpl it) {
-      return isNew(it.identity().key(), it.identity().hlc());
-    } else if (event instanceof ReadPosition it) {
-      return isNew(List.of(it.chat(), it.reader()), it.position());
-    }
-    return true;
+    return switch (event) {
+      case NewMessageImpl it -> isNew(it.message().key(), 0);
+      case GroupChangeImpl it -> isNew(it.op().key(), 0);
+      case NewIdentityImpl it -> isNew(it.identity().key(), it.identity().hlc());
+      case ReadPosition it -> isNew(List.of(it.chat(), it.reader()), it.position());
+      default -> true;
+    };
   }
 
   private boolean isNew(Object key, long version) {

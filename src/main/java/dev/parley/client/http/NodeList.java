@@ -118,15 +118,17 @@ public final class NodeList {
   }
 
   private boolean mayChangeNodes(LiveEvent event, boolean isResumed) {
-    if (event instanceof GroupChangeImpl it && it.isOfNetwork()) {
-      return it.op().role() == Role.NODE
-          || learned.values().stream()
-              .map(Signatures::addressOf)
-              .anyMatch(it.op().target()::equals);
-    } else if (event instanceof NewIdentityImpl it) {
-      return Signatures.nodeOf(it.identity()) != null;
-    }
-    return event instanceof LiveEvent.Resync || event instanceof LiveEvent.Ready && !isResumed;
+    return switch (event) {
+      case GroupChangeImpl it when it.isOfNetwork() ->
+          it.op().role() == Role.NODE
+              || learned.values().stream()
+                  .map(Signatures::addressOf)
+                  .anyMatch(it.op().target()::equals);
+      case NewIdentityImpl it -> Signatures.nodeOf(it.identity()) != null;
+      case LiveEvent.Resync _ -> true;
+      case LiveEvent.Ready _ -> !isResumed;
+      default -> false;
+    };
   }
 
   void answered() {

@@ -30,6 +30,7 @@ import dev.parley.protocol.ReadPosition;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.clock.Hlc;
 import dev.parley.protocol.json.ApiJson;
+import dev.parley.protocol.records.FileRecord;
 import dev.parley.protocol.records.Identity;
 import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.Message;
@@ -306,13 +307,11 @@ public final class ResponseReader {
   }
 
   private static @Nullable Hash chat(SignedRecord record) {
-    if (record instanceof Message message) {
-      return message.chat();
-    } else if (record instanceof MemberOp op) {
-      return op.chat();
-    } else if (record instanceof ReadMark mark) {
-      return mark.chat();
-    }
-    return null;
+    return switch (record) {
+      case Message message -> message.chat();
+      case MemberOp op -> op.chat();
+      case ReadMark mark -> mark.chat();
+      case Identity _, FileRecord _ -> null;
+    };
   }
 }

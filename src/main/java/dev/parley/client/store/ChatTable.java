@@ -39,6 +39,9 @@ public final class ChatTable {
   }
 
   private static Bytes key(Recipient chat) {
-    return chat instanceof Recipient.Peer peer ? peer.address() : ((Recipient.Group) chat).chat();
+    return switch (chat) {
+      case Recipient.Peer(var peer) -> peer;
+      case Recipient.Group(var group) -> group;
+    };
   }
 }

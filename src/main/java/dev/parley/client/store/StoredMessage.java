@@ -223,12 +223,11 @@ public final class StoredMessage {
   }
 
   private static int numberOf(Protection protection) {
-    if (protection instanceof Protection.Unreadable unreadable) {
-      return FIRST_REASON + unreadable.reason().ordinal();
-    }
-    return protection instanceof Protection.Encrypted how
-        ? how.isShared() ? SHARED : ENCRYPTED
-        : NOT_ENCRYPTED;
+    return switch (protection) {
+      case Protection.None _ -> NOT_ENCRYPTED;
+      case Protection.Encrypted(boolean isShared) -> isShared ? SHARED : ENCRYPTED;
+      case Protection.Unreadable(var reason) -> FIRST_REASON + reason.ordinal();
+    };
   }
 
   private static Protection protectionOf(int number) {

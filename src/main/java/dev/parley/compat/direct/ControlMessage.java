@@ -51,21 +51,19 @@ sealed interface ControlMessage {
     private Encoding() {}
 
     private static Buffer of(ControlMessage control) {
-      if (control instanceof Hello) {
-        return type(1).appendByte((byte) VERSION).appendBytes(new byte[RESERVED_HELLO_BYTES]);
-      } else if (control instanceof Proof proof) {
-        return type(2)
-            .appendByte((byte) (proof.listener() ? 0 : 1))
-            .appendBytes(proof.address().view())
-            .appendBytes(proof.signature().view());
-      } else if (control instanceof Ping ping) {
-        return type(3).appendLong(ping.number());
-      } else if (control instanceof Pong pong) {
-        return type(4).appendLong(pong.number());
-      } else if (control instanceof Goodbye) {
-        return type(12);
-      }
-      throw new IllegalArgumentException("not to be sent: " + control);
+      return switch (control) {
+        case Hello _ ->
+            type(1).appendByte((byte) VERSION).appendBytes(new byte[RESERVED_HELLO_BYTES]);
+        case Proof proof ->
+            type(2)
+                .appendByte((byte) (proof.listener() ? 0 : 1))
+                .appendBytes(proof.address().view())
+                .appendBytes(proof.signature().view());
+        case Ping(long number) -> type(3).appendLong(number);
+        case Pong(long number) -> type(4).appendLong(number);
+        case Goodbye _ -> type(12);
+        case Unknown _ -> throw new IllegalArgumentException("not to be sent: " + control);
+      };
     }
 
     private static Buffer type(int type) {

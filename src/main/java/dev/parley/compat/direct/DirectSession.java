@@ -281,15 +281,16 @@ public final class DirectSession {
       damaged(Flaw.MEANINGLESS);
       return;
     }
-    if (control instanceof Ping ping) {
-      // Skip the pong while the write queue is full.
-      if (!writer.isFull()) {
-        control(new Pong(ping.number()));
+    switch (control) {
+      case Ping(long number) -> {
+        // Skip the pong while the write queue is full.
+        if (!writer.isFull()) {
+          control(new Pong(number));
+        }
       }
-    } else if (control instanceof Proof proof) {
-      hello.check(proof);
-    } else if (control instanceof Goodbye) {
-      farewell = true;
+      case Proof proof -> hello.check(proof);
+      case Goodbye _ -> farewell = true;
+      case ControlMessage.Hello _, Pong _, ControlMessage.Unknown _ -> {}
     }
   }
 

@@ -105,16 +105,19 @@ public final class WebSocketLink extends ChannelLink {
   public void channelRead(ChannelHandlerContext netty, Object message) {
     WebSocketFrame frame = (WebSocketFrame) message;
     try {
-      if (frame instanceof BinaryWebSocketFrame || frame instanceof ContinuationWebSocketFrame) {
-        received(frame.content().retain());
-      } else if (frame instanceof CloseWebSocketFrame) {
-        receivedEnd();
-      } else if (frame instanceof TextWebSocketFrame) {
-        abort(new Libp2pException(Reason.VIOLATION, "the peer sent a text frame"));
-      } else if (!pings.tryTake(loop.now())) {
-        abort(new Libp2pException(Reason.VIOLATION, "the peer sent too many pings"));
-      } else if (frame instanceof PingWebSocketFrame) {
-        answerPing(frame.content());
+      switch (frame) {
+        case BinaryWebSocketFrame _, ContinuationWebSocketFrame _ ->
+            received(frame.content().retain());
+        case CloseWebSocketFrame _ -> receivedEnd();
+        case TextWebSocketFrame _ ->
+            abort(new Libp2pException(Reason.VIOLATION, "the peer sent a text frame"));
+        default -> {
+          if (!pings.tryTake(loop.now())) {
+            abort(new Libp2pException(Reason.VIOLATION, "the peer sent too many pings"));
+          } else if (frame instanceof PingWebSocketFrame) {
+            answerPing(frame.content());
+          }
+        }
       }
     } finally {
       frame.release();

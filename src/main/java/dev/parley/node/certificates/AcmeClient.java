@@ -104,21 +104,19 @@ final class AcmeClient {
 
   private CertificateFailure explain(Throwable failure) {
     Diagnosis diagnosis = diagnosis();
-    if (failure instanceof AcmeRateLimitedException) {
-      return diagnosis.limited(failure.getMessage());
-    } else if (failure instanceof AcmeServerException) {
-      return diagnosis.refused(failure.getMessage());
-    } else if (failure instanceof AcmeNetworkException
-        && failure.getCause() instanceof IOException cause) {
-      return diagnosis.unreachable(cause);
-    } else if (failure instanceof AcmeException
-        || failure instanceof AcmeProtocolException
-        || failure instanceof MalformedException) {
-      return diagnosis.unreadable(String.valueOf(failure.getMessage()));
-    }
-    LOG.error("the order of a certificate ended in an unexpected error", failure);
-    return diagnosis.ofAuthority(
-        "was asked, but an unexpected error in the node ended the order. The log has the details");
+    return switch (failure) {
+      case AcmeRateLimitedException _ -> diagnosis.limited(failure.getMessage());
+      case AcmeServerException _ -> diagnosis.refused(failure.getMessage());
+      case AcmeNetworkException _ when failure.getCause() instanceof IOException cause ->
+          diagnosis.unreachable(cause);
+      case AcmeException _, AcmeProtocolException _, MalformedException _ ->
+          diagnosis.unreadable(String.valueOf(failure.getMessage()));
+      default -> {
+        LOG.error("the order of a certificate ended in an unexpected error", failure);
+        yield diagnosis.ofAuthority(
+            "was asked, but an unexpected error in the node ended the order. The log has the details");
+      }
+    };
   }
 
   private Diagnosis diagnosis() {

@@ -119,22 +119,15 @@ public final class FilesVerticle extends VerticleBase {
   }
 
   private Future<?> perform(FileRequest request) {
-    if (request instanceof FileRequest.Write write) {
-      return run(
-              write.bytes().length(),
-              () -> files.write(write.file(), write.index(), write.bytes(), write.hash()))
-          .onSuccess(isNew -> waiters.arrived(write.file().ref(), write.index()));
-    }
-    if (request instanceof FileRequest.Read read) {
-      return read(read.file(), read.index());
-    }
-    if (request instanceof FileRequest.Await await) {
-      return await(await.file(), await.index());
-    }
-    if (request instanceof FileRequest.State state) {
-      return run(0, () -> files.state(state.file()));
-    }
-    return run(0, files::stats);
+    return switch (request) {
+      case FileRequest.Write(var file, int index, var bytes, var hash) ->
+          run(bytes.length(), () -> files.write(file, index, bytes, hash))
+              .onSuccess(_ -> waiters.arrived(file.ref(), index));
+      case FileRequest.Read(var file, int index) -> read(file, index);
+      case FileRequest.Await(var file, int index) -> await(file, index);
+      case FileRequest.State(var file) -> run(0, () -> files.state(file));
+      case FileRequest.Stats _ -> run(0, files::stats);
+    };
   }
 
   private Future<FileBytes> read(LiveFile file, int index) {

@@ -115,18 +115,20 @@ final class RecordValidator {
   private Supplier<Future<Validation>> command(
       byte[] data, PubSubMessage received, long arrivedNanos) {
     GossipMessage message = GossipCodec.decode(data);
-    if (message instanceof GossipMessage.Records found) {
-      if (!received.topic().equals(DomainGossip.of(found.domain()).topic())) {
-        // Older nodes without this domain ignore the message, and all nodes must forward
-        // consistently.
-        return () -> Future.succeededFuture(Validation.IGNORE);
+    return switch (message) {
+      case GossipMessage.Records found -> {
+        if (!received.topic().equals(DomainGossip.of(found.domain()).topic())) {
+          // Older nodes without this domain ignore the message, and all nodes must forward
+          // consistently.
+          yield () -> Future.succeededFuture(Validation.IGNORE);
+        }
+        List<Verified> verified = verifier.verify(found.records());
+        yield () -> store(verified, received, arrivedNanos);
       }
-      List<Verified> verified = verifier.verify(found.records());
-      return () -> store(verified, received, arrivedNanos);
-    } else if (message instanceof GossipMessage.Query query) {
-      return () -> Future.succeededFuture(queries.asked(query, received.receivedFrom()));
-    }
-    return () -> misplaced(message);
+      case GossipMessage.Query query ->
+          () -> Future.succeededFuture(queries.asked(query, received.receivedFrom()));
+      case GossipMessage.QueryResponse _, GossipMessage.Ignored _ -> () -> misplaced(message);
+    };
   }
 
   /**

@@ -92,14 +92,13 @@ final class PeerCommands {
   }
 
   private Future<?> run(PeerCommand command) {
-    if (command instanceof PeerCommand.AddBootstrap add) {
-      return add(NetworkOptions.bootstrapPeer(Multiaddr.parseOrUrl(add.address())));
-    } else if (command instanceof PeerCommand.RemoveBootstrap remove) {
-      return remove(PeerId.parse(remove.peer()));
-    } else if (command instanceof PeerCommand.Block block) {
-      return block(PeerId.parse(block.peer()));
-    }
-    return unblock(PeerId.parse(((PeerCommand.Unblock) command).peer()));
+    return switch (command) {
+      case PeerCommand.AddBootstrap(String address) ->
+          add(NetworkOptions.bootstrapPeer(Multiaddr.parseOrUrl(address)));
+      case PeerCommand.RemoveBootstrap(String peer) -> remove(PeerId.parse(peer));
+      case PeerCommand.Block(String peer) -> block(PeerId.parse(peer));
+      case PeerCommand.Unblock(String peer) -> unblock(PeerId.parse(peer));
+    };
   }
 
   private Future<String> add(Multiaddr address) {

@@ -17,6 +17,8 @@ import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.records.FileRecord;
+import dev.parley.protocol.records.Identity;
 import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.MentionHint;
 import dev.parley.protocol.records.Message;
@@ -182,14 +184,14 @@ public final class PushVerticle extends VerticleBase {
     if (event.isSilent()) {
       return;
     }
-    if (event.record().author().equals(user)) {
-      if (event.record() instanceof ReadMark read) {
-        push.subscriptions().recentNotifications(user).markRead(read.chat(), read.position());
-      }
-    } else if (event.record() instanceof Message message) {
-      takeMessage(user, message);
-    } else if (event.record() instanceof MemberOp op && op.type() == OpType.ADD) {
-      takeAdd(user, op, event.standing());
+    boolean isOwn = event.record().author().equals(user);
+    switch (event.record()) {
+      case ReadMark read when isOwn ->
+          push.subscriptions().recentNotifications(user).markRead(read.chat(), read.position());
+      case Message message when !isOwn -> takeMessage(user, message);
+      case MemberOp op when !isOwn && op.type() == OpType.ADD ->
+          takeAdd(user, op, event.standing());
+      case ReadMark _, Message _, MemberOp _, Identity _, FileRecord _ -> {}
     }
   }
 

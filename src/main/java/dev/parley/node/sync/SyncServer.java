@@ -128,18 +128,14 @@ final class SyncServer {
   }
 
   private static byte[] error(Throwable failure) {
-    if (failure instanceof UnknownDomain) {
-      return SyncCodec.encode(
-          new SyncResponse.Error(UnknownDomain.CODE, String.valueOf(failure.getMessage())));
-    }
-    if (failure instanceof Libp2pException limit) {
-      return SyncCodec.encode(
-          new SyncResponse.Error("unavailable", String.valueOf(limit.getMessage())));
-    }
+    String message = String.valueOf(failure.getMessage());
     return SyncCodec.encode(
-        failure instanceof MalformedException
-            ? new SyncResponse.Error(MALFORMED, String.valueOf(failure.getMessage()))
-            : new SyncResponse.Error("unavailable", "the store cannot answer now"));
+        switch (failure) {
+          case UnknownDomain _ -> new SyncResponse.Error(UnknownDomain.CODE, message);
+          case Libp2pException _ -> new SyncResponse.Error("unavailable", message);
+          case MalformedException _ -> new SyncResponse.Error(MALFORMED, message);
+          default -> new SyncResponse.Error("unavailable", "the store cannot answer now");
+        });
   }
 
   private Future<byte[]> encoded(SyncRequest<?> request) {
@@ -147,16 +143,19 @@ final class SyncServer {
   }
 
   private Future<? extends SyncResponse> answer(SyncRequest<?> request) {
-    if (request instanceof SyncRequest.Push pushed) {
-      return store(pushed);
-    } else if (request instanceof SyncRequest.Hello hello) {
-      return Future.succeededFuture(greet(hello));
-    } else if (request instanceof SyncRequest.Cutoff asked) {
-      return Future.succeededFuture(new SyncResponse.Cutoff(replica.cutoffMs(asked.domain())));
-    } else if (span == null) {
-      return Future.succeededFuture(new SyncResponse.Error("order", "Hello comes first"));
-    }
-    return answerInSession(request);
+    return switch (request) {
+      case SyncRequest.Push pushed -> store(pushed);
+      case SyncRequest.Hello hello -> Future.succeededFuture(greet(hello));
+      case SyncRequest.Cutoff(var domain) ->
+          Future.succeededFuture(new SyncResponse.Cutoff(replica.cutoffMs(domain)));
+      case SyncRequest.Digests _, SyncRequest.Sketch _, SyncRequest.Fetch _, SyncRequest.Scan _
+          when span == null ->
+          Future.succeededFuture(new SyncResponse.Error("order", "Hello comes first"));
+      case SyncRequest.Digests asked -> digests(asked);
+      case SyncRequest.Sketch asked -> sketch(asked);
+      case SyncRequest.Fetch asked -> fetch(asked);
+      case SyncRequest.Scan asked -> scan(asked);
+    };
   }
 
   private Future<SyncResponse.Push> store(SyncRequest.Push pushed) {
@@ -184,24 +183,24 @@ final class SyncServer {
   }
 
   /** Handles requests that need a {@link SyncRequest.Hello} before them. */
-  private Future<? extends SyncResponse> answerInSession(SyncRequest<?> request) {
-    if (request instanceof SyncRequest.Digests asked) {
-      Bytes nonce = askerNonce;
-      return replica
-          .ask(new SyncQuery.Digests(asked.domain(), inSpan(asked.domain(), asked.ranges())))
-          .map(found -> new SyncResponse.Digests(ShortDigests.of(found.digests(), nonce)));
-    } else if (request instanceof SyncRequest.Sketch asked) {
-      return sketch(asked);
-    } else if (request instanceof SyncRequest.Fetch asked) {
-      return replica.ask(
-          new SyncQuery.ByShortKey(
-              asked.domain(),
-              inSpan(asked.domain(), asked.ranges()),
-              salt,
-              ShortKeys.decode(asked.shortKeys()),
-              nextRecordBytes()));
-    }
-    SyncRequest.Scan asked = (SyncRequest.Scan) request;
+  private Future<SyncResponse.Digests> digests(SyncRequest.Digests asked) {
+    Bytes nonce = askerNonce;
+    return replica
+        .ask(new SyncQuery.Digests(asked.domain(), inSpan(asked.domain(), asked.ranges())))
+        .map(found -> new SyncResponse.Digests(ShortDigests.of(found.digests(), nonce)));
+  }
+
+  private Future<SyncResponse.Records> fetch(SyncRequest.Fetch asked) {
+    return replica.ask(
+        new SyncQuery.ByShortKey(
+            asked.domain(),
+            inSpan(asked.domain(), asked.ranges()),
+            salt,
+            ShortKeys.decode(asked.shortKeys()),
+            nextRecordBytes()));
+  }
+
+  private Future<SyncResponse.Records> scan(SyncRequest.Scan asked) {
     Range range = asked.range().intersect(requireNonNull(span).in(asked.domain()));
     return replica.ask(new SyncQuery.Scan(asked.domain(), range, nextRecordBytes()));
   }

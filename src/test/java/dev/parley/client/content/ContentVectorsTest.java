@@ -43,40 +43,43 @@ class ContentVectorsTest {
     Content content = Content.of(fields);
 
     assertThat(content.type().name()).isEqualToIgnoringCase(vector.get("is").asText());
-    if (content instanceof Content.Text text) {
-      assertThat(text.text()).isEqualTo(fields.text());
-      assertThat(text.replyTo() == null ? "" : text.replyTo().toHex())
-          .isEqualTo(vector.path("reply_to").asText());
-      assertThat(text.files().isEmpty() ? "" : text.files().get(0).name())
-          .isEqualTo(vector.path("file").asText());
-      assertMarkup(text.markup(), vector);
-      assertThat(text.timer().toSeconds()).isEqualTo(vector.path("timer").asLong());
-      assertThat(text.forwarded()).isEqualTo(vector.has("forwarded"));
-      assertThat(text.poll()).isEqualTo(vector.has("poll") ? poll(vector.get("poll")) : null);
-      assertThat(text.poll() == null ? "" : text.poll().hash().toHex())
-          .isEqualTo(vector.path("poll_hash").asText());
-      JsonNode previous = vector.get("previous");
-      assertThat(text.previous())
-          .isEqualTo(
-              previous == null
-                  ? null
-                  : new Content.Previous(
-                      Hash.parse(previous.get(0).asText()), previous.get(1).asLong()));
-    } else if (content instanceof Content.Edit edit) {
-      assertMarkup(edit.markup(), vector);
-    } else if (content instanceof Content.Vote vote) {
-      assertThat(vector.get("options")).map(JsonNode::asInt).isEqualTo(vote.options());
-      assertThat(vote.pollHash().toHex()).isEqualTo(vector.get("poll_hash").asText());
-    } else if (content instanceof Content.Response response) {
-      JsonNode expected = vector.get("response");
-      assertThat(response.kind()).isEqualTo(expected.get("kind").asInt());
-      assertThat(response.subKey().toHex()).isEqualTo(expected.get("sub_key").asText());
-      assertThat(response.hash().toHex()).isEqualTo(expected.get("hash").asText());
-      assertThat(response.payload().toHex()).isEqualTo(expected.get("payload").asText());
-    } else if (content instanceof Content.Timer timer) {
-      assertThat(timer.duration().toSeconds()).isEqualTo(vector.path("timer").asLong());
-    } else if (content instanceof Content.Moved moved) {
-      assertThat(moved.text()).endsWith(vector.get("to").asText());
+    switch (content) {
+      case Content.Text text -> {
+        assertThat(text.text()).isEqualTo(fields.text());
+        assertThat(text.replyTo() == null ? "" : text.replyTo().toHex())
+            .isEqualTo(vector.path("reply_to").asText());
+        assertThat(text.files().isEmpty() ? "" : text.files().get(0).name())
+            .isEqualTo(vector.path("file").asText());
+        assertMarkup(text.markup(), vector);
+        assertThat(text.timer().toSeconds()).isEqualTo(vector.path("timer").asLong());
+        assertThat(text.forwarded()).isEqualTo(vector.has("forwarded"));
+        assertThat(text.poll()).isEqualTo(vector.has("poll") ? poll(vector.get("poll")) : null);
+        assertThat(text.poll() == null ? "" : text.poll().hash().toHex())
+            .isEqualTo(vector.path("poll_hash").asText());
+        JsonNode previous = vector.get("previous");
+        assertThat(text.previous())
+            .isEqualTo(
+                previous == null
+                    ? null
+                    : new Content.Previous(
+                        Hash.parse(previous.get(0).asText()), previous.get(1).asLong()));
+      }
+      case Content.Edit edit -> assertMarkup(edit.markup(), vector);
+      case Content.Vote vote -> {
+        assertThat(vector.get("options")).map(JsonNode::asInt).isEqualTo(vote.options());
+        assertThat(vote.pollHash().toHex()).isEqualTo(vector.get("poll_hash").asText());
+      }
+      case Content.Response response -> {
+        JsonNode expected = vector.get("response");
+        assertThat(response.kind()).isEqualTo(expected.get("kind").asInt());
+        assertThat(response.subKey().toHex()).isEqualTo(expected.get("sub_key").asText());
+        assertThat(response.hash().toHex()).isEqualTo(expected.get("hash").asText());
+        assertThat(response.payload().toHex()).isEqualTo(expected.get("payload").asText());
+      }
+      case Content.Timer timer ->
+          assertThat(timer.duration().toSeconds()).isEqualTo(vector.path("timer").asLong());
+      case Content.Moved moved -> assertThat(moved.text()).endsWith(vector.get("to").asText());
+      default -> {}
     }
     List<Hash> targets = new ArrayList<>();
     vector.path("targets").forEach(id -> targets.add(Hash.parse(id.asText())));

@@ -71,27 +71,25 @@ final class ChatWatcher {
   }
 
   private synchronized void handle(ChatEvent event) {
-    if (event instanceof ChatEvent.Received it && !isListed(it.message().chat())) {
-      refresh();
-    } else if (event instanceof ChatEvent.Received
-        || event instanceof ChatEvent.Changed
-        || event instanceof ChatEvent.Decrypted) {
-      listInBackground();
-    } else if (event instanceof ChatEvent.Failed it) {
-      failureListener.accept(it.cause());
-    } else if (event instanceof ChatEvent.Other it) {
-      handle(it.event());
+    switch (event) {
+      case ChatEvent.Received it when !isListed(it.message().chat()) -> refresh();
+      case ChatEvent.Received _, ChatEvent.Changed _, ChatEvent.Decrypted _ -> listInBackground();
+      case ChatEvent.Failed it -> failureListener.accept(it.cause());
+      case ChatEvent.Other it -> handle(it.event());
+      case ChatEvent.KeysArrived _, ChatEvent.Control _, ChatEvent.NotAllowed _ -> {}
     }
   }
 
   private void handle(LiveEvent event) {
-    if (event instanceof LiveEvent.Ready || event instanceof LiveEvent.Interrupted) {
-      connection = event instanceof LiveEvent.Ready ? "live" : "offline";
-      refresh();
-    } else if (event instanceof LiveEvent.GroupChange) {
-      refresh();
-    } else if (event instanceof LiveEvent.Rejected it) {
-      failureListener.accept(new AssertionError("rejected an event: " + it.reason()));
+    switch (event) {
+      case LiveEvent.Ready _, LiveEvent.Interrupted _ -> {
+        connection = event instanceof LiveEvent.Ready ? "live" : "offline";
+        refresh();
+      }
+      case LiveEvent.GroupChange _ -> refresh();
+      case LiveEvent.Rejected it ->
+          failureListener.accept(new AssertionError("rejected an event: " + it.reason()));
+      default -> {}
     }
   }
 

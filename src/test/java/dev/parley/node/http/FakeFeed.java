@@ -145,21 +145,25 @@ public final class FakeFeed {
   }
 
   private void answer(Message<EventQuery> message) {
-    if (message.body() instanceof EventQuery.Read read) {
-      reads.incrementAndGet();
-      if (holding) {
-        held.add(message);
-      } else if (refusal == null) {
-        message.reply(page(read));
-      } else {
-        message.fail(refusal.ordinal(), "asked to fail");
+    switch (message.body()) {
+      case EventQuery.Read read -> {
+        reads.incrementAndGet();
+        if (holding) {
+          held.add(message);
+        } else if (refusal == null) {
+          message.reply(page(read));
+        } else {
+          message.fail(refusal.ordinal(), "asked to fail");
+        }
       }
-    } else if (message.body() instanceof EventQuery.Close close) {
-      listener(close.listener()).live.remove(close.stream());
-    } else if (message.body() instanceof EventQuery.Check check) {
-      checks.incrementAndGet();
-      Listener listener = listener(check.listener());
-      message.reply(new EventQuery.Checked(listener.session, listener.sent, "c" + arrived.size()));
+      case EventQuery.Close close -> listener(close.listener()).live.remove(close.stream());
+      case EventQuery.Check check -> {
+        checks.incrementAndGet();
+        Listener listener = listener(check.listener());
+        message.reply(
+            new EventQuery.Checked(listener.session, listener.sent, "c" + arrived.size()));
+      }
+      case EventQuery.Relay _, EventQuery.OlderPosition _, EventQuery.Confirm _ -> {}
     }
   }
 

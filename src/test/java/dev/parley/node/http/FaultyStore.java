@@ -87,26 +87,35 @@ public final class FaultyStore {
       reply(() -> fail(message, refusal));
     } else if (nonsense) {
       reply(() -> message.reply("nonsense"));
-    } else if (message.body() instanceof Query.Stats) {
-      List<Long> none = List.of(0L, 0L, 0L, 0L);
-      reply(() -> message.reply(new StoreStats(none, 0, 0, 0, 0, true, warnings)));
-    } else if (message.body() instanceof Query.Condition) {
-      reply(() ->
-          message.reply(
-              new StoreCondition(
-                  "", 0, 0, 0, new StoreCondition.Limits(30, 30, 0), 0, 0, 0, 0, TableCheck.NONE)));
-    } else if (message.body() instanceof Query.Recovery) {
-      reply(() -> message.reply(new RecoveryState(RecoveryState.Saved.NOTHING, null)));
-    } else if (message.body() instanceof Query.NewestMessage) {
-      reply(() -> message.reply(Hlc.of(NEWEST_MS, 0)));
-    } else if (message.body() instanceof Query.Members) {
-      reply(() -> fail(message, Refusal.NOT_MEMBER));
-    } else if (message.body() instanceof Query.IdentityOf) {
-      reply(() -> message.reply(new OptionalReply.Profile(null)));
-    } else if (message.body() instanceof SyncQuery.ByKey) {
-      reply(() -> message.reply(new SyncResponse.Records(List.of(), false)));
     } else {
-      reply(() -> message.reply(new OptionalReply.Kind(null)));
+      switch (message.body()) {
+        case Query.Stats _ -> {
+          List<Long> none = List.of(0L, 0L, 0L, 0L);
+          reply(() -> message.reply(new StoreStats(none, 0, 0, 0, 0, true, warnings)));
+        }
+        case Query.Condition _ ->
+            reply(() ->
+                message.reply(
+                    new StoreCondition(
+                        "",
+                        0,
+                        0,
+                        0,
+                        new StoreCondition.Limits(30, 30, 0),
+                        0,
+                        0,
+                        0,
+                        0,
+                        TableCheck.NONE)));
+        case Query.Recovery _ ->
+            reply(() -> message.reply(new RecoveryState(RecoveryState.Saved.NOTHING, null)));
+        case Query.NewestMessage _ -> reply(() -> message.reply(Hlc.of(NEWEST_MS, 0)));
+        case Query.Members _ -> reply(() -> fail(message, Refusal.NOT_MEMBER));
+        case Query.IdentityOf _ -> reply(() -> message.reply(new OptionalReply.Profile(null)));
+        case SyncQuery.ByKey _ ->
+            reply(() -> message.reply(new SyncResponse.Records(List.of(), false)));
+        default -> reply(() -> message.reply(new OptionalReply.Kind(null)));
+      }
     }
   }
 

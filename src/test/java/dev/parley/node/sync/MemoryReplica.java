@@ -147,31 +147,36 @@ final class MemoryReplica implements Replica {
   }
 
   private Object answer(SyncQuery<?> query) {
-    if (query instanceof SyncQuery.Digests asked) {
-      NavigableMap<BigInteger, byte[]> items = new TreeMap<>();
-      within(asked.domain(), asked.ranges())
-          .forEach(entry -> items.put(entry.position(), entry.item()));
-      return new SyncResponse.Digests(
-          asked.ranges().stream().map(range -> ReferenceDigest.of(items, range)).toList());
-    } else if (query instanceof SyncQuery.ShortKeys asked) {
-      SipHash hash = new SipHash(asked.salt().view());
-      return new SyncResponse.ShortKeys(
-          within(asked.domain(), asked.ranges()).stream()
-              .mapToLong(entry -> hash.hash(entry.item()))
-              .toArray(),
-          false);
-    } else if (query instanceof SyncQuery.ByShortKey asked) {
-      SipHash hash = new SipHash(asked.salt().view());
-      long[] wanted = LongStream.of(asked.shortKeys()).sorted().toArray();
-      return cut(
-          within(asked.domain(), asked.ranges()).stream()
-              .filter(entry -> Arrays.binarySearch(wanted, hash.hash(entry.item())) >= 0)
-              .toList(),
-          asked.maxBytes());
-    } else if (query instanceof SyncQuery.Scan asked) {
-      return cut(within(asked.domain(), List.of(asked.range())), asked.maxBytes());
-    }
-    throw new UnsupportedOperationException(query.toString());
+    return switch (query) {
+      case SyncQuery.Digests asked -> {
+        NavigableMap<BigInteger, byte[]> items = new TreeMap<>();
+        within(asked.domain(), asked.ranges())
+            .forEach(entry -> items.put(entry.position(), entry.item()));
+        yield new SyncResponse.Digests(
+            asked.ranges().stream().map(range -> ReferenceDigest.of(items, range)).toList());
+      }
+      case SyncQuery.ShortKeys asked -> {
+        SipHash hash = new SipHash(asked.salt().view());
+        yield new SyncResponse.ShortKeys(
+            within(asked.domain(), asked.ranges()).stream()
+                .mapToLong(entry -> hash.hash(entry.item()))
+                .toArray(),
+            false);
+      }
+      case SyncQuery.ByShortKey asked -> {
+        SipHash hash = new SipHash(asked.salt().view());
+        long[] wanted = LongStream.of(asked.shortKeys()).sorted().toArray();
+        yield cut(
+            within(asked.domain(), asked.ranges()).stream()
+                .filter(entry -> Arrays.binarySearch(wanted, hash.hash(entry.item())) >= 0)
+                .toList(),
+            asked.maxBytes());
+      }
+      case SyncQuery.Scan asked ->
+          cut(within(asked.domain(), List.of(asked.range())), asked.maxBytes());
+      case SyncQuery.Cutoff _, SyncQuery.ByKey _ ->
+          throw new UnsupportedOperationException(query.toString());
+    };
   }
 
   private List<Entry> within(Domain domain, List<Range> ranges) {

@@ -19,16 +19,17 @@ public final class NewKeyCommands {
 
   /** The new keys that the user can accept in a dialog, or put into a group. */
   public static Future<List<NewKey>> offered(ChatClientImpl client, Recipient open) {
-    if (open instanceof Recipient.Peer peer) {
-      return client
-          .keyChanges()
-          .unaccepted()
-          .map(all ->
-              all.stream()
-                  .filter(one -> List.of(one.old(), one.key()).contains(peer.address()))
-                  .toList());
-    }
-    return client.keyChanges().offeredIn(((Recipient.Group) open).chat());
+    return switch (open) {
+      case Recipient.Peer(var peer) ->
+          client
+              .keyChanges()
+              .unaccepted()
+              .map(all ->
+                  all.stream()
+                      .filter(one -> List.of(one.old(), one.key()).contains(peer))
+                      .toList());
+      case Recipient.Group(var chat) -> client.keyChanges().offeredIn(chat);
+    };
   }
 
   /**

@@ -43,24 +43,24 @@ public final class Notices {
 
   /** Says whether this device has the user's keys, and what to do if not. */
   public static String of(KeyStatus status) {
-    if (status instanceof KeyStatus.Ready ready) {
-      return "Messages to you are encrypted. Your key was published "
-          + TimeText.date(ready.since())
-          + '.';
-    } else if (status instanceof KeyStatus.Elsewhere elsewhere) {
-      return "Your keys for encrypted messages were made or replaced on another device, "
-          + TimeText.date(elsewhere.since())
-          + ". Use a new copy of its key file, or give your newest twelve words to"
-          + " `parley chat keys enter`. If both are lost: `parley chat keys reset`.";
-    } else if (status instanceof KeyStatus.Unpublished unpublished) {
-      return unpublished.seenBefore()
-          ? "The node shows no key of yours for encrypted messages, although you have published one."
-              + " It may be hiding it. `parley chat keys publish` publishes it again."
-          : "You have no keys for encrypted messages yet. If no other device of yours has any, make"
-              + " them with `parley chat keys publish`. If you have just imported recovery words, check"
-              + " them first: no account here has them.";
-    }
-    return "The node is still fetching records, so it doesn't know your key. Ask again later.";
+    return switch (status) {
+      case KeyStatus.Ready(var since) ->
+          "Messages to you are encrypted. Your key was published " + TimeText.date(since) + '.';
+      case KeyStatus.Elsewhere(var since) ->
+          "Your keys for encrypted messages were made or replaced on another device, "
+              + TimeText.date(since)
+              + ". Use a new copy of its key file, or give your newest twelve words to"
+              + " `parley chat keys enter`. If both are lost: `parley chat keys reset`.";
+      case KeyStatus.Unpublished(boolean seenBefore) ->
+          seenBefore
+              ? "The node shows no key of yours for encrypted messages, although you have published one."
+                  + " It may be hiding it. `parley chat keys publish` publishes it again."
+              : "You have no keys for encrypted messages yet. If no other device of yours has any, make"
+                  + " them with `parley chat keys publish`. If you have just imported recovery words, check"
+                  + " them first: no account here has them.";
+      case KeyStatus.Unknown _ ->
+          "The node is still fetching records, so it doesn't know your key. Ask again later.";
+    };
   }
 
   private static String of(ApiException refusal) {

@@ -53,14 +53,12 @@ final class MailReads {
   }
 
   Object answer(MailQuery query) {
-    if (query instanceof MailQuery.Queue asked) {
-      return queue(asked);
-    } else if (query instanceof MailQuery.History asked) {
-      return history(asked);
-    } else if (query instanceof MailQuery.ValueOf asked) {
-      return value(asked);
-    }
-    return stats();
+    return switch (query) {
+      case MailQuery.Queue asked -> queue(asked);
+      case MailQuery.History asked -> history(asked);
+      case MailQuery.ValueOf asked -> value(asked);
+      case MailQuery.Stats _ -> stats();
+    };
   }
 
   private MailQuery.Letters queue(MailQuery.Queue asked) {

@@ -64,18 +64,18 @@ final class MailWrites implements AutoCloseable {
 
   /** Applies a change, which becomes visible with {@link #write}. */
   PostResult apply(MailChange change) throws RocksDBException {
-    if (change instanceof MailChange.Post post) {
-      return post(post);
-    }
-    if (change instanceof MailChange.Enqueue enqueue) {
-      enqueue(enqueue.letter(), enqueue.posted());
-    } else if (change instanceof MailChange.Delivered delivered) {
-      byte[] box = MailKeys.box(delivered.realm(), delivered.to());
-      for (long sequence : delivered.sequences()) {
-        queue.remove(box, sequence);
+    switch (change) {
+      case MailChange.Post post -> {
+        return post(post);
       }
-    } else if (change instanceof MailChange.SetValue set) {
-      values.set(set);
+      case MailChange.Enqueue(var letter, var posted) -> enqueue(letter, posted);
+      case MailChange.Delivered(var realm, var to, var sequences) -> {
+        byte[] box = MailKeys.box(realm, to);
+        for (long sequence : sequences) {
+          queue.remove(box, sequence);
+        }
+      }
+      case MailChange.SetValue set -> values.set(set);
     }
     return MailChange.Done.NOTHING;
   }

@@ -84,14 +84,11 @@ final class SocketFrames extends ChannelInboundHandlerAdapter {
   private void received(WebSocketFrame frame) {
     ByteBuf content = frame.content();
     socket.frameArrived(wireLength(content.readableBytes()));
-    if (frame instanceof PingWebSocketFrame) {
-      socket.send(new PongWebSocketFrame(content.copy()));
-    } else if (frame instanceof CloseWebSocketFrame close) {
-      socket.finish(close.statusCode());
-    } else if (frame instanceof PongWebSocketFrame) {
-      socket.pong(content);
-    } else {
-      part(content, frame.isFinalFragment());
+    switch (frame) {
+      case PingWebSocketFrame _ -> socket.send(new PongWebSocketFrame(content.copy()));
+      case CloseWebSocketFrame close -> socket.finish(close.statusCode());
+      case PongWebSocketFrame _ -> socket.pong(content);
+      default -> part(content, frame.isFinalFragment());
     }
   }
 

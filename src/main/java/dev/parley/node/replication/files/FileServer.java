@@ -91,16 +91,17 @@ final class FileServer {
 
   /** Serves a file request. Unreadable data is reported as missing, so the peer retries later. */
   private Future<byte[]> answer(TransferRequest request) {
-    if (request instanceof TransferRequest.Have have) {
-      return AsyncLoop.map(have.refs(), this::held).map(TransferCodec::encodeHeld);
-    }
-    TransferRequest.Get get = (TransferRequest.Get) request;
-    return files
-        .find(get.ref())
-        .compose(file -> file == null ? Future.succeededFuture() : files.read(file, get.index()))
-        .otherwiseEmpty()
-        .map(bytes -> (bytes == null ? Bytes.EMPTY : bytes).view())
-        .onSuccess(bytes -> servedBytes += bytes.length);
+    return switch (request) {
+      case TransferRequest.Have(var refs) ->
+          AsyncLoop.map(refs, this::held).map(TransferCodec::encodeHeld);
+      case TransferRequest.Get(var ref, int index) ->
+          files
+              .find(ref)
+              .compose(file -> file == null ? Future.succeededFuture() : files.read(file, index))
+              .otherwiseEmpty()
+              .map(bytes -> (bytes == null ? Bytes.EMPTY : bytes).view())
+              .onSuccess(bytes -> servedBytes += bytes.length);
+    };
   }
 
   private Future<@Nullable BitSet> held(FileRef ref) {

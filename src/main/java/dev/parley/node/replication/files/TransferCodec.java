@@ -35,17 +35,19 @@ final class TransferCodec {
   private TransferCodec() {}
 
   static byte[] encode(TransferRequest request) {
-    if (request instanceof TransferRequest.Have have) {
-      ByteBuffer out = ByteBuffer.allocate(1 + have.refs().size() * REF_BYTES).put(HAVE);
-      have.refs().forEach(ref -> put(out, ref));
-      return out.array();
-    }
-    TransferRequest.Get get = (TransferRequest.Get) request;
-    if (get.index() == FileRequest.LIST) {
-      return put(ByteBuffer.allocate(1 + REF_BYTES).put(LIST), get.ref()).array();
-    }
-    ByteBuffer out = ByteBuffer.allocate(1 + REF_BYTES + Integer.BYTES).put(PIECE);
-    return put(out, get.ref()).putInt(get.index()).array();
+    return switch (request) {
+      case TransferRequest.Have(var refs) -> {
+        ByteBuffer out = ByteBuffer.allocate(1 + refs.size() * REF_BYTES).put(HAVE);
+        refs.forEach(ref -> put(out, ref));
+        yield out.array();
+      }
+      case TransferRequest.Get(var ref, int index) when index == FileRequest.LIST ->
+          put(ByteBuffer.allocate(1 + REF_BYTES).put(LIST), ref).array();
+      case TransferRequest.Get(var ref, int index) -> {
+        ByteBuffer out = ByteBuffer.allocate(1 + REF_BYTES + Integer.BYTES).put(PIECE);
+        yield put(out, ref).putInt(index).array();
+      }
+    };
   }
 
   private static ByteBuffer put(ByteBuffer out, FileRef ref) {

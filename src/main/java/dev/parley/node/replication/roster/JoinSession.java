@@ -131,16 +131,18 @@ final class JoinSession {
   private Future<Buffer> answer(JoinRequest request) {
     if (++requests > MAX_REQUESTS) {
       throw new MalformedException("requests", "are too many");
-    } else if (request instanceof JoinRequest.Hello hello && !connection.isInitiator()) {
-      return greet(hello).map(Verdict::encode);
-    } else if (request instanceof JoinRequest.Has has && sameNetwork) {
-      return context.answer(has);
-    } else if (request instanceof JoinRequest.Ops ops && sameNetwork) {
-      return shared.inTurn(() -> take(ops)).map(Buffer.buffer());
-    } else if (request instanceof JoinRequest.Show && sameNetwork) {
-      return show().map(Buffer.buffer());
     }
-    throw new MalformedException("request", "is out of order");
+    boolean isInOrder =
+        request instanceof JoinRequest.Hello ? !connection.isInitiator() : sameNetwork;
+    if (!isInOrder) {
+      throw new MalformedException("request", "is out of order");
+    }
+    return switch (request) {
+      case JoinRequest.Hello hello -> greet(hello).map(Verdict::encode);
+      case JoinRequest.Has has -> context.answer(has);
+      case JoinRequest.Ops ops -> shared.inTurn(() -> take(ops)).map(Buffer.buffer());
+      case JoinRequest.Show _ -> show().map(Buffer.buffer());
+    };
   }
 
   private Future<Verdict> greet(JoinRequest.Hello hello) {

@@ -71,14 +71,14 @@ final class RosterSync {
    * op by sync too.
    */
   Future<Buffer> answer(Connection connection, JoinRequest request) {
-    if (request instanceof JoinRequest.Show show) {
-      return show(connection, show.tips()).map(JoinRequest::encodeIds);
-    } else if (request instanceof JoinRequest.Has has) {
-      return context.answer(has);
-    } else if (request instanceof JoinRequest.Ops ops) {
-      String peer = connection.remotePeer().toString();
-      return context.verifier().store(Domain.MEMBERS, ops.ops(), peer, false).map(Buffer.buffer());
-    }
-    throw new MalformedException("request", "is out of order");
+    return switch (request) {
+      case JoinRequest.Show(var tips) -> show(connection, tips).map(JoinRequest::encodeIds);
+      case JoinRequest.Has has -> context.answer(has);
+      case JoinRequest.Ops(var ops) -> {
+        String peer = connection.remotePeer().toString();
+        yield context.verifier().store(Domain.MEMBERS, ops, peer, false).map(Buffer.buffer());
+      }
+      case JoinRequest.Hello _ -> throw new MalformedException("request", "is out of order");
+    };
   }
 }

@@ -122,19 +122,20 @@ public final class EventVerticle extends VerticleBase {
   private void answer(Message<EventQuery> message) {
     EventQuery query = message.body();
     try {
-      if (query instanceof EventQuery.Read read) {
-        catchUp();
-        message.reply(feed().read(read));
-      } else if (query instanceof EventQuery.Check check) {
-        message.reply(feed().check(check));
-      } else if (query instanceof EventQuery.Relay relay) {
-        message.reply(relay(relay.signal()));
-      } else if (query instanceof EventQuery.OlderPosition older) {
-        message.reply(positions.olderThan(older.ageMs()));
-      } else if (query instanceof EventQuery.Confirm confirm) {
-        confirm(confirm);
-      } else if (feed != null) {
-        feed.close((EventQuery.Close) query);
+      switch (query) {
+        case EventQuery.Read read -> {
+          catchUp();
+          message.reply(feed().read(read));
+        }
+        case EventQuery.Check check -> message.reply(feed().check(check));
+        case EventQuery.Relay relay -> message.reply(relay(relay.signal()));
+        case EventQuery.OlderPosition older -> message.reply(positions.olderThan(older.ageMs()));
+        case EventQuery.Confirm confirm -> confirm(confirm);
+        case EventQuery.Close close -> {
+          if (feed != null) {
+            feed.close(close);
+          }
+        }
       }
     } catch (RefusedQuery e) {
       message.fail(e.refusal().ordinal(), e.getMessage());

@@ -7,6 +7,8 @@ import dev.parley.node.store.rows.Column;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.records.FileRecord;
+import dev.parley.protocol.records.Identity;
 import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.Message;
 import dev.parley.protocol.records.ReadMark;
@@ -64,13 +66,11 @@ public final class AcceptedChats {
    * so it is a request again when a stranger adds the user again.
    */
   public static @Nullable Hash acceptedBy(SignedRecord record) {
-    if (record instanceof Message message) {
-      return message.directive().isAddressed() ? null : message.chat();
-    } else if (record instanceof ReadMark mark) {
-      return mark.chat();
-    } else if (record instanceof MemberOp op) {
-      return op.isLeave() ? null : op.chat();
-    }
-    return null;
+    return switch (record) {
+      case Message message -> message.directive().isAddressed() ? null : message.chat();
+      case ReadMark mark -> mark.chat();
+      case MemberOp op -> op.isLeave() ? null : op.chat();
+      case Identity _, FileRecord _ -> null;
+    };
   }
 }

@@ -21,9 +21,11 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.FileRecord;
+import dev.parley.protocol.records.Identity;
 import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.Message;
 import dev.parley.protocol.records.OpType;
+import dev.parley.protocol.records.ReadMark;
 import dev.parley.protocol.records.RecordCodec;
 import dev.parley.protocol.records.SignedRecord;
 import java.util.Collection;
@@ -125,28 +127,43 @@ final class Eraser {
   }
 
   private void delete(Row row, SignedRecord record, Set<Hash> chats) throws RocksDBException {
-    if (record instanceof MemberOp op) {
-      groups.delete(op);
-      if (op.type() == OpType.CREATE) {
-        groups.forgetGroup(op.chat());
-        ending.add(op.chat());
+    switch (record) {
+      case MemberOp op -> {
+        groups.delete(op);
+        if (op.type() == OpType.CREATE) {
+          groups.forgetGroup(op.chat());
+          ending.add(op.chat());
+        }
       }
-      return;
+      case Message message -> {
+        inbox.leaves(message, row.key());
+        DirectiveRows.remove(batch, message);
+        chats.add(message.chat());
+        deleteWithIndex(row, record);
+      }
+      case FileRecord _ -> {
+        IndexEntry seen = indexEntryOf(record);
+        if (seen == null) {
+          batch.delete(row.column(), row.key());
+        } else {
+          new FileRows(database).delete(batch, record.key(), seen);
+        }
+      }
+      case Identity _, ReadMark _ -> deleteWithIndex(row, record);
     }
-    if (record instanceof Message message) {
-      inbox.leaves(message, row.key());
-      DirectiveRows.remove(batch, message);
-      chats.add(message.chat());
-    }
-    byte[] seen = database.get(Column.seen(record.domain()), record.key().view());
-    if (record instanceof FileRecord && seen != null) {
-      new FileRows(database).delete(batch, record.key(), IndexEntry.of(seen));
-      return;
-    }
+  }
+
+  private void deleteWithIndex(Row row, SignedRecord record) throws RocksDBException {
+    IndexEntry seen = indexEntryOf(record);
     batch.delete(row.column(), row.key());
     if (seen != null) {
-      batch.unindex(record.domain(), record.key(), IndexEntry.of(seen));
+      batch.unindex(record.domain(), record.key(), seen);
     }
+  }
+
+  private @Nullable IndexEntry indexEntryOf(SignedRecord record) {
+    byte[] seen = database.get(Column.seen(record.domain()), record.key().view());
+    return seen == null ? null : IndexEntry.of(seen);
   }
 
   /** Deletes the mark that a user has accepted a chat, if the user has no record left in it. */

@@ -4,6 +4,7 @@ import dev.parley.node.store.rows.RosterRows;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.FileRecord;
+import dev.parley.protocol.records.Identity;
 import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.Message;
 import dev.parley.protocol.records.OpType;
@@ -90,21 +91,17 @@ public final class Purges {
     if (isEmpty()) {
       return false;
     }
-    if (record instanceof MemberOp op) {
-      return coversOp(op, context);
-    }
-    if (record instanceof Message message
-        && (named.contains(message.key()) || chats.contains(message.chat()))) {
-      return true;
-    }
-    if (record instanceof FileRecord file
-        && (named.contains(file.ref().purgeId()) || chats.contains(file.chat()))) {
-      return true;
-    }
-    if (record instanceof ReadMark mark && chats.contains(mark.chat())) {
-      return true;
-    }
-    return isOfPurgedAuthor(record) || isOfStranger(record, context);
+    return switch (record) {
+      case MemberOp op -> coversOp(op, context);
+      case Message message when named.contains(message.key()) || chats.contains(message.chat()) ->
+          true;
+      case FileRecord file
+          when named.contains(file.ref().purgeId()) || chats.contains(file.chat()) ->
+          true;
+      case ReadMark mark when chats.contains(mark.chat()) -> true;
+      case Message _, FileRecord _, ReadMark _, Identity _ ->
+          isOfPurgedAuthor(record) || isOfStranger(record, context);
+    };
   }
 
   private boolean isOfPurgedAuthor(SignedRecord record) {

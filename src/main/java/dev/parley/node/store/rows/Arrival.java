@@ -4,6 +4,8 @@ import dev.parley.base.MalformedException;
 import dev.parley.node.store.db.Database;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.Domain;
+import dev.parley.protocol.records.FileRecord;
+import dev.parley.protocol.records.Identity;
 import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.Message;
 import dev.parley.protocol.records.ReadMark;
@@ -70,11 +72,11 @@ public record Arrival(long number, Domain domain, Hash key, long version, long t
 
   /** A value that identifies the version of a replaceable record; 0 for messages and ops. */
   static long version(SignedRecord record) {
-    if (record instanceof ReadMark mark) {
-      return mark.position();
-    }
-    boolean isNeverReplaced = record instanceof Message || record instanceof MemberOp;
-    return isNeverReplaced ? 0 : Keys.longAt(record.digest().view(), 0);
+    return switch (record) {
+      case ReadMark mark -> mark.position();
+      case Message _, MemberOp _ -> 0;
+      case Identity _, FileRecord _ -> Keys.longAt(record.digest().view(), 0);
+    };
   }
 
   /** The position after this arrival, which is this node's part of a client's cursor. */

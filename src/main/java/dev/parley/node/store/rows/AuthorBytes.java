@@ -4,8 +4,11 @@ import dev.parley.node.store.db.Database;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
+import dev.parley.protocol.records.FileRecord;
 import dev.parley.protocol.records.Identity;
 import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.Message;
+import dev.parley.protocol.records.ReadMark;
 import dev.parley.protocol.records.SignedRecord;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -40,12 +43,16 @@ public final class AuthorBytes {
 
   /** Returns a record's size for quota accounting, which is the same at all nodes. */
   public static int sizeOf(SignedRecord record) {
-    if (record instanceof MemberOp op) {
-      int title = op.title().getBytes(StandardCharsets.UTF_8).length;
-      return RECORD_BYTES + title + Hash.LENGTH * op.prev().size() + op.terms().bytes().length();
-    }
-    int included = record instanceof Identity ? Limits.SMALL_BLOB_BYTES : 0;
-    return RECORD_BYTES + Math.max(0, record.contentBytes() - included);
+    int variableBytes =
+        switch (record) {
+          case MemberOp op ->
+              op.title().getBytes(StandardCharsets.UTF_8).length
+                  + Hash.LENGTH * op.prev().size()
+                  + op.terms().bytes().length();
+          case Identity _ -> Math.max(0, record.contentBytes() - Limits.SMALL_BLOB_BYTES);
+          case Message _, ReadMark _, FileRecord _ -> record.contentBytes();
+        };
+    return RECORD_BYTES + variableBytes;
   }
 
   public long total() {

@@ -4,8 +4,11 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.parley.node.bus.Preview;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.records.FileRecord;
+import dev.parley.protocol.records.Identity;
 import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.Message;
+import dev.parley.protocol.records.ReadMark;
 import dev.parley.protocol.records.SignedRecord;
 import java.util.List;
 import java.util.function.Function;
@@ -43,10 +46,10 @@ public final class RecentMessagesCache {
 
   void forget(List<SignedRecord> written) {
     for (SignedRecord record : written) {
-      if (record instanceof Message message) {
-        cache.invalidate(message.chat());
-      } else if (record instanceof MemberOp op) {
-        cache.invalidate(op.chat());
+      switch (record) {
+        case Message message -> cache.invalidate(message.chat());
+        case MemberOp op -> cache.invalidate(op.chat());
+        case Identity _, ReadMark _, FileRecord _ -> {}
       }
     }
   }

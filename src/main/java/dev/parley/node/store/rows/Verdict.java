@@ -53,13 +53,11 @@ public sealed interface Verdict {
    * Returns the outcome for the record with this key, which is that of the write if it is accepted.
    */
   default <E extends Exception> Outcome outcome(Hash key, Step<Outcome, E> write) throws E {
-    if (this instanceof Rejected rejected) {
-      return Outcome.refused(key, rejected.reason());
-    } else if (this instanceof MissingAncestors missing) {
-      return Outcome.lacks(key, missing.limitedOps());
-    } else if (this instanceof Redundant redundant) {
-      return Outcome.known(key, redundant.hlc());
-    }
-    return write.run();
+    return switch (this) {
+      case Accepted _ -> write.run();
+      case Rejected(var reason) -> Outcome.refused(key, reason);
+      case MissingAncestors(var ops) -> Outcome.lacks(key, ops);
+      case Redundant(long hlc) -> Outcome.known(key, hlc);
+    };
   }
 }

@@ -39,50 +39,55 @@ public final class SyncCodec {
 
   public static byte[] encode(SyncRequest<?> request) {
     CborOutput out = new CborOutput(256).map(1).key(name(request));
-    if (request instanceof SyncRequest.Push push) {
-      domain(out.map(2), push.domain()).key("records").array(push.records(), out::bytes);
-    } else if (request instanceof SyncRequest.Hello hello) {
-      out.map(2).key("nonce").bytes(hello.nonce()).key("cutoff").uint(hello.cutoffMs());
-    } else if (request instanceof SyncRequest.Cutoff cutoff) {
-      domain(out.map(1), cutoff.domain());
-    } else if (request instanceof SyncRequest.Digests digests) {
-      ranges(domain(out.map(2), digests.domain()), digests.ranges());
-    } else if (request instanceof SyncRequest.Sketch sketch) {
-      ranges(domain(out.map(4), sketch.domain()), sketch.ranges());
-      out.key("from").uint(sketch.from()).key("count").uint(sketch.count());
-    } else if (request instanceof SyncRequest.Fetch fetch) {
-      ranges(domain(out.map(3), fetch.domain()), fetch.ranges());
-      out.key("short").bytes(fetch.shortKeys());
-    } else if (request instanceof SyncRequest.Scan scan) {
-      range(domain(out.map(2), scan.domain()).key("range"), scan.range());
+    switch (request) {
+      case SyncRequest.Push push ->
+          domain(out.map(2), push.domain()).key("records").array(push.records(), out::bytes);
+      case SyncRequest.Hello hello ->
+          out.map(2).key("nonce").bytes(hello.nonce()).key("cutoff").uint(hello.cutoffMs());
+      case SyncRequest.Cutoff cutoff -> domain(out.map(1), cutoff.domain());
+      case SyncRequest.Digests digests ->
+          ranges(domain(out.map(2), digests.domain()), digests.ranges());
+      case SyncRequest.Sketch sketch -> {
+        ranges(domain(out.map(4), sketch.domain()), sketch.ranges());
+        out.key("from").uint(sketch.from()).key("count").uint(sketch.count());
+      }
+      case SyncRequest.Fetch fetch -> {
+        ranges(domain(out.map(3), fetch.domain()), fetch.ranges());
+        out.key("short").bytes(fetch.shortKeys());
+      }
+      case SyncRequest.Scan scan ->
+          range(domain(out.map(2), scan.domain()).key("range"), scan.range());
     }
     return out.toArray();
   }
 
   /** Encodes the response to a request. */
   public static byte[] encode(SyncRequest<?> request, SyncResponse answer) {
-    if (answer instanceof SyncResponse.Error error) {
-      return encode(error);
-    }
     CborOutput out = new CborOutput(expectedSize(answer)).map(1).key(name(request));
-    if (answer instanceof SyncResponse.Records records) {
-      out.map(2).key("records").array(records.records(), out::bytes);
-      out.key("more").bool(records.more());
-    } else if (answer instanceof SyncResponse.Push push) {
-      out.map(3).key("stored").uint(push.stored()).key("known").uint(push.known());
-      out.key("refused").uint(push.refused());
-    } else if (answer instanceof SyncResponse.Hello hello) {
-      out.map(3).key("nonce").bytes(hello.nonce()).key("cutoff").uint(hello.cutoffMs());
-      out.key("edge").uint(hello.edgeMs());
-    } else if (answer instanceof SyncResponse.Cutoff cutoff) {
-      out.map(1).key("cutoff").uint(cutoff.cutoffMs());
-    } else if (answer instanceof SyncResponse.Digests digests) {
-      out.map(1).key("digests");
-      out.array(digests.digests(), one -> out.array(2).uint(one.count()).bytes(one.hash()).end());
-    } else if (answer instanceof SyncResponse.Sketch sketch) {
-      out.map(1).key("symbols").bytes(sketch.symbols());
-    } else {
-      throw new IllegalArgumentException("not a response for peers: " + answer);
+    switch (answer) {
+      case SyncResponse.Records records -> {
+        out.map(2).key("records").array(records.records(), out::bytes);
+        out.key("more").bool(records.more());
+      }
+      case SyncResponse.Push push -> {
+        out.map(3).key("stored").uint(push.stored()).key("known").uint(push.known());
+        out.key("refused").uint(push.refused());
+      }
+      case SyncResponse.Hello hello -> {
+        out.map(3).key("nonce").bytes(hello.nonce()).key("cutoff").uint(hello.cutoffMs());
+        out.key("edge").uint(hello.edgeMs());
+      }
+      case SyncResponse.Cutoff cutoff -> out.map(1).key("cutoff").uint(cutoff.cutoffMs());
+      case SyncResponse.Digests digests -> {
+        out.map(1).key("digests");
+        out.array(digests.digests(), one -> out.array(2).uint(one.count()).bytes(one.hash()).end());
+      }
+      case SyncResponse.Sketch sketch -> out.map(1).key("symbols").bytes(sketch.symbols());
+      case SyncResponse.Error error -> {
+        return encode(error);
+      }
+      case SyncResponse.ShortKeys _ ->
+          throw new IllegalArgumentException("not a response for peers: " + answer);
     }
     return out.toArray();
   }
