@@ -1,5 +1,5 @@
 # The client of docs/build/client.md with curl. Python makes the signatures:
-#   pip install blake3 coincurve pycryptodome
+#   pip install blake3 eth-keys pycryptodome
 #   bash client.sh
 
 # --- Make a user ---
@@ -20,17 +20,17 @@ echo "the node is $NODE"
 cat > sign.py <<'END'
 import sys, time
 from blake3 import blake3
-from coincurve import PrivateKey
 from Crypto.Hash import keccak
+from eth_keys import keys
 
 key, node, second, third, hashed = sys.argv[1:]
 keccak256 = lambda data: keccak.new(digest_bits=256, data=data).digest()
-key = PrivateKey.from_hex(key)
-user = '0x' + keccak256(key.public_key.format(compressed=False)[1:])[-20:].hex()
+key = keys.PrivateKey(bytes.fromhex(key))
+user = key.public_key.to_address()
 data = bytes.fromhex(hashed) if second == 'RECORD' else hashed.encode()
 ts = str(int(time.time() * 1000))
 lines = ['p2p-mes-1', second, third, user, ts, node, blake3(data).hexdigest()]
-sig = key.sign_recoverable(keccak256('\n'.join(lines).encode()), hasher=None).hex()
+sig = key.sign_msg_hash(keccak256('\n'.join(lines).encode())).to_bytes().hex()
 print(f'X-User: {user}\nX-Ts: {ts}\nX-Node: {node}\nX-Sig: {sig}\nX-Sig-Version: 1')
 END
 
