@@ -185,7 +185,8 @@
   </dependencies>
 
   <build>
-    <finalName>parley</finalName>
+    <!-- The library. The fat jar is parley.jar. -->
+    <finalName>parley-classes</finalName>
     <resources>
       <!-- Below dev/parley, so that they don't collide with the files of a program that embeds a node. -->
       <resource>
@@ -360,9 +361,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <version>3.5.1</version>
-        <configuration>
-          <finalName>parley-classes</finalName>
-        </configuration>
         <executions>
           <execution>
             <id>default-jar</id>
@@ -420,8 +418,17 @@
                   <file>src/main/shade/ch.qos.logback.classic.spi.Configurator</file>
                 </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheNoticeResourceTransformer"/>
+                <!-- Several libraries have a file of each of these names, and the jar keeps the content of all. -->
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer"><resource>META-INF/LICENSE</resource></transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer"><resource>META-INF/LICENSE.md</resource></transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer"><resource>META-INF/LICENSE.txt</resource></transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer"><resource>META-INF/FastDoubleParser-LICENSE</resource></transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer"><resource>META-INF/FastDoubleParser-ThirdParty-LICENSE</resource></transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer"><resource>META-INF/Schubfach-LICENSE</resource></transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer"><resource>META-INF/io.netty.versions.properties</resource></transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <manifestEntries>
+                    <Automatic-Module-Name>dev.parley</Automatic-Module-Name>
                     <Main-Class>dev.parley.cli.Launcher</Main-Class>
                     <Implementation-Version>${project.version}</Implementation-Version>
                     <Multi-Release>true</Multi-Release>
@@ -439,6 +446,9 @@
                     <exclude>module-info.class</exclude>
                     <exclude>META-INF/versions/*/module-info.class</exclude>
                     <exclude>META-INF/maven/**</exclude>
+                    <exclude>META-INF/**/MANIFEST.MF</exclude>
+                    <!-- Infinispan's list of its dependencies, which THIRD-PARTY.txt covers. -->
+                    <exclude>META-INF/licenses.xml</exclude>
                     <!-- Java would create Bouncy Castle's providers, which takes long, only to compare their names. -->
                     <exclude>META-INF/services/java.security.Provider</exclude>
                   </excludes>
@@ -452,6 +462,14 @@
                   <!-- Vert.x would load the cluster manager at every start, also without a cluster. -->
                   <artifact>io.vertx:vertx-infinispan</artifact>
                   <excludes><exclude>META-INF/services/**</exclude></excludes>
+                </filter>
+                <filter>
+                  <!-- infinispan-commons has the same classes. -->
+                  <artifact>org.infinispan:infinispan-commons-spi</artifact>
+                  <excludes>
+                    <exclude>org/infinispan/commons/spi/OffHeapMemory.class</exclude>
+                    <exclude>org/infinispan/commons/spi/ThreadCreator.class</exclude>
+                  </excludes>
                 </filter>
                 <filter>
                   <!-- Without its sample configurations, whose names could hide the files of a program. -->
