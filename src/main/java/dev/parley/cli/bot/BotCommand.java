@@ -151,7 +151,6 @@ public final class BotCommand extends Command implements Callable<Void> {
   }
 
   @Override
-  @SuppressWarnings("try")
   public @Nullable Void call() throws IOException, InterruptedException {
     if (name.get() != null) {
       // Validates the name early, so that an invalid one does not waste the invite link.
@@ -161,7 +160,7 @@ public final class BotCommand extends Command implements Callable<Void> {
       createKey();
     }
     Account account = keyFile.account();
-    try (FileChannel lock = lock();
+    try (FileChannel _ = lock();
         BlockingClient client = BlockingClient.open(optionsFor(account), account.storage())) {
       Stored stored = stored();
       new Setup(client.chat(), stored.root, stored.secrets, err())
@@ -219,7 +218,6 @@ public final class BotCommand extends Command implements Callable<Void> {
   }
 
   /** Runs the gateway until an exception ends it. */
-  @SuppressWarnings("try")
   private void serve(BlockingClient client, Stored stored) throws InterruptedException {
     ChatClientImpl chat = client.chat();
     InstantSource clock = InstantSource.system();
@@ -231,7 +229,7 @@ public final class BotCommand extends Command implements Callable<Void> {
     receiver.handle(events.next());
     SendQueue queue = new SendQueue(chat, stored.root, stored.numbers);
     // Shutdown can halt at once, since all accepted jobs are already persisted.
-    try (ShutdownHook exit = new ShutdownHook(() -> Runtime.getRuntime().halt(0))) {
+    try (ShutdownHook _ = new ShutdownHook(() -> Runtime.getRuntime().halt(0))) {
       TelegramJson objects = new TelegramJson(chat, stored.numbers, stored.secrets, clock);
       CommandMenu commands = new CommandMenu(chat, stored.root, objects);
       OutgoingWebhook webhook =

@@ -118,7 +118,7 @@ final class TelegramApi {
         (int)
             Math.max(
                 1, Math.min(given.number("limit", MAX_UPDATES_PER_POLL), MAX_UPDATES_PER_POLL));
-    long seconds = Math.max(0, Math.min(given.number("timeout", 0), MAX_POLL_SECONDS));
+    long seconds = Math.clamp(given.number("timeout", 0), 0, MAX_POLL_SECONDS);
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
     List<String> kinds = given.strings("allowed_updates", "type");
     updates.confirmBefore(given.number("offset", 0));

@@ -28,7 +28,6 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -47,8 +46,7 @@ final class ChatJson {
           .ifPresent(json -> lines.add(putFlag(json, "pinned", one.isPinnedBy(pins))));
     }
     page.rejected().forEach(rejected -> lines.add(rejected(rejected)));
-    Collections.reverse(lines);
-    return lines;
+    return lines.reversed();
   }
 
   /** A message with its decrypted content, and how it was encrypted. */

@@ -26,8 +26,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.format.DateTimeParseException;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -111,8 +109,7 @@ final class DemosL2psCommand extends Command {
         HistoryPage page =
             Await.await(
                 link.client().history(target.address(peer.get()), before.get(), limit.get()));
-        List<HistoryPage.Entry> entries = new ArrayList<>(page.messages());
-        Collections.reverse(entries);
+        List<HistoryPage.Entry> entries = page.messages().reversed();
         for (HistoryPage.Entry entry : entries) {
           L2psLine line = L2psLine.of(entry.encrypted(), entry.from(), entry.to(), key);
           JsonObject json = line.json(entry.time()).put("to", entry.to());

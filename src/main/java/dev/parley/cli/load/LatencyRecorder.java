@@ -31,7 +31,7 @@ public final class LatencyRecorder {
     from = fromNanos;
     to = toNanos;
     long seconds = TimeUnit.NANOSECONDS.toSeconds(to - from);
-    successes = new long[(int) Math.max(1, Math.min(INTERVALS, seconds))];
+    successes = new long[Math.clamp(seconds, 1, INTERVALS)];
   }
 
   public void answered(long due, long now, int status, String errorCode, long bodyBytes) {
@@ -49,7 +49,7 @@ public final class LatencyRecorder {
     byStatus[Math.min(status, STATUSES - 1)]++;
     bytes += bodyBytes;
     if (success) {
-      micros.recordValue(Math.min(LONGEST_MICROS, Math.max(0, (now - due) / 1_000)));
+      micros.recordValue(Math.clamp((now - due) / 1_000, 0, LONGEST_MICROS));
     } else {
       failures.merge((status + " " + errorCode).strip(), 1L, Long::sum);
     }

@@ -16,7 +16,7 @@ public final class ChatMessages {
 
   /** Clamps an untrusted timestamp to a range that can be formatted. */
   public static Instant time(long unixMs) {
-    return Instant.ofEpochMilli(Math.max(0, Math.min(unixMs, LAST_MS)));
+    return Instant.ofEpochMilli(Math.clamp(unixMs, 0, LAST_MS));
   }
 
   /** Returns the message without its edits; without content if it is deleted. */

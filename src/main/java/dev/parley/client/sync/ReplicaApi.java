@@ -199,7 +199,7 @@ final class ReplicaApi {
           new Part(
               from,
               before,
-              Math.max(0, Math.min(2 * MAX_PAGE, JsonFields.number(part, "count").intValue())),
+              Math.clamp(JsonFields.number(part, "count").intValue(), 0, 2 * MAX_PAGE),
               JsonFields.text(part, "hash")));
       before = from;
     }

@@ -20,7 +20,7 @@ final class Backoffs {
 
   /** Sets a backoff, unless there is a longer one. */
   void add(PeerId peer, long now, long millis) {
-    long end = now + Math.max(0, Math.min(millis, MAX_SECONDS * 1_000));
+    long end = now + Math.clamp(millis, 0, MAX_SECONDS * 1_000);
     until.merge(peer, end, Math::max);
   }
 

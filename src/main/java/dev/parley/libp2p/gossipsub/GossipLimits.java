@@ -40,7 +40,7 @@ public record GossipLimits(
           16_384,
           1_024,
           8_192,
-          (int) Math.min(64 << 20, Math.max(4 << 20, Runtime.getRuntime().maxMemory() / 40)),
+          Math.clamp(Runtime.getRuntime().maxMemory() / 40, 4 << 20, 64 << 20),
           100_000,
           (int) Math.min(32 << 20, Runtime.getRuntime().maxMemory() / 10),
           1_000);

@@ -14,7 +14,6 @@ import dev.parley.libp2p.peers.PeersFile.Entry;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -142,8 +141,7 @@ public final class RememberedPeers implements PeerListener {
 
   /** Redials all saved peers, since the whole network may have been down. */
   private void dialAgain() {
-    List<Entry> lastSeenFirst = new ArrayList<>(entries.values());
-    Collections.reverse(lastSeenFirst);
+    List<Entry> lastSeenFirst = List.copyOf(entries.values()).reversed();
     Map<Boolean, List<Entry>> byProof =
         lastSeenFirst.stream().collect(Collectors.partitioningBy(Entry::proven));
     List<PeerId> peers = new ArrayList<>(fromManyNetworks(requireNonNull(byProof.get(true))));

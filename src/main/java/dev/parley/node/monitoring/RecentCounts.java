@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Iterator;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -55,8 +54,7 @@ final class RecentCounts {
   /** Whether a condition holds now, and has held at each sample for at least this long. */
   boolean hasHeld(long durationMs, Predicate<Observation> condition) {
     Observation now = requireNonNull(last);
-    for (Iterator<Observation> older = samples.descendingIterator(); older.hasNext(); ) {
-      Observation sample = older.next();
+    for (Observation sample : samples.reversed()) {
       if (!condition.test(sample)) {
         return false;
       }

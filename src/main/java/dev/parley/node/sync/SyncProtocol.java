@@ -51,7 +51,7 @@ final class SyncProtocol {
    * yet, of all peers together: 64 MiB, or an eighth of a small heap, but at least one message.
    */
   static final long MESSAGE_BYTES =
-      Math.min(64 << 20, Math.max(SyncCodec.MAX_FRAME, Runtime.getRuntime().maxMemory() / 8));
+      Math.clamp(Runtime.getRuntime().maxMemory() / 8, SyncCodec.MAX_FRAME, 64 << 20);
 
   /**
    * A response takes at most this part of the free memory, so that many peers can fetch at once.
@@ -93,7 +93,7 @@ final class SyncProtocol {
 
   private int maxRecordBytes() {
     long share = (MESSAGE_BYTES - budget.bytes()) / ANSWER_SHARE;
-    return (int) Math.max(MIN_RECORD_BYTES, Math.min(SyncServer.MAX_RECORD_BYTES, share));
+    return Math.clamp(share, MIN_RECORD_BYTES, SyncServer.MAX_RECORD_BYTES);
   }
 
   private void accept(Stream stream) {

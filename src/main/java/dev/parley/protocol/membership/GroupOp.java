@@ -62,7 +62,7 @@ public record GroupOp(
         terms,
         // Clamp the timestamp, since the extreme values are sentinels for "not a member" and "not
         // revoked".
-        Math.max(1, Math.min(op.hlc(), Grant.OPEN - 1)));
+        Math.clamp(op.hlc(), 1, Grant.OPEN - 1));
   }
 
   public boolean isCreate() {

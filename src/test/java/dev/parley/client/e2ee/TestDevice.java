@@ -33,7 +33,6 @@ import java.net.URI;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -199,9 +198,7 @@ record TestDevice(SigningKey key, DeviceStore store, EncryptedClient client) {
 
   /** All messages of a chat, the oldest first. */
   List<ReadMessage> read(Recipient with) {
-    List<ReadMessage> messages = new ArrayList<>(Decrypted.latest(client, with, 500));
-    Collections.reverse(messages);
-    return messages;
+    return Decrypted.latest(client, with, 500).reversed();
   }
 
   /** What the messages say, or in brackets why they cannot be opened. */

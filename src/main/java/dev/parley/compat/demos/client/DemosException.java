@@ -36,7 +36,7 @@ public final class DemosException extends RuntimeException {
                 DemosFrameReader.number(
                     DemosFrameReader.object(payload, "details"), "retryAfterMs"))
             .orElse(0L);
-    Duration retryAfter = Duration.ofMillis(Math.max(0, Math.min(wait, LONGEST_WAIT.toMillis())));
+    Duration retryAfter = Duration.ofMillis(Math.clamp(wait, 0, LONGEST_WAIT.toMillis()));
     return new DemosException(shortened(code), shortened(text), retryAfter, !type.isEmpty());
   }
 

@@ -43,9 +43,9 @@ public record SocketLimits(
   /** Lowers the buffers and the number of sockets until both servers fit beside a node. */
   private static SocketLimits forHeap(long heapBytes) {
     long budget = (heapBytes - (100 << 20)) / 5;
-    long arriving = Math.max(5 << 20, Math.min(16 << 20, budget / 9));
-    long unsent = Math.max(4 << 20, Math.min(32 << 20, budget / 9 * 2));
-    long sockets = Math.max(100, Math.min(10_000, (budget - arriving - unsent) / SOCKET_BYTES));
+    long arriving = Math.clamp(budget / 9, 5 << 20, 16 << 20);
+    long unsent = Math.clamp(budget / 9 * 2, 4 << 20, 32 << 20);
+    long sockets = Math.clamp((budget - arriving - unsent) / SOCKET_BYTES, 100, 10_000);
     return new SocketLimits(
         1 << 20,
         (int) sockets,

@@ -317,7 +317,7 @@ public final class SocketServer {
         Math.min(
             limits.arrival().toMillis(),
             Math.min(limits.silence().toMillis(), limits.pongTimeout().toMillis()));
-    return Math.max(1, Math.min(LOOK_MILLIS, shortest / 4));
+    return Math.clamp(shortest / 4, 1, LOOK_MILLIS);
   }
 
   private static String forwarded(ServerWebSocket socket) {

@@ -26,6 +26,6 @@ public final class OpenFiles {
 
   /** The number of tables that a database may keep open, for a limit of the process. */
   public static int ofDatabase(long limit) {
-    return (int) Math.min(MOST_OF_DATABASE, Math.max(32, limit / 4));
+    return Math.clamp(limit / 4, 32, MOST_OF_DATABASE);
   }
 }

@@ -43,7 +43,7 @@ public record StoreOptions(
   public static final int DEFAULT_QUEUE_LIMIT = 16_384;
   public static final int DEFAULT_READERS = 4;
   public static final long DEFAULT_CACHE_BYTES =
-      Math.min(96, Math.max(8, (Runtime.getRuntime().maxMemory() >> 20) / 4)) << 20;
+      Math.clamp((Runtime.getRuntime().maxMemory() >> 20) / 4, 8L, 96L) << 20;
   public static final long DEFAULT_WRITE_BUFFER_BYTES = DEFAULT_CACHE_BYTES / 2;
   public static final long DEFAULT_MIN_FREE_DISK_BYTES = 256L << 20;
 

@@ -15,7 +15,6 @@ import dev.parley.protocol.Role;
 import dev.parley.protocol.membership.Group;
 import dev.parley.protocol.records.Domain;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -105,8 +104,7 @@ final class GroupArrivals {
         }
       }
     }
-    Collections.reverse(early);
-    return early;
+    return early.reversed();
   }
 
   private static boolean mayHaveWritten(Group group, MemberRow author, long hlc) {

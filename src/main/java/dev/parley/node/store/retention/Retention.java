@@ -159,7 +159,7 @@ public final class Retention {
    */
   public long msToNextHour() {
     long left = disappearedUpTo + Hlc.HOUR_MS - requireNonNull(time).nowMs();
-    return Math.max(1, Math.min(left, Hlc.HOUR_MS));
+    return Math.clamp(left, 1, Hlc.HOUR_MS);
   }
 
   /** Returns the current retention of messages or files in days; 0 means forever. */
