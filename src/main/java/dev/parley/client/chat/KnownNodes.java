@@ -70,7 +70,7 @@ final class KnownNodes {
 
   /** Stores the tokens of the latest writes, if there are new ones. Never fails. */
   Future<?> saveWrites() {
-    String tokens = client.requests().written();
+    String tokens = client.requests().writeTokens();
     if (tokens.isEmpty() || tokens.equals(savedTokens)) {
       return Future.succeededFuture();
     }
@@ -86,7 +86,7 @@ final class KnownNodes {
     JsonObject written = all.getJsonObject(WRITTEN);
     if (written != null && home.equals(written.getString("home"))) {
       savedTokens = written.getString("tokens");
-      client.requests().wrote(savedTokens, written.getLong("saved"));
+      client.requests().restoreWriteTokens(savedTokens, written.getLong("saved"));
     }
     JsonObject list = all.getJsonObject(home);
     if (list != null) {

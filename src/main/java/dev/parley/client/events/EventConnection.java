@@ -101,7 +101,7 @@ final class EventConnection {
     List<LiveEvent> events = reader.read(parsed);
     for (LiveEvent event : events) {
       if (event instanceof GroupChangeImpl change) {
-        requests.saw(change.op().key());
+        requests.addSeenOp(change.op().key());
       }
     }
     requests.nodes().saw(events, isResumed);

@@ -88,14 +88,10 @@ final class Attempts {
     return stale != null && unconfirmed.stream().allMatch(stale::equals);
   }
 
-  /** If {@link #mayRenew}, forgets the attempts with the old time and returns true. */
-  boolean renew() {
-    if (!mayRenew()) {
-      return false;
-    }
+  /** Forgets the attempts so far, before the record is signed with a new timestamp. */
+  void reset() {
     unconfirmed.clear();
     stale = null;
-    return true;
   }
 
   /** Fails with {@link UnconfirmedException} if the record may be stored. */

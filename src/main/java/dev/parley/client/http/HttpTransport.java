@@ -136,7 +136,7 @@ public final class HttpTransport {
    * Stores the tokens of an {@code X-Written} header, so that a sibling waits for these records
    * before serving later requests.
    */
-  void wrote(Address user, String header) {
+  void addWriteTokens(Address user, String header) {
     Stream.of(header.split(",", MAX_WRITES + MAX_SEEN_OPS + 1))
         .filter(TOKEN.asMatchPredicate())
         .forEach(token -> writes.add(new Write(user, token)));
@@ -146,7 +146,7 @@ public final class HttpTransport {
    * Stores a token for an op seen as an event, since the next request may query its group at a
    * sibling.
    */
-  void saw(Hash op) {
+  void addSeenOp(Hash op) {
     seenOps.add(OP_TOKEN + op.toHex());
   }
 
@@ -154,7 +154,7 @@ public final class HttpTransport {
    * Returns the {@code X-Written} value for a user's request, possibly empty. Op tokens apply to
    * all signers, since an op may admit another key.
    */
-  String written(Address user) {
+  String writeTokens(Address user) {
     Stream<String> own =
         writes.list().stream()
             .filter(write -> write.user().equals(user) || write.token().startsWith(OP_TOKEN))
@@ -179,7 +179,7 @@ public final class HttpTransport {
             .map(answer -> {
               parseDate(answer.date()).ifPresent(confirmedClock::update);
               if (signed != null && answer.written() != null) {
-                wrote(signed.author(), answer.written());
+                addWriteTokens(signed.author(), answer.written());
               }
               return interpret(node, answer);
             }));
@@ -306,7 +306,7 @@ public final class HttpTransport {
     Map<String, String> headers = new LinkedHashMap<>();
     if (signed != null) {
       headers.putAll(signatureHeaders(signed));
-      String written = written(signed.author());
+      String written = writeTokens(signed.author());
       if (!written.isEmpty()) {
         headers.put(WRITTEN, written);
       }

@@ -5,8 +5,8 @@ import static java.util.Objects.requireNonNull;
 import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.RefusedException;
-import dev.parley.client.UnreachableException;
 import dev.parley.client.UntrustedResponseException;
+import dev.parley.client.http.RequestLoop.Request;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -32,12 +32,12 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The signing step of the send path: signs one user's requests with a {@link RequestSigner}, and
- * sends them through the {@link HttpTransport}, with retries, failover and clock skew correction.
+ * sends them through the {@link HttpTransport}, with clock skew correction. {@link RequestLoop}
+ * does the immediate retries and the failover, and {@link Retries} the backoff.
  *
  * <p>A signature is bound to a node, so a failover signs again. A record keeps its signed time and
  * therefore its id, which makes retries idempotent. Thread-safe; signing and parsing run off the
@@ -52,9 +52,6 @@ public final class SignedRequests {
    * happens shortly after the call.
    */
   private static final long SIGNAL_INTERVAL_MS = Signal.INTERVAL_MS + 1_000;
-
-  /** The maximum number of attempts at one URL before a failover or a backoff. */
-  static final int IMMEDIATE_ATTEMPTS = 3;
 
   /** The largest skew at which nodes accept the device's own time, with a margin for transit. */
   private static final Duration MAX_AGREEING_SKEW = Duration.ofSeconds(20);
@@ -117,59 +114,74 @@ public final class SignedRequests {
   }
 
   /** Returns the read-your-writes tokens of the user's latest writes; empty for none. */
-  public String written() {
-    return transport.written(address());
+  public String writeTokens() {
+    return transport.writeTokens(address());
   }
 
   /**
-   * Restores the tokens that {@link #written} returned in an earlier process, unless they have
+   * Restores the tokens that {@link #writeTokens} returned in an earlier process, unless they have
    * expired.
    */
-  public void wrote(String tokens, long savedMs) {
+  public void restoreWriteTokens(String tokens, long savedMs) {
     if (Math.abs(nowMs() - savedMs) <= HttpTransport.WRITE_LIFETIME_MS) {
-      transport.wrote(address(), tokens);
+      transport.addWriteTokens(address(), tokens);
     }
   }
 
-  public void saw(Hash op) {
-    transport.saw(op);
+  /** Makes later requests wait until their node has an op that was seen as an event. */
+  public void addSeenOp(Hash op) {
+    transport.addSeenOp(op);
   }
 
   public Future<NodeInfo> node() {
-    return read(this::describe);
+    return read(withNodeInfo(Future::succeededFuture));
   }
 
   public Future<JsonObject> status() {
-    return read(this::status);
+    return read(statusRequest());
   }
 
   /** Sends {@code GET /node} to one node, without backoff or failover. */
   public Future<JsonObject> status(URI node) {
-    return repeated(node, 1, () -> transport.send(node, "GET", "/node", null, null))
-        .map(json -> nodes.described(node, json));
+    return atNode(node, statusRequest());
   }
 
+  private Request<JsonObject> statusRequest() {
+    return Request.of(node ->
+        transport.send(node, "GET", "/node", null, null).map(json -> nodes.described(node, json)));
+  }
+
+  /** Returns a node's description, which is fetched once and then cached. */
   private Future<NodeInfo> describe(URI node) {
-    NodeInfo known = descriptions.get(node);
-    return known != null
-        ? Future.succeededFuture(known)
-        : status(node)
-            .map(json -> nodes.checked(node, ResponseReader.read(json, ResponseReader::node)))
-            .onSuccess(description -> descriptions.put(node, description));
+    NodeInfo cached = descriptions.get(node);
+    if (cached != null) {
+      return Future.succeededFuture(cached);
+    }
+    return status(node)
+        .map(json -> {
+          NodeInfo info = nodes.checked(node, ResponseReader.read(json, ResponseReader::node));
+          descriptions.put(node, info);
+          return info;
+        });
+  }
+
+  /** Returns a request for local work that needs only the description of a node. */
+  private <T> Request<T> withNodeInfo(Function<NodeInfo, Future<T>> work) {
+    return new Request<>(this::describe, node -> describe(node).compose(work), (_, _) -> false);
   }
 
   /** Sends a GET. All parsers run on a worker thread. */
   public <T> Future<T> get(String path, Function<JsonObject, T> parser) {
-    return read(getting(path, parser));
+    return read(getRequest(path, parser));
   }
 
   /** Probes with a cheap signed read, without backoff, whether a node currently serves the user. */
   public Future<Boolean> isServed() {
-    return atAnyNode(getting("/identity/" + address(), json -> true))
+    return atAnyNode(getRequest("/identity/" + address(), json -> true))
         .otherwise(failure -> failure instanceof ApiException && !Retries.isTemporary(failure));
   }
 
-  private <T> Function<URI, Future<T>> getting(String path, Function<JsonObject, T> parser) {
+  private <T> Request<T> getRequest(String path, Function<JsonObject, T> parser) {
     Function<RequestSigner, Outgoing> signing =
         author -> new Outgoing(author.request("GET", path, nowMs(), NO_BODY), null);
     return request(new Attempts(), "GET", path, signing, parser);
@@ -190,9 +202,9 @@ public final class SignedRequests {
    *     node
    */
   public Future<byte[]> getBytes(String path, Predicate<byte[]> isRight) {
-    return atAnyNode(node ->
-        transfer(node, "GET", path, null)
-            .compose(bytes -> compute(() -> checked(node, bytes, isRight))));
+    return atAnyNode(
+        transfer("GET", path, null)
+            .compose((node, bytes) -> compute(() -> checked(node, bytes, isRight))));
   }
 
   private static byte[] checked(URI node, byte[] bytes, Predicate<byte[]> isRight) {
@@ -204,15 +216,13 @@ public final class SignedRequests {
 
   /** Uploads a file's piece list or one piece to the current node, without failover. */
   public Future<Void> putBytes(String path, byte[] body) {
-    return transfer(nodes.current(), "PUT", path, body).mapEmpty();
+    return atNode(nodes.current(), transfer("PUT", path, body)).mapEmpty();
   }
 
-  private Future<byte[]> transfer(URI node, String method, String path, byte @Nullable [] body) {
-    return signed(
-        node,
-        author ->
-            compute(() -> author.request(method, path, nowMs(), body == null ? NO_BODY : body))
-                .compose(signed -> transport.transfer(node, method, path, signed, body)));
+  private Request<byte[]> transfer(String method, String path, byte @Nullable [] body) {
+    return signed((node, author) ->
+        compute(() -> author.request(method, path, nowMs(), body == null ? NO_BODY : body))
+            .compose(signed -> transport.transfer(node, method, path, signed, body)));
   }
 
   /** Sends a typing indicator to the current node, without failover. Calls are throttled. */
@@ -224,9 +234,8 @@ public final class SignedRequests {
     }
     Function<RequestSigner, Outgoing> signing =
         author -> new Outgoing(author.signal(nowMs(), content), utf8(new JsonObject()));
-    return request(new Attempts(), "POST", path, signing, json -> json)
-        .apply(nodes.current())
-        .mapEmpty();
+    Request<JsonObject> request = request(new Attempts(), "POST", path, signing, json -> json);
+    return atNode(nodes.current(), request).mapEmpty();
   }
 
   /**
@@ -235,14 +244,15 @@ public final class SignedRequests {
    * @param held how long a proxy may hold the response back, in addition to the usual timeout
    */
   public Future<HttpClientResponse> open(URI node, String path, Duration held) {
-    return signed(
-        node,
-        author -> {
-          long correctionMs = corrections.getOrDefault(node, Duration.ZERO).toMillis();
-          return compute(() ->
-                  author.request("GET", path, options.clock().millis() + correctionMs, NO_BODY))
-              .compose(signed -> transport.open(node, path, signed, correctionMs, held));
-        });
+    return atNode(node, signed((_, author) -> open(node, author, path, held)));
+  }
+
+  private Future<HttpClientResponse> open(
+      URI node, RequestSigner author, String path, Duration held) {
+    long correctionMs = corrections.getOrDefault(node, Duration.ZERO).toMillis();
+    return compute(
+            () -> author.request("GET", path, options.clock().millis() + correctionMs, NO_BODY))
+        .compose(signed -> transport.open(node, path, signed, correctionMs, held));
   }
 
   /**
@@ -293,14 +303,21 @@ public final class SignedRequests {
     Function<RequestSigner, Outgoing> signing =
         author -> {
           R before = last.get();
-          long ts =
-              before == null || attempts.renew() ? time.getAsLong() : before.signed().originTs();
+          long ts;
+          if (before == null) {
+            ts = time.getAsLong();
+          } else if (attempts.mayRenew()) {
+            attempts.reset();
+            ts = time.getAsLong();
+          } else {
+            ts = before.signed().originTs();
+          }
           R record = author.record(ts, content);
           onSigned.accept(record);
           last.set(record);
           return new Outgoing(record.signed(), bytes);
         };
-    Function<URI, Future<T>> request =
+    Request<T> request =
         request(attempts, method, path, signing, json -> parser.apply(json, last.get()));
     return retries()
         .write(() -> atAnyNode(request), attempts::mayRenew)
@@ -322,9 +339,8 @@ public final class SignedRequests {
   }
 
   private <R extends SignedRecord> Future<R> sign(LongSupplier time, Function<Signed, R> content) {
-    return read(node ->
-        describe(node)
-            .compose(info -> compute(() -> author(info).record(time.getAsLong(), content))));
+    return read(
+        withNodeInfo(info -> compute(() -> author(info).record(time.getAsLong(), content))));
   }
 
   /**
@@ -349,25 +365,22 @@ public final class SignedRequests {
         .recover(failure -> attempts.fail(() -> first, () -> 0, failure));
   }
 
-  private <T> Function<URI, Future<T>> request(
+  private <T> Request<T> request(
       Attempts attempts,
       String method,
       String path,
       Function<RequestSigner, Outgoing> signing,
       Function<JsonObject, T> parser) {
-    return node ->
-        signed(
-            node,
-            author ->
-                compute(() -> signing.apply(author))
-                    .compose(request ->
-                        transport
-                            .send(node, method, path, request.signed(), request.body())
-                            .compose(json -> compute(() -> ResponseReader.read(json, parser)))
-                            .onFailure(failure -> attempts.failed(node, failure))));
+    return signed((node, author) ->
+        compute(() -> signing.apply(author))
+            .compose(request ->
+                transport
+                    .send(node, method, path, request.signed(), request.body())
+                    .compose(json -> compute(() -> ResponseReader.read(json, parser)))
+                    .onFailure(failure -> attempts.failed(node, failure))));
   }
 
-  private <T> Future<T> read(Function<URI, Future<T>> request) {
+  private <T> Future<T> read(Request<T> request) {
     return retries().read(() -> atAnyNode(request));
   }
 
@@ -375,74 +388,40 @@ public final class SignedRequests {
     return new Retries(this, options.retry());
   }
 
-  /** Tries the nodes in turn, beginning with the current one. */
-  private <T> Future<T> atAnyNode(Function<URI, Future<T>> request) {
-    return atNode(nodes.current(), 1, request);
+  private <T> Future<T> atAnyNode(Request<T> request) {
+    return RequestLoop.atAnyNode(nodes, request);
   }
 
-  private <T> Future<T> atNode(URI node, int tried, Function<URI, Future<T>> request) {
-    return request
-        .apply(node)
-        .recover(failure ->
-            Attempts.isFaultOfNode(failure)
-                ? nodes
-                    .loaded()
-                    .compose(loaded ->
-                        tried < nodes.all().size()
-                            ? atNode(nodes.leave(node), tried + 1, request)
-                            : noneServed(failure))
-                : Future.failedFuture(failure));
+  private <T> Future<T> atNode(URI node, Request<T> request) {
+    return RequestLoop.atNode(nodes, node, request);
   }
 
-  private <T> Future<T> noneServed(Throwable failure) {
-    nodes.returnToGiven();
-    return Future.failedFuture(failure);
+  /** Returns a request that is signed anew for each attempt. */
+  private <T> Request<T> signed(BiFunction<URI, RequestSigner, Future<T>> signAndSend) {
+    Function<URI, Future<T>> send =
+        node ->
+            describe(node)
+                .compose(info -> signAndSend.apply(node, author(info)))
+                .andThen(result -> {
+                  if (result.succeeded()) {
+                    nodes.answered();
+                  }
+                });
+    return new Request<>(this::prepareSigning, send, this::tryCorrect);
   }
 
-  /** Signs and sends a request. Retries once if the node's peer id or clock is not as expected. */
-  private <T> Future<T> signed(URI node, Function<RequestSigner, Future<T>> request) {
-    Supplier<Future<T>> attempt = () -> describe(node).compose(info -> request.apply(author(info)));
-    Supplier<Future<T>> corrected =
-        () ->
-            attempt
-                .get()
-                .recover(failure ->
-                    failure instanceof ApiException refusal && learn(node, refusal)
-                        ? attempt.get()
-                        : Future.failedFuture(failure));
+  private Future<?> prepareSigning(URI node) {
     // Waits for the persisted state, which has the previous process's read-your-writes tokens.
     Future<?> loaded = nodes.loaded().isComplete() ? Future.succeededFuture() : nodes.loaded();
-    return describe(node)
-        .compose(known -> loaded)
-        .compose(ready -> repeated(node, 1, corrected))
-        .andThen(result -> {
-          if (result.succeeded()) {
-            nodes.answered();
-          }
-        });
+    return describe(node).compose(_ -> loaded);
   }
 
   /**
-   * Sends a request again at once after a lost connection, since a node may close an idle one at
-   * any time. It does the same if the URL may be a load balancer with other nodes behind it.
+   * Discards a node's cached peer id, or adopts its clock, if the refusal calls for that.
+   *
+   * @return whether a new signature may now be accepted
    */
-  private <T> Future<T> repeated(URI node, int attempt, Supplier<Future<T>> request) {
-    return request
-        .get()
-        .recover(failure ->
-            attempt < IMMEDIATE_ATTEMPTS && maySucceedAtOnce(node, failure)
-                ? repeated(node, attempt + 1, request)
-                : Future.failedFuture(failure));
-  }
-
-  /** A timeout does not qualify, since it has used up the time. */
-  private boolean maySucceedAtOnce(URI node, Throwable failure) {
-    return failure instanceof ApiException refusal
-        ? nodes.mayHaveSiblings(node) && Attempts.maySucceedAtSibling(refusal)
-        : failure instanceof UnreachableException absent && Attempts.isConnectionLost(absent);
-  }
-
-  private boolean learn(URI node, ApiException refusal) {
+  private boolean tryCorrect(URI node, ApiException refusal) {
     if (refusal.code().equals("wrong_node")) {
       descriptions.remove(node);
       return true;

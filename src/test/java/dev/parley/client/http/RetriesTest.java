@@ -1,7 +1,7 @@
 package dev.parley.client.http;
 
 import static dev.parley.Wait.await;
-import static dev.parley.client.http.SignedRequests.IMMEDIATE_ATTEMPTS;
+import static dev.parley.client.http.RequestLoop.IMMEDIATE_ATTEMPTS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
