@@ -14,9 +14,9 @@ import dev.parley.protocol.clock.Hlc;
 import dev.parley.protocol.records.Message;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,15 +28,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class GrantReader {
 
-  /**
-   * The page limits of a search: while a read is waiting for it, and before sending a key request.
-   */
+  /** The page limit of a search that a read is waiting for. */
   static final int FEW_PAGES = 8;
 
+  /** The page limit of a thorough search, such as the one before a key request. */
   static final int MANY_PAGES = 256;
 
-  private static final int FIRST_PAGE = 4;
-  private static final int PAGE = 64;
+  private static final int FIRST_PAGE_SIZE = 4;
+  private static final int PAGE_SIZE = 64;
   private static final int MAX_CHATS = 256;
   private static final int MAX_UNREAD_RANGES = 64;
 
@@ -62,182 +61,222 @@ final class GrantReader {
   private static final class Search {
 
     final UserSecret secret;
-    final Map<Hash, Boolean> opened = new BoundedMap<>(MANY_PAGES * PAGE);
+
+    /** The ids of the grants that the search has already tried to decrypt. */
+    final Map<Hash, Boolean> seenGrants = new BoundedMap<>(MANY_PAGES * PAGE_SIZE);
 
     /** The ranges that are not read yet, the newest first. */
-    final Deque<MessageFilter> unread = new ArrayDeque<>();
+    final Deque<MessageFilter> unreadRanges = new ArrayDeque<>();
 
-    long newestMs;
-    long beganMs;
+    /** The time of the newest grant that was read since the search started. */
+    long newestGrantMs;
+
+    long startedMs;
 
     Search(UserSecret secret) {
       this.secret = secret;
     }
+
+    boolean hasUnreadRanges() {
+      return !unreadRanges.isEmpty();
+    }
   }
+
+  /**
+   * A grant and the message that carried it.
+   *
+   * @param content null if the grant is undecryptable
+   */
+  private record ReceivedGrant(Message message, @Nullable KeyGrant content) {}
 
   GrantReader(ParleyClientImpl client, Device device, Keyrings keyrings) {
     this.client = client;
     this.device = device;
     this.keyrings = keyrings;
-
     this.locks = new ChatLocks(client.procedures());
   }
 
   /**
    * Searches the grants for keys, and returns the chat's keyring, which may still be missing some.
    */
-  Keyring find(Recipient with, Audience audience, Collection<Hash> wanted, int pages) {
-    return locks.run(audience.chat(), () -> read(with, audience, wanted, pages));
+  Keyring find(Recipient with, Audience audience, Collection<Hash> wanted, int maxPages) {
+    return locks.run(audience.chat(), () -> findLocked(with, audience, wanted, maxPages));
   }
 
   /** Reads all grants, and returns the chat's keyring. */
   Keyring findAll(Recipient with, Audience audience) {
-    return locks.run(audience.chat(), () -> readAll(with, audience));
+    return locks.run(audience.chat(), () -> findAllLocked(with, audience));
   }
 
-  private Keyring readAll(Recipient with, Audience audience) {
+  /** Stores the keys of a grant that has arrived as a live event. */
+  Keyring storeLiveGrant(Audience audience, Message grant) {
+    Hash chat = audience.chat();
+    return locks.run(
+        chat,
+        () -> {
+          Search search = getOrCreateSearch(chat);
+          return search == null
+              ? keyrings.get(chat)
+              : decryptAndStore(audience, search, List.of(grant));
+        });
+  }
+
+  private Keyring findLocked(
+      Recipient with, Audience audience, Collection<Hash> wanted, int maxPages) {
     Keyring ring = keyrings.reload(audience.chat());
-    Search search = search(audience.chat());
-    if (search != null) {
-      addNewest(search);
-      for (int left = MANY_PAGES; left > 0 && !search.unread.isEmpty(); left--) {
-        ring = store(audience, search, nextPage(with, search));
-      }
+    if (hasAll(ring, wanted)) {
+      return ring;
     }
-    return ring;
-  }
-
-  private Keyring read(Recipient with, Audience audience, Collection<Hash> wanted, int pages) {
-    Keyring ring = keyrings.reload(audience.chat());
-    Search search = hasAll(ring, wanted) ? null : search(audience.chat());
+    Search search = getOrCreateSearch(audience.chat());
     if (search == null) {
       return ring;
     }
-    addNewest(search);
-    long searchedUpTo = searchedUpTo(ring, wanted);
-    for (int left = pages; left > 0 && !hasAll(ring, wanted) && !search.unread.isEmpty(); left--) {
-      List<Message> page = nextPage(with, search);
-      ring = store(audience, search, page);
-      if (page.stream().anyMatch(grant -> grant.hlc() < searchedUpTo)) {
+    queueNewestRange(search);
+    long cutoffHlc = cutoffHlc(ring, wanted);
+    for (int pages = 0; pages < maxPages && search.hasUnreadRanges(); pages++) {
+      List<Message> page = fetchNextPage(with, search);
+      ring = decryptAndStore(audience, search, page);
+      boolean reachedCutoff = page.stream().anyMatch(grant -> grant.hlc() < cutoffHlc);
+      if (reachedCutoff || hasAll(ring, wanted)) {
         break;
       }
     }
     return ring;
   }
 
-  /**
-   * Returns the HLC timestamp before which the grants are known to lack the keys, or 0. The device
-   * has read all grants before it sent its request.
-   */
-  private long searchedUpTo(Keyring ring, Collection<Hash> wanted) {
-    OwnRequest asked = ring.request;
-    boolean isOld = client.nowMs() - Hlc.physicalMs(asked.hlc()) > LATE_GRANTS_MS;
-    return isOld
-            && wanted.stream().allMatch(id -> ring.has(id) || asked.request().ids().contains(id))
-        ? asked.hlc()
-        : 0;
-  }
-
-  /** Stores the keys of a grant that has arrived as a live event. */
-  Keyring take(Audience audience, Message grant) {
-    Hash chat = audience.chat();
-    return locks.run(
-        chat,
-        () -> {
-          Search search = search(chat);
-          return search == null ? keyrings.get(chat) : store(audience, search, List.of(grant));
-        });
+  private Keyring findAllLocked(Recipient with, Audience audience) {
+    Keyring ring = keyrings.reload(audience.chat());
+    Search search = getOrCreateSearch(audience.chat());
+    if (search == null) {
+      return ring;
+    }
+    queueNewestRange(search);
+    for (int pages = 0; pages < MANY_PAGES && search.hasUnreadRanges(); pages++) {
+      List<Message> page = fetchNextPage(with, search);
+      ring = decryptAndStore(audience, search, page);
+    }
+    return ring;
   }
 
   private static boolean hasAll(Keyring ring, Collection<Hash> wanted) {
     return wanted.stream().allMatch(ring::has);
   }
 
-  /** Returns the search state of a chat, provided that the device has the user's secret. */
-  private @Nullable Search search(Hash chat) {
+  /**
+   * Returns the HLC timestamp before which the grants are known to lack the wanted keys, or 0. The
+   * device read all grants before it sent its key request, so older ones lack the requested keys.
+   */
+  private long cutoffHlc(Keyring ring, Collection<Hash> wanted) {
+    OwnRequest sent = ring.request;
+    long requestAgeMs = client.nowMs() - Hlc.physicalMs(sent.hlc());
+    if (requestAgeMs <= LATE_GRANTS_MS) {
+      return 0;
+    }
+    boolean requestedAllMissingKeys =
+        wanted.stream().filter(id -> !ring.has(id)).allMatch(sent.request().ids()::contains);
+    return requestedAllMissingKeys ? sent.hlc() : 0;
+  }
+
+  /**
+   * Returns a chat's search with the user's current secret; null if the device lacks the secret.
+   */
+  private @Nullable Search getOrCreateSearch(Hash chat) {
     UserSecret secret = device.state().secret();
     if (secret == null) {
       return null;
     }
     synchronized (searches) {
       return searches.compute(
-          chat, (id, old) -> old != null && old.secret.equals(secret) ? old : new Search(secret));
+          chat, (_, old) -> old != null && old.secret.equals(secret) ? old : new Search(secret));
     }
   }
 
-  private void addNewest(Search search) {
-    if (search.unread.isEmpty() && Math.abs(client.nowMs() - search.beganMs) >= RESTART_SEARCH_MS) {
-      search.beganMs = client.nowMs();
-      search.newestMs = 0;
+  /** Queues the range of the grants that are newer than those read, or of all after a restart. */
+  private void queueNewestRange(Search search) {
+    boolean isRestartDue =
+        !search.hasUnreadRanges()
+            && Math.abs(client.nowMs() - search.startedMs) >= RESTART_SEARCH_MS;
+    if (isRestartDue) {
+      search.startedMs = client.nowMs();
+      search.newestGrantMs = 0;
     }
-    search.unread.push(
-        MessageFilter.latest(FIRST_PAGE)
-            .withTimeRange(search.newestMs, Long.MAX_VALUE)
-            .addressedTo(client.address()));
-    if (search.unread.size() > MAX_UNREAD_RANGES) {
-      search.unread.removeLast();
+    search.unreadRanges.push(
+        grantsSince(search.newestGrantMs, MessageFilter.latest(FIRST_PAGE_SIZE)));
+    if (search.unreadRanges.size() > MAX_UNREAD_RANGES) {
+      search.unreadRanges.removeLast();
     }
   }
 
-  private List<Message> nextPage(Recipient with, Search search) {
-    MessageFilter range = search.unread.element();
+  /** Fetches one page of the newest unread range, and queues the rest of that range. */
+  private List<Message> fetchNextPage(Recipient with, Search search) {
+    // The range stays queued until the request has succeeded, so that a failure skips no grant.
+    MessageFilter range = search.unreadRanges.getFirst();
     MessagePageImpl page = await(client.recordPage(with, range));
-    search.unread.pop();
+    search.unreadRanges.removeFirst();
     if (page.next() != null) {
-      search.unread.push(
-          MessageFilter.latest(PAGE)
-              .next(page.next())
-              .withTimeRange(range.fromMs(), Long.MAX_VALUE)
-              .addressedTo(client.address()));
+      search.unreadRanges.push(
+          grantsSince(range.fromMs(), MessageFilter.latest(PAGE_SIZE).next(page.next())));
     }
     for (Message grant : page.records()) {
-      search.newestMs = Math.max(search.newestMs, Hlc.physicalMs(grant.hlc()));
+      search.newestGrantMs = Math.max(search.newestGrantMs, Hlc.physicalMs(grant.hlc()));
     }
     return page.records();
+  }
+
+  private MessageFilter grantsSince(long fromMs, MessageFilter page) {
+    return page.withTimeRange(fromMs, Long.MAX_VALUE).addressedTo(client.address());
   }
 
   /**
    * Stores the keys from grants by any author. That is safe, since a forged key has another id and
    * decrypts nothing.
    */
-  private Keyring store(Audience audience, Search search, List<Message> messages) {
-    Map<Message, Optional<KeyGrant>> grants = new LinkedHashMap<>();
-    OwnRequest request = keyrings.get(audience.chat()).request;
-    for (Message message : messages) {
-      if (message.type() == KeyGrant.TYPE && search.opened.put(message.key(), true) == null) {
-        grants.put(
-            message,
-            skipped.attempt(
-                message.chat(),
-                message.key(),
-                () ->
-                    KeyGrant.open(
-                            message.chat(),
-                            message.author(),
-                            Draft.of(message),
-                            client.address(),
-                            search.secret)
-                        .orElse(null)));
-      }
+  private Keyring decryptAndStore(Audience audience, Search search, List<Message> messages) {
+    Hash chat = audience.chat();
+    OwnRequest request = keyrings.get(chat).request;
+    List<ReceivedGrant> grants =
+        decryptUnseen(search, messages).stream()
+            .filter(grant -> grant.content() != null || isFirstAnswer(grant.message(), request))
+            .toList();
+    if (grants.isEmpty()) {
+      return keyrings.get(chat);
     }
-    grants
-        .entrySet()
-        .removeIf(one -> one.getValue().isEmpty() && !isFirstAnswer(one.getKey(), request));
-    return grants.isEmpty()
-        ? keyrings.get(audience.chat())
-        : keyrings.update(
-            audience.chat(),
-            ring -> grants.forEach((message, grant) -> add(ring, audience, message, grant)));
+    return keyrings.update(
+        chat, ring -> grants.forEach(grant -> addToKeyring(ring, audience, grant)));
   }
 
-  private void add(Keyring ring, Audience audience, Message message, Optional<KeyGrant> grant) {
-    if (isFirstAnswer(message, ring.request)) {
-      ring.request = new OwnRequest(ring.request.request(), ring.request.hlc(), true);
+  /** Decrypts the grants that the search has not seen yet, and marks them as seen. */
+  private List<ReceivedGrant> decryptUnseen(Search search, List<Message> messages) {
+    List<ReceivedGrant> grants = new ArrayList<>();
+    for (Message message : messages) {
+      if (message.type() != KeyGrant.TYPE) {
+        continue;
+      }
+      boolean isUnseen = search.seenGrants.put(message.key(), true) == null;
+      if (isUnseen) {
+        Optional<KeyGrant> content =
+            skipped.attempt(message.chat(), message.key(), () -> decrypt(message, search.secret));
+        grants.add(new ReceivedGrant(message, content.orElse(null)));
+      }
     }
-    grant.ifPresent(opened -> {
-      List<Hash> awaits = audience.unknown(opened.seen());
-      opened.keys().forEach(key -> ring.add(key, message.author(), message.key(), awaits));
-    });
+    return grants;
+  }
+
+  private @Nullable KeyGrant decrypt(Message grant, UserSecret secret) {
+    return KeyGrant.open(grant.chat(), grant.author(), Draft.of(grant), client.address(), secret)
+        .orElse(null);
+  }
+
+  private void addToKeyring(Keyring ring, Audience audience, ReceivedGrant grant) {
+    Message message = grant.message();
+    if (isFirstAnswer(message, ring.request)) {
+      ring.request = ring.request.answered();
+    }
+    KeyGrant content = grant.content();
+    if (content != null) {
+      List<Hash> missingOps = audience.unknown(content.seen());
+      content.keys().forEach(key -> ring.add(key, message.author(), message.key(), missingOps));
+    }
   }
 
   /**

@@ -86,7 +86,7 @@ final class KeyExchange {
    */
   void arrived(Recipient chat, Message grant) {
     if (missing.isAnyIn(chat) || known(chat).request.isPending()) {
-      requester.update(chat, grants.take(audiences.forReading(chat), grant));
+      requester.update(chat, grants.storeLiveGrant(audiences.forReading(chat), grant));
     }
   }
 

@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Keyring {
 
-  /** The maximum size of {@link StoredKey#awaits}. */
-  private static final int MAX_AWAITED = 8;
+  /** The maximum size of {@link StoredKey#missingOps}. */
+  private static final int MAX_MISSING_OPS = 8;
 
   /**
    * Bounds the keyring against flooding. Honest members create a few hundred keys a year, but any
@@ -102,9 +102,10 @@ final class Keyring {
   /**
    * Adds a key, or updates the metadata of a known one.
    *
-   * @param awaits see {@link StoredKey#awaits}
+   * @param missingOps see {@link StoredKey#missingOps}
    */
-  StoredKey add(ChatKey key, Address source, @Nullable Hash grant, @Nullable List<Hash> awaits) {
+  StoredKey add(
+      ChatKey key, Address source, @Nullable Hash grant, @Nullable List<Hash> missingOps) {
     StoredKey stored =
         keys.computeIfAbsent(
             key.id(chat),
@@ -113,9 +114,10 @@ final class Keyring {
               added.grant = grant;
               return added;
             });
-    if (awaits != null
-        && awaits.size() <= (stored.awaits == null ? MAX_AWAITED : stored.awaits.size() - 1)) {
-      stored.awaits = awaits;
+    // Among several grants of one key, the one with the fewest missing ops wins.
+    int maxMissingOps = stored.missingOps == null ? MAX_MISSING_OPS : stored.missingOps.size() - 1;
+    if (missingOps != null && missingOps.size() <= maxMissingOps) {
+      stored.missingOps = missingOps;
     }
     return stored;
   }
@@ -212,7 +214,7 @@ final class Keyring {
     // removal.
     boolean knowsEnough =
         !stored.readers.isEmpty()
-            || stored.awaits != null && audience.unknown(stored.awaits).isEmpty();
+            || stored.missingOps != null && audience.unknown(stored.missingOps).isEmpty();
     return isNoted(stored, user, newSecretMs)
         || stored.key.isShared() && audience.hasHistory() && knowsEnough;
   }

@@ -39,7 +39,7 @@ final class KeyringCodec {
   private static void write(ByteWriter out, StoredKey stored) {
     out.bytes(stored.key.bytes()).bytes(stored.source).u64(RESERVED);
     write(out, stored.grant == null ? null : List.of(stored.grant));
-    write(out, stored.awaits);
+    write(out, stored.missingOps);
     Stream.of(stored.readers, stored.writers, stored.given)
         .forEach(set -> out.sized(Bytes.of(set.toByteArray())));
   }
@@ -82,7 +82,7 @@ final class KeyringCodec {
     in.u64(); // RESERVED
     List<Hash> grant = readIds(in);
     stored.grant = grant == null ? null : grant.get(0);
-    stored.awaits = readIds(in);
+    stored.missingOps = readIds(in);
     for (BitSet set : List.of(stored.readers, stored.writers, stored.given)) {
       set.or(BitSet.valueOf(in.sized().view()));
     }

@@ -25,6 +25,10 @@ record OwnRequest(KeyRequest request, long hlc, boolean isAnswered) {
     return request.answers() > 0;
   }
 
+  OwnRequest answered() {
+    return new OwnRequest(request, hlc, true);
+  }
+
   /**
    * The request that has to replace this one; empty if it may stay.
    *

@@ -38,7 +38,7 @@ final class StoredKey {
    * The ops that the key's grant referenced and the device was missing then. Null if there were too
    * many.
    */
-  @Nullable List<Hash> awaits;
+  @Nullable List<Hash> missingOps;
 
   StoredKey(ChatKey key, Address source) {
     this.key = key;
