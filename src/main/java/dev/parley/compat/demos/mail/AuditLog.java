@@ -105,7 +105,7 @@ public final class AuditLog implements AutoCloseable {
     private final Signatures signatures;
     private final @Nullable Head noted;
     private final Consumer<String> listener;
-    private final SignedCheckpoint start = AuditLogWriter.start(database);
+    private final SignedCheckpoint start = AuditLogWriter.loadStart(database);
     private long entries;
     private long checkpoints;
     private long problems;

@@ -13,52 +13,65 @@ import org.rocksdb.RocksIterator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Appends to the audit log: one entry for each message, one signature for each write. */
+/**
+ * Appends to the audit log: one entry for each message, one signature for each write. For every
+ * batch, call {@link #append} for its messages and then {@link #signCheckpoint}. Call {@link
+ * #commit} once the batch is written, or {@link #rollBack} if it is discarded. Not thread-safe.
+ */
 final class AuditLogWriter {
 
   private static final Logger LOG = LoggerFactory.getLogger(AuditLogWriter.class);
 
   /** The key of the only row in a column. */
-  static final byte[] ONLY = {};
+  static final byte[] SINGLE_ROW_KEY = {};
 
-  private static final int PRUNED_CHECKPOINTS = 10_000;
+  /** The number of expired checkpoints after which {@link #removeBefore} stops. */
+  private static final int MAX_EXPIRED_PER_CALL = 10_000;
 
   private final Database database;
   private final Signer signer;
-  private SignedCheckpoint written;
+
+  /** The end of the log in the database. */
+  private SignedCheckpoint committedHead;
+
+  /**
+   * The end of the log including the current batch; {@link #committedHead} if that adds nothing.
+   */
   private SignedCheckpoint head;
 
   AuditLogWriter(Database database, Signer signer) {
     this.database = database;
     this.signer = signer;
-    this.written = load();
-    this.head = written;
+    this.committedHead = loadHead();
+    this.head = committedHead;
   }
 
   /** Loads the audit log's head as an unsigned checkpoint. */
-  private SignedCheckpoint load() {
+  private SignedCheckpoint loadHead() {
     try (RocksIterator entries = database.scan(MailColumn.LOG);
         RocksIterator checkpoints = database.scan(CHECKPOINTS)) {
       entries.seekToLast();
       checkpoints.seekToLast();
       if (!entries.isValid()) {
-        return start(database);
+        return loadStart(database);
       }
       AuditEntry last = AuditEntry.decode(entries.key(), entries.value());
-      if (!checkpoints.isValid() || Keys.longAt(checkpoints.key(), 0) != last.sequence()) {
+      boolean endsWithCheckpoint =
+          checkpoints.isValid() && Keys.longAt(checkpoints.key(), 0) == last.sequence();
+      if (!endsWithCheckpoint) {
         LOG.error("the audit log of the Demos servers was changed after entry {}", last.sequence());
       }
-      return unsigned(last);
+      return unsignedCheckpoint(last);
     }
   }
 
-  /** The checkpoint before the first entry. */
-  static SignedCheckpoint start(Database database) {
-    byte[] start = database.get(LOG_START, ONLY);
+  /** Loads the checkpoint before the first entry. */
+  static SignedCheckpoint loadStart(Database database) {
+    byte[] start = database.get(LOG_START, SINGLE_ROW_KEY);
     return start == null ? SignedCheckpoint.ORIGIN : SignedCheckpoint.decode(start);
   }
 
-  /** The time of the newest entry, 0 if there is none. */
+  /** Returns the time of the newest entry, or 0 if there is none. */
   static long newestMs(Database database) {
     try (RocksIterator entries = database.scan(MailColumn.LOG)) {
       entries.seekToLast();
@@ -66,7 +79,7 @@ final class AuditLogWriter {
     }
   }
 
-  private SignedCheckpoint unsigned(AuditEntry entry) {
+  private SignedCheckpoint unsignedCheckpoint(AuditEntry entry) {
     return new SignedCheckpoint(
         entry.sequence(),
         entry.timeMs(),
@@ -77,9 +90,10 @@ final class AuditLogWriter {
 
   /** Returns the total number of entries ever appended. */
   long length() {
-    return written.sequence();
+    return committedHead.sequence();
   }
 
+  /** Adds a message's entry to the batch, chained to the previous entry by its hash. */
   AuditEntry append(MailBatch batch, long timeMs, Letter letter, byte[] content)
       throws RocksDBException {
     AuditEntry entry =
@@ -92,25 +106,27 @@ final class AuditLogWriter {
             letter.to(),
             content);
     batch.put(MailColumn.LOG, MailKeys.sequence(entry.sequence()), entry.encode());
-    head = unsigned(entry);
+    head = unsignedCheckpoint(entry);
     return entry;
   }
 
-  /** Signs a checkpoint over the newly appended entries. */
-  void sign(MailBatch batch) throws RocksDBException {
-    if (head != written) {
+  /** Adds a signed checkpoint to the batch, if the batch has new entries. */
+  void signCheckpoint(MailBatch batch) throws RocksDBException {
+    boolean hasNewEntries = head != committedHead;
+    if (hasNewEntries) {
       head = SignedCheckpoint.sign(Kind.END, head.sequence(), head.timeMs(), head.hash(), signer);
       batch.put(CHECKPOINTS, MailKeys.sequence(head.sequence()), head.encode());
     }
   }
 
-  void written() {
-    written = head;
+  /** Records that the batch with the appended entries was written. */
+  void commit() {
+    committedHead = head;
   }
 
   /** Discards appended entries that were not written. */
-  void reset() {
-    head = written;
+  void rollBack() {
+    head = committedHead;
   }
 
   /**
@@ -121,33 +137,41 @@ final class AuditLogWriter {
    * @return whether there may be more to remove
    */
   boolean removeBefore(long cutoffMs, long latestMs) throws RocksDBException {
-    SignedCheckpoint last = null;
-    int seen = 0;
+    SignedCheckpoint lastExpired = null;
+    int expired = 0;
     try (RocksIterator rows = database.scan(CHECKPOINTS)) {
-      for (rows.seek(MailKeys.sequence(start(database).sequence() + 1));
-          rows.isValid() && seen < PRUNED_CHECKPOINTS;
-          rows.next()) {
+      rows.seek(MailKeys.sequence(loadStart(database).sequence() + 1));
+      while (rows.isValid() && expired < MAX_EXPIRED_PER_CALL) {
         SignedCheckpoint checkpoint = SignedCheckpoint.decode(rows.value());
+        boolean isFromWrongClock = checkpoint.timeMs() > latestMs;
         if (checkpoint.timeMs() < cutoffMs) {
-          last = checkpoint;
-          seen++;
-        } else if (checkpoint.timeMs() <= latestMs) {
+          lastExpired = checkpoint;
+          expired++;
+        } else if (!isFromWrongClock) {
           break;
         }
+        rows.next();
       }
     }
-    if (last == null) {
+    if (lastExpired == null) {
       return false;
     }
+    removeThrough(lastExpired);
+    return expired == MAX_EXPIRED_PER_CALL;
+  }
+
+  /**
+   * Signs a checkpoint as the log's new start, and then deletes everything up to and including it.
+   */
+  private void removeThrough(SignedCheckpoint last) throws RocksDBException {
     SignedCheckpoint start =
         SignedCheckpoint.sign(Kind.START, last.sequence(), last.timeMs(), last.hash(), signer);
     try (MailBatch batch = new MailBatch(database)) {
-      batch.put(LOG_START, ONLY, start.encode());
+      batch.put(LOG_START, SINGLE_ROW_KEY, start.encode());
       batch.write();
     }
     byte[] end = MailKeys.sequence(last.sequence() + 1);
     database.deleteRange(MailColumn.LOG, MailKeys.sequence(0), end);
     database.deleteRange(CHECKPOINTS, MailKeys.sequence(0), end);
-    return seen == PRUNED_CHECKPOINTS;
   }
 }

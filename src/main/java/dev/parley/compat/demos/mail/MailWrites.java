@@ -82,15 +82,15 @@ final class MailWrites implements AutoCloseable {
 
   /** Writes all applied changes atomically. */
   void write() throws RocksDBException {
-    log.sign(batch);
+    log.signCheckpoint(batch);
     batch.write();
-    log.written();
+    log.commit();
     batch.clear();
   }
 
   /** Discards applied changes that were not written. */
   void reset() {
-    log.reset();
+    log.rollBack();
     batch.clear();
   }
 

@@ -63,7 +63,7 @@ public final class DeliveryReceipts {
    * @return completes when delivery is confirmed, and fails if it cannot be; the caller must retain
    *     the message until then
    */
-  public Future<Void> pass(byte[] letter) {
+  public Future<Void> sendDirectly(byte[] letter) {
     addUnconfirmed(letter.length);
     return pushes
         .push(letter)

@@ -32,7 +32,7 @@ public final class QueueDelivery {
   public interface Recipient {
 
     /** Whether the recipient is still connected. */
-    boolean isThere();
+    boolean isConnected();
 
     /**
      * Sends queued messages.
@@ -119,7 +119,7 @@ public final class QueueDelivery {
 
   private void read() {
     boolean isFull = unproven >= MOST_UNPROVEN || unprovenBytes >= MOST_UNPROVEN_BYTES;
-    if (reading || !more || isFull || !recipient.isThere()) {
+    if (reading || !more || isFull || !recipient.isConnected()) {
       return;
     }
     reading = true;

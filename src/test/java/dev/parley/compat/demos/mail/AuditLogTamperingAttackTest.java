@@ -49,9 +49,9 @@ class AuditLogTamperingAttackTest {
       for (int i = 1; i <= ENTRIES; i++) {
         byte[] content = Digests.sha256(new byte[] {(byte) i});
         log.append(batch, RecordFactory.NOW + i, letter("ann", "bob", "", "hi"), content);
-        log.sign(batch);
+        log.signCheckpoint(batch);
         batch.write();
-        log.written();
+        log.commit();
         batch.clear();
       }
     }
@@ -141,7 +141,7 @@ class AuditLogTamperingAttackTest {
   void a_checkpoint_signature_cannot_be_reused_as_the_start_of_the_log() throws RocksDBException {
     SignedCheckpoint signed = checkpoint(3);
     removed_first_entries_are_detected();
-    put(LOG_START, AuditLogWriter.ONLY, signed.encode());
+    put(LOG_START, AuditLogWriter.SINGLE_ROW_KEY, signed.encode());
 
     assertThat(problems()).containsExactly("the signature at entry 3 is not right");
   }

@@ -78,7 +78,7 @@ class QueueDeliveryTest {
     QueueDelivery.Recipient client =
         new QueueDelivery.Recipient() {
           @Override
-          public boolean isThere() {
+          public boolean isConnected() {
             return true;
           }
 

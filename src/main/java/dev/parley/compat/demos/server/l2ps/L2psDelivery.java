@@ -78,13 +78,13 @@ final class L2psDelivery {
     Member recipient = mailing.room().member(mailing.letter().to());
     posting++;
     if (recipient != null && mailing.away()) {
-      recipient.awaits(mailing.letter());
+      recipient.markLive(mailing.letter());
     }
     int quota = recipient == null ? offlineLimit : Integer.MAX_VALUE;
     Future<Void> settled =
         mail.post(mailing.letter(), mailing.away(), quota)
             .onComplete(answer -> posting--)
-            .onComplete(answer -> expected(mailing, recipient, answer))
+            .onComplete(answer -> unmarkUnlessQueued(mailing, recipient, answer))
             .recover(failure -> Future.failedFuture(explained(failure)))
             .compose(posted -> settle(mailing, posted))
             .onFailure(failure -> refuse(mailing, failure));
@@ -95,11 +95,11 @@ final class L2psDelivery {
     return more ? new Handled(Future.succeededFuture(), done) : Handled.when(done);
   }
 
-  private static void expected(
+  private static void unmarkUnlessQueued(
       Mailing mailing, @Nullable Member recipient, AsyncResult<PostResult> answer) {
     boolean isKept = answer.succeeded() && answer.result().kind() == PostResult.Kind.KEPT;
     if (recipient != null && mailing.away() && !isKept) {
-      recipient.awaitsNoMore(mailing.letter());
+      recipient.unmarkLive(mailing.letter());
     }
   }
 
@@ -125,7 +125,7 @@ final class L2psDelivery {
           new Letter(
               requireNonNull(room).realm(), address, recipient, hash.text(), encrypted.raw());
       Member there = room.member(recipient);
-      boolean away = there == null || there.takesFromQueue();
+      boolean away = there == null || there.requiresQueue();
       return new Mailing(sender, room, letter, away, request, sender.turns.take());
     } catch (MalformedException e) {
       throw INVALID_MESSAGE.because("Invalid messageHash: " + e.getMessage());
@@ -197,14 +197,14 @@ final class L2psDelivery {
   private Future<Void> deliver(Mailing mailing, PostResult posted) {
     Letter letter = mailing.letter();
     Member recipient = mailing.room().member(letter.to());
-    if (recipient == null || recipient.takesFromQueue() || !recipient.hasRoomFor(letter)) {
+    if (recipient == null || recipient.requiresQueue() || !recipient.hasRoomFor(letter)) {
       if (recipient != null) {
-        recipient.awaits(letter);
+        recipient.markLive(letter);
       }
       return toQueue(mailing, posted).compose(queuedNow -> kept(mailing, posted));
     }
     recipient
-        .pass(answers.message(letter.from(), letter.content(), letter.hash(), false, null))
+        .sendDirectly(answers.message(letter.from(), letter.content(), letter.hash(), false, null))
         .onFailure(gone -> deliverLater(mailing, posted));
     answer(mailing, false, false);
     return Future.succeededFuture();

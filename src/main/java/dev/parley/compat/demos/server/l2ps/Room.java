@@ -60,7 +60,7 @@ final class Room {
 
   private Member newMember(String address) {
     Member member = new Member(address, answers);
-    member.delivery(new QueueDelivery(vertx, mail, order, realm(), address, member));
+    member.setDelivery(new QueueDelivery(vertx, mail, order, realm(), address, member));
     return member;
   }
 
@@ -77,7 +77,7 @@ final class Room {
   void sendToOthers(String address, byte[] frame) {
     for (Member member : members.values()) {
       if (!member.address().equals(address)) {
-        member.send(frame);
+        member.push(frame);
       }
     }
   }

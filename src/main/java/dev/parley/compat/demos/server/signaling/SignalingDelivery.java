@@ -112,7 +112,7 @@ final class SignalingDelivery {
             client.id(),
             new QueueDelivery.Recipient() {
               @Override
-              public boolean isThere() {
+              public boolean isConnected() {
                 return client.session().socket().isOpen();
               }
 
@@ -224,7 +224,7 @@ final class SignalingDelivery {
     target
         .session()
         .receipts()
-        .pass(ServerFrames.message(letter.content(), letter.from()))
+        .sendDirectly(ServerFrames.message(letter.content(), letter.from()))
         .onFailure(gone -> deliverLater(letter, posted));
     acknowledge(mailing, posted);
     return Future.succeededFuture();
