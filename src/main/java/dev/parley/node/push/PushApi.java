@@ -39,7 +39,7 @@ public final class PushApi {
   }
 
   private Address user(AuthenticatedCall call) {
-    call.query();
+    call.validateQuery();
     if (!push.isOn()) {
       throw HttpError.because(ErrorCode.UNAVAILABLE, "this node sends no notifications");
     }

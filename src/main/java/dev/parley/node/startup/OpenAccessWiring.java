@@ -61,7 +61,7 @@ final class OpenAccessWiring extends AccessWiring {
 
   @Override
   void addNetworkApi(Handlers handlers, ReaderClient reader, NodeDirectory nodes, GroupOpsApi ops) {
-    NetworkApi.addAbsentTo(handlers);
+    NetworkApi.addFallbacksTo(handlers);
   }
 
   @Override

@@ -62,7 +62,7 @@ public final class IceApi {
 
   private void answer(
       AuthenticatedCall call, byte[] subject, Function<InetSocketAddress, List<TurnUrl>> derive) {
-    call.query();
+    call.validateQuery();
     JsonWriter json = new JsonWriter(512).object().name("urls").array();
     if (options.urls().isEmpty() && options.backend() != null) {
       derive.apply(options.backend()).forEach(url -> json.string(url.toString()));

@@ -52,7 +52,7 @@ public final class CompareApi {
   }
 
   private void compare(AuthenticatedCall call) {
-    call.query();
+    call.validateQuery();
     Compare query = read(call.body(), call.user());
     IntConsumer giveBack = rateLimits.chargeWork(call, Compare.MAX_ROWS / ROWS_PER_TOKEN);
     call.then(

@@ -155,7 +155,7 @@ public final class PiecesApi {
   }
 
   private static Target target(AuthenticatedCall call) {
-    call.query();
+    call.validateQuery();
     String[] parts = call.requireParameter().split("/", 3);
     Address author = parse("author", parts[0], Address::parse);
     FileRef ref = new FileRef(author, parse("file_id", parts[1], Hash::parse));

@@ -52,7 +52,7 @@ public final class RecordsApi {
   }
 
   private void record(AuthenticatedCall call) {
-    call.query();
+    call.validateQuery();
     Hash id = call.hashParameter("record_id");
     call.then(
         find(id),
@@ -72,7 +72,7 @@ public final class RecordsApi {
   }
 
   private void missing(AuthenticatedCall call) {
-    call.query();
+    call.validateQuery();
     Query.MissingRecords asked = read(call.body(), call.user());
     int ids = asked.messages().size() + asked.ops().size() + IDS_PER_FILE * asked.files().size();
     rateLimits.chargeWork(call, ids / IDS_PER_TOKEN);

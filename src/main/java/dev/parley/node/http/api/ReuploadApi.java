@@ -77,7 +77,7 @@ public final class ReuploadApi {
   }
 
   private void reupload(AuthenticatedCall call) {
-    call.query();
+    call.validateQuery();
     List<Entry> entries = read(call.body());
     rateLimits.chargeBatch(call, entries.size());
     Address caller = call.user();

@@ -37,7 +37,7 @@ public final class SignalsApi {
 
   /** Relays a typing signal. The response does not reveal whether anybody received it. */
   private void relay(AuthenticatedCall call, Signal signal) {
-    call.query();
+    call.validateQuery();
     call.then(
         signals.toStreamsAndPeers(signal),
         passed -> {

@@ -150,7 +150,7 @@ public final class UsersApi {
   }
 
   private void identity(AuthenticatedCall call) {
-    call.query();
+    call.validateQuery();
     Address user = call.addressParameter("address");
     call.then(
         identityOf(user),
@@ -165,7 +165,7 @@ public final class UsersApi {
   }
 
   private void identities(AuthenticatedCall call) {
-    call.query();
+    call.validateQuery();
     IdentitiesBody body = IdentitiesBody.read(call.body());
     List<Hash> keys = body.keys();
     rateLimits.chargeBatch(call, keys.size() / IDENTITIES_PER_TOKEN);

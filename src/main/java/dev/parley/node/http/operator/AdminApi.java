@@ -73,7 +73,7 @@ public final class AdminApi {
   }
 
   private void enterCode(AuthenticatedCall call) {
-    call.query();
+    call.validateQuery();
     String entered = SmallBody.text(call, "code");
     Address user = call.user();
     OneTimeCode code = operators.redeem(entered, clientIp.of(call.exchange()));
@@ -110,7 +110,7 @@ public final class AdminApi {
     if (!access.admitsOnce(call)) {
       return;
     }
-    call.query();
+    call.validateQuery();
     call.then(
         vertx.eventBus().request(addresses.purged(), null),
         done -> call.answer(200, new JsonWriter(32).object().field("purged", 0).end()));

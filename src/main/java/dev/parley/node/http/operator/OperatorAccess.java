@@ -48,7 +48,7 @@ public final class OperatorAccess {
 
   /** Whether the caller is an operator; otherwise responds with the error. */
   boolean admits(AuthenticatedCall call) {
-    call.query();
+    call.validateQuery();
     if (call.exchange().isOfOperator() || operators.contains(call.user())) {
       return true;
     }

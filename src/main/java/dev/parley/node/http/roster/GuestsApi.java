@@ -44,7 +44,7 @@ public final class GuestsApi {
   }
 
   private void open(AuthenticatedCall call) {
-    call.query();
+    call.validateQuery();
     Address address;
     try {
       address = Address.parse(SmallBody.text(call, "address"));

@@ -61,7 +61,7 @@ public final class JoinApi {
   }
 
   private void join(AuthenticatedCall call) {
-    call.query().waitUntil();
+    call.validateWaitParameter();
     JoinBody body = JoinBody.read(call);
     for (MemberOp op : body.ops()) {
       if (!signatures.verify(op)) {

@@ -97,7 +97,7 @@ public final class ListedGroupsApi {
 
   /** Creates a listed group. Idempotent: a retry finds the group of the first request. */
   private void create(AuthenticatedCall call) {
-    call.query();
+    call.validateQuery();
     List<MemberOp> chain = chainFor(call);
     Query.ListedGroupOf created = new Query.ListedGroupOf(call.user(), chain.get(0).chat());
     call.then(
@@ -161,7 +161,7 @@ public final class ListedGroupsApi {
   }
 
   private void join(AuthenticatedCall call) {
-    call.query().waitUntil();
+    call.validateWaitParameter();
     Address caller = call.user();
     Address user = userToJoin(call);
     Query.ListedGroupOf asked = new Query.ListedGroupOf(user, call.chatParameter());

@@ -61,7 +61,7 @@ public final class RecoveryApi {
   }
 
   private void recover(AuthenticatedCall call) {
-    call.query();
+    call.validateQuery();
     rateLimits.chargeBatch(call, COST);
     Address user = signatures.signerOf(TEXT, expand(SmallBody.text(call, "token")));
     if (user == null) {

@@ -107,8 +107,22 @@ public class HttpCall {
     }
   }
 
+  /** Parses the query string, and throws as {@link #validateQuery} does. */
   public QueryParameters query() {
     return new QueryParameters(request().query(), endpoint.query());
+  }
+
+  /** Throws an {@link HttpError} if a query parameter is unknown, repeated or wrongly escaped. */
+  public void validateQuery() {
+    query();
+  }
+
+  /**
+   * Validates the query and the value of {@code wait}. For handlers that read the value only when
+   * they respond, which is too late to refuse the request.
+   */
+  public void validateWaitParameter() {
+    query().waitUntil();
   }
 
   /** Runs a later step of the work, and responds with an error if it throws. */
