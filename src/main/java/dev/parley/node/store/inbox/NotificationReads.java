@@ -35,11 +35,19 @@ public final class NotificationReads {
   private static final int MAX_COUNTED = 40_000;
 
   /**
-   * @param starter the peer of a dialog, or who added the user to a group
-   * @param since when the user joined, 0 for a dialog
+   * A notification that may be shown, with the user's relation to its chat.
+   *
+   * @param isAccepted whether the user has accepted the chat
+   * @param initiator the peer of a dialog, or who added the user to a group
+   * @param joinedHlc when the user joined, 0 for a dialog
    */
-  private record Chat(
-      Notification notification, boolean accepted, @Nullable Address starter, long since) {}
+  private record Candidate(
+      Notification notification, boolean isAccepted, @Nullable Address initiator, long joinedHlc) {
+
+    Notification.Notice toNotice() {
+      return new Notification.Notice(notification, isAccepted ? null : initiator);
+    }
+  }
 
   private final Database database;
   private final GroupRows groups;
@@ -62,74 +70,105 @@ public final class NotificationReads {
     this.positions = new ReadPositions(database);
   }
 
+  /** Returns the notices for those of the notifications that the user should get. */
   public Notification.Notices noticesOf(Address user, List<Notification> notifications) {
     if (roster.statusOf(user) == RosterStatus.WAITING) {
       return new Notification.Notices(List.of());
     }
-    List<Chat> chats = chats(user, notifications);
-    Set<Address> knownStarters =
-        coMembers.among(
-            chats.stream().filter(chat -> !chat.accepted()).map(Chat::starter).toList(), user);
+    List<Candidate> candidates = candidates(user, notifications);
+    List<Address> initiators =
+        candidates.stream()
+            .filter(candidate -> !candidate.isAccepted())
+            .map(Candidate::initiator)
+            .toList();
+    Set<Address> knownInitiators = coMembers.among(initiators, user);
+
     Budget budget = new Budget(MAX_COUNTED);
-    return new Notification.Notices(
-        chats.stream()
-            .filter(chat -> chat.accepted() || knownStarters.contains(chat.starter()))
-            .filter(chat -> isDue(user, chat, budget))
-            .map(chat ->
-                new Notification.Notice(
-                    chat.notification(), chat.accepted() ? null : chat.starter()))
-            .toList());
+    List<Notification.Notice> notices = new ArrayList<>();
+    for (Candidate candidate : candidates) {
+      boolean isFromStranger =
+          !candidate.isAccepted() && !knownInitiators.contains(candidate.initiator());
+      if (!isFromStranger && isRelevant(user, candidate, budget)) {
+        notices.add(candidate.toNotice());
+      }
+    }
+    return new Notification.Notices(List.copyOf(notices));
   }
 
-  private boolean isDue(Address user, Chat chat, Budget budget) {
-    Notification one = chat.notification();
-    return switch (one.cause()) {
-      case TEXT, MENTION -> isUnread(user, chat, budget);
-      case INVITATION -> beginsMembership(chat) && !roster.groupsForEveryone().contains(one.chat());
-      case REQUEST ->
-          one.chat().equals(roster.id())
-              && roster.statusOf(user) == RosterStatus.ADMIN
-              && roster.statusOf(one.author()) == RosterStatus.WAITING;
-      case APPROVAL -> one.chat().equals(roster.id()) && roster.wasApprovedAt(user, one.hlc());
+  /** Looks up the chat of each notification, and omits the groups that the user is no longer in. */
+  private List<Candidate> candidates(Address user, List<Notification> notifications) {
+    List<Candidate> candidates = new ArrayList<>();
+    for (Notification notification : notifications) {
+      Hash chat = notification.chat();
+      if (notification.inDialog()) {
+        boolean isAccepted = inbox.isAccepted(user, chat);
+        candidates.add(new Candidate(notification, isAccepted, notification.author(), 0));
+        continue;
+      }
+      MemberRow member = groups.member(chat, user);
+      if (member.isMember()) {
+        boolean isAccepted = isGroupAccepted(user, chat);
+        candidates.add(new Candidate(notification, isAccepted, member.inviter(), member.since()));
+      }
+    }
+    return candidates;
+  }
+
+  /** The roster is always accepted. A user who is added to a group again must accept it again. */
+  private boolean isGroupAccepted(Address user, Hash group) {
+    if (isRoster(group)) {
+      return true;
+    }
+    boolean wasAccepted = inbox.isAccepted(user, group) || isForEveryone(group);
+    return wasAccepted && !rejoining.isUnaccepted(user, group);
+  }
+
+  private boolean isRoster(Hash chat) {
+    return chat.equals(roster.id());
+  }
+
+  private boolean isForEveryone(Hash group) {
+    return roster.groupsForEveryone().contains(group);
+  }
+
+  /** Whether the event still concerns the user. Counting unread messages uses up the budget. */
+  private boolean isRelevant(Address user, Candidate candidate, Budget budget) {
+    Notification notification = candidate.notification();
+    Hash chat = notification.chat();
+    return switch (notification.cause()) {
+      case TEXT, MENTION -> isUnread(user, candidate, budget);
+      case INVITATION -> beginsMembership(candidate) && !isForEveryone(chat);
+      case REQUEST -> isRoster(chat) && mayApprove(user, notification.author());
+      case APPROVAL -> isRoster(chat) && roster.wasApprovedAt(user, notification.hlc());
     };
   }
 
   /** Whether an add started the user's membership, rather than changed the role. */
-  private static boolean beginsMembership(Chat chat) {
-    return chat.notification().hlc() <= chat.since();
+  private static boolean beginsMembership(Candidate candidate) {
+    return candidate.notification().hlc() <= candidate.joinedHlc();
   }
 
-  /** The chats of the notifications, without groups that the user is no longer in. */
-  private List<Chat> chats(Address user, List<Notification> notifications) {
-    List<Chat> chats = new ArrayList<>();
-    for (Notification one : notifications) {
-      boolean accepted = inbox.isAccepted(user, one.chat());
-      if (one.inDialog()) {
-        chats.add(new Chat(one, accepted, one.author(), 0));
-        continue;
-      }
-      MemberRow member = groups.member(one.chat(), user);
-      if (member.isMember()) {
-        boolean stillAccepted =
-            one.chat().equals(roster.id())
-                || ((accepted || roster.groupsForEveryone().contains(one.chat()))
-                    && !rejoining.isUnaccepted(user, one.chat()));
-        chats.add(new Chat(one, stillAccepted, member.inviter(), member.since()));
-      }
+  private boolean mayApprove(Address user, Address applicant) {
+    return roster.statusOf(user) == RosterStatus.ADMIN
+        && roster.statusOf(applicant) == RosterStatus.WAITING;
+  }
+
+  private boolean isUnread(Address user, Candidate candidate, Budget budget) {
+    Notification notification = candidate.notification();
+    Hash chat = notification.chat();
+    boolean isDialog = notification.inDialog();
+    Group group = isDialog ? null : groups.group(chat);
+    RecentMessages recent =
+        isDialog ? summaries.recentInDialog(chat) : summaries.recentInGroup(chat);
+    ReadPosition read = positions.of(user, chat);
+    long readHlc = read == null ? 0 : read.position();
+    long unreadAfter = ChatSummaries.unreadAfter(readHlc, candidate.joinedHlc());
+    if (notification.hlc() <= unreadAfter) {
+      return false;
     }
-    return chats;
-  }
-
-  private boolean isUnread(Address user, Chat chat, Budget budget) {
-    Hash id = chat.notification().chat();
-    boolean isDialog = chat.notification().inDialog();
-    Group group = isDialog ? null : groups.group(id);
-    RecentMessages recent = isDialog ? summaries.recentInDialog(id) : summaries.recentInGroup(id);
-    ReadPosition read = positions.of(user, id);
-    long after = ChatSummaries.unreadAfter(read == null ? 0 : read.position(), chat.since());
-    return chat.notification().hlc() > after
-        && (summaries.unread(user, id, group, recent, after, budget).count() > 0
-            || isErased(chat.notification()));
+    boolean hasUnreadMessages =
+        summaries.unread(user, chat, group, recent, unreadAfter, budget).count() > 0;
+    return hasUnreadMessages || isErased(notification);
   }
 
   /**
