@@ -8,7 +8,6 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.membership.GroupState;
-import dev.parley.protocol.membership.Membership;
 import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.OpType;
 import dev.parley.protocol.records.Term;
@@ -68,23 +67,12 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
     }
     boolean isJoin = state.limitedOps().contains(op.key());
     boolean isByNode = state.requireGroup().isListed() && !state.users().containsKey(op.author());
-    Membership target = state.membership(op.target());
-    Role before = isNewReader ? null : target.roleAt(op.hlc() - 1);
+    Role before = isNewReader ? null : state.membership(op.target()).roleAt(op.hlc() - 1);
     if (isByNode && op.type() == OpType.REMOVE) {
       return Optional.of(new GroupUpdate(Action.REMOVED_BY_NODE, op, op.target()));
-    } else if (isJoin || isByNode) {
-      // The node's maintenance ops are not reported, but all members must see whom it admits.
-      boolean admits =
-          target.grants().stream()
-              .anyMatch(
-                  add -> add.seniority().op().equals(op.key()) && !state.isIneffectiveJoin(add));
-      Address actor =
-          state.requireGroup().isListed()
-              ? op.target()
-              : requireNonNull(state.limited().get(op.prev().get(0))).maker();
-      return admits && before == null
-          ? Optional.of(new GroupUpdate(Action.JOINED, op, actor))
-          : Optional.empty();
+    }
+    if (isJoin || isByNode) {
+      return joined(op, state, before);
     }
     Action action =
         switch (op.type()) {
@@ -96,6 +84,25 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
           case PURGE -> null;
         };
     return Optional.ofNullable(action).map(it -> new GroupUpdate(it, op, op.author()));
+  }
+
+  /**
+   * Reports a join by link or an op of the node, if it admits a new member. The node's maintenance
+   * ops are not reported, but all members must see whom it admits.
+   */
+  private static Optional<GroupUpdate> joined(
+      MemberOp op, GroupState state, @Nullable Role before) {
+    boolean admits =
+        state.membership(op.target()).grants().stream()
+            .anyMatch(
+                add -> add.seniority().op().equals(op.key()) && !state.isIneffectiveJoin(add));
+    Address actor =
+        state.requireGroup().isListed()
+            ? op.target()
+            : requireNonNull(state.limited().get(op.prev().getFirst())).maker();
+    return admits && before == null
+        ? Optional.of(new GroupUpdate(Action.JOINED, op, actor))
+        : Optional.empty();
   }
 
   /** Classifies a configure op. One that only references other ops has no action. */

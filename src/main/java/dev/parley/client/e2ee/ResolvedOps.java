@@ -97,15 +97,16 @@ record ResolvedOps(List<MemberOp> ops, GroupState state, Map<Hash, Integer> dept
     Set<Hash> unseen = new HashSet<>();
     for (MemberOp old : ops) {
       boolean isAboutTarget = old.target().equals(target);
-      if (isAboutTarget || old.author().equals(target)) {
-        if (old.type() != OpType.ADD
-            || !state.authorized().contains(old.key())
-            || (isAboutTarget
-                && (old.role() != op.role() || state.revokers().containsKey(old.key())))) {
-          return false;
-        }
-        unseen.add(old.key());
+      if (!isAboutTarget && !old.author().equals(target)) {
+        continue;
       }
+      boolean isAuthorizedAdd = old.type() == OpType.ADD && state.authorized().contains(old.key());
+      boolean isOpenInSameRole =
+          old.role() == op.role() && !state.revokers().containsKey(old.key());
+      if (!isAuthorizedAdd || isAboutTarget && !isOpenInSameRole) {
+        return false;
+      }
+      unseen.add(old.key());
     }
     if (op.type() != OpType.REMOVE) {
       return op.type() == OpType.ADD;

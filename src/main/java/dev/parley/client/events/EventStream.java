@@ -171,7 +171,7 @@ public final class EventStream<T> implements ReadStream<T> {
     }
   }
 
-  private boolean isWanted() {
+  private boolean hasDemand() {
     return handler != null && demand > 0 && !ended;
   }
 
@@ -180,19 +180,25 @@ public final class EventStream<T> implements ReadStream<T> {
       return;
     }
     delivering = true;
-    while (isWanted() && !mapping && (isWoken || !results.isEmpty() || !waiting.isEmpty())) {
-      if (results.isEmpty()) {
-        isWoken &= !waiting.isEmpty();
-        map(waiting.isEmpty() ? new CheckpointImpl(cursor) : waiting.poll());
-      } else {
-        demand = demand == Long.MAX_VALUE ? demand : demand - 1;
+    while (hasDemand() && !mapping) {
+      if (!results.isEmpty()) {
+        if (demand != Long.MAX_VALUE) {
+          demand--;
+        }
         // dispatch() reports the handler's exceptions, so one bad event does not end the stream.
         context.dispatch(results.poll(), requireNonNull(handler));
+      } else if (!waiting.isEmpty()) {
+        map(waiting.poll());
+      } else if (isWoken) {
+        isWoken = false;
+        map(new CheckpointImpl(cursor));
+      } else {
+        break;
       }
     }
     delivering = false;
     boolean mustStart = handler != null && !started && !ended;
-    if ((isWanted() || mustStart) && !reading && !mapping) {
+    if ((hasDemand() || mustStart) && !reading && !mapping) {
       reading = true;
       source.next().onComplete(events -> onContext(() -> arrived(events)));
     }

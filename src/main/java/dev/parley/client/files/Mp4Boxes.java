@@ -45,11 +45,18 @@ final class Mp4Boxes {
 
   /** Visits the boxes of a range, up to the first that does not fit into it. */
   private void walk(String parent, long from, long to) throws IOException {
-    for (long at = from; to - at >= HEADER_BYTES && boxes++ < MAX_BOXES; ) {
+    long at = from;
+    while (to - at >= HEADER_BYTES && boxes < MAX_BOXES) {
+      boxes++;
       ByteBuffer header = read(at, to, LONG_HEADER_BYTES);
       long declared = Integer.toUnsignedLong(header.getInt(0));
-      long size = declared == 0 ? to - at : declared == 1 ? header.getLong(8) : declared;
-      int headerBytes = declared == 1 ? LONG_HEADER_BYTES : HEADER_BYTES;
+      boolean extendsToEnd = declared == 0;
+      boolean hasLongSize = declared == 1;
+      long size = hasLongSize ? header.getLong(8) : declared;
+      if (extendsToEnd) {
+        size = to - at;
+      }
+      int headerBytes = hasLongSize ? LONG_HEADER_BYTES : HEADER_BYTES;
       if (size < headerBytes || size > to - at) {
         return;
       }

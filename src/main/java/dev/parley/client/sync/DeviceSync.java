@@ -351,25 +351,11 @@ public final class DeviceSync {
     Recipient group = new Recipient.Group(op.chat());
     boolean hasParents = client.keepGroupOp(op);
     if (!change.isOfNetwork()) {
-      storage
-          .chats()
-          .update(
-              group,
-              stored -> {
-                stored.kind = op.kind();
-                stored.isAccepted |= op.author().equals(self);
-              });
-      setRemoved(group, change.standing() == null);
-      if (op.type() == OpType.ADD && op.target().equals(self)) {
-        // Prefers the known state, since an add may only change the role of a member.
-        GroupState known = client.knownGroupState(op.chat());
-        long joined = known == null ? 0 : known.membership(self).since();
-        noteJoin(group, joined == 0 ? op.hlc() : joined);
-      }
+      updateChat(group, change);
     }
-    boolean isWanted =
+    boolean needsAncestors =
         change.isOfNetwork() || change.standing() != null && storage.chats().get(group).isAccepted;
-    if (isWanted && !hasParents) {
+    if (needsAncestors && !hasParents) {
       // Fetches the ancestors, which a re-upload of the op needs. A failure must not stall the
       // event stream.
       await(
@@ -379,6 +365,26 @@ public final class DeviceSync {
     if (hasRefused) {
       // Retries a rejected re-upload, which the new op may make the node accept.
       scheduleReupload(0, 0);
+    }
+  }
+
+  /** Updates a group's stored chat from an op: its kind, and the user's membership. */
+  private void updateChat(Recipient group, GroupChangeImpl change) {
+    MemberOp op = change.op();
+    storage
+        .chats()
+        .update(
+            group,
+            stored -> {
+              stored.kind = op.kind();
+              stored.isAccepted |= op.author().equals(self);
+            });
+    setRemoved(group, change.standing() == null);
+    if (op.type() == OpType.ADD && op.target().equals(self)) {
+      // Prefers the known state, since an add may only change the role of a member.
+      GroupState known = client.knownGroupState(op.chat());
+      long joined = known == null ? 0 : known.membership(self).since();
+      noteJoin(group, joined == 0 ? op.hlc() : joined);
     }
   }
 

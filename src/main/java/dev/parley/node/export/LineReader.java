@@ -39,34 +39,52 @@ final class LineReader {
    * @throws MalformedException if it is too long; the next call reads the line after it
    */
   byte @Nullable [] next() throws IOException {
-    int searched = 0;
-    while (true) {
-      int feed = start + searched;
-      while (feed < end && buffer[feed] != ExportWriter.NEWLINE) {
-        feed++;
+    if (skipping) {
+      boolean foundLineFeed = skipRestOfLine();
+      if (!foundLineFeed) {
+        return null;
       }
-      if (skipping) {
-        skipping = feed == end;
-        start = skipping ? end : feed + 1;
-        if (skipping && !fill()) {
-          return null;
-        }
-      } else if (feed < end) {
-        return take(feed, feed + 1);
-      } else if (end - start == buffer.length) {
+      skipping = false;
+    }
+    int feed = findLineFeed(start);
+    while (feed == end) {
+      int searched = end - start;
+      if (searched == buffer.length) {
         number++;
         skipping = true;
         throw new MalformedException("it is longer than " + MAX_LINE_BYTES + " bytes");
-      } else {
-        searched = end - start;
-        if (!fill()) {
-          return start == end ? null : take(end, end);
-        }
       }
+      if (!fill()) {
+        return start == end ? null : consumeLine(end, end);
+      }
+      feed = findLineFeed(start + searched);
     }
+    return consumeLine(feed, feed + 1);
   }
 
-  private byte[] take(int lineEnd, int next) {
+  /** Discards the input through the next line feed; false if the input ends before one. */
+  private boolean skipRestOfLine() throws IOException {
+    do {
+      int feed = findLineFeed(start);
+      if (feed < end) {
+        start = feed + 1;
+        return true;
+      }
+      start = end;
+    } while (fill());
+    return false;
+  }
+
+  /** Returns the index of the next line feed in the buffer, or {@link #end} if there is none. */
+  private int findLineFeed(int from) {
+    int index = from;
+    while (index < end && buffer[index] != ExportWriter.NEWLINE) {
+      index++;
+    }
+    return index;
+  }
+
+  private byte[] consumeLine(int lineEnd, int next) {
     byte[] line = Arrays.copyOfRange(buffer, start, lineEnd);
     start = next;
     number++;

@@ -116,7 +116,7 @@ public final class WebClientVerticle extends VerticleBase {
   private void answer(HttpExchange exchange, RoutedRequest routed) {
     HttpServerRequest request = exchange.request();
     Endpoint endpoint = routed.endpoint();
-    originCheck.refuse(request, endpoint);
+    originCheck.requireAllowed(request, endpoint);
     if (Cors.isPreflight(request)) {
       Cors.answerPreflight(exchange.response());
       exchange.end(204, null);

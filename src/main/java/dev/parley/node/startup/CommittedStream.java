@@ -253,18 +253,7 @@ final class CommittedStream<T> implements ReadStream<T> {
   private void pageRead(AsyncResult<Query.Arrivals.Page> read) {
     reading = false;
     if (read.failed()) {
-      if (finishing
-          && read.cause() instanceof ReplyException reply
-          && reply.failureType() == ReplyFailure.NO_HANDLERS) {
-        // Vert.x has undeployed the store first, since the application did not call Parley.close.
-        closed.tryComplete();
-      } else if (cursor.succeeded() && isTransient(read.cause())) {
-        mayHaveMore = true;
-        vertx.cancelTimer(retryTimer);
-        retryTimer = vertx.setTimer(RETRY_MILLIS, timer -> wake());
-      } else {
-        closed.tryFail(read.cause());
-      }
+      readFailed(read.cause());
     } else if (read.result().cursor() == null) {
       closed.tryFail(
           new MissedMessagesException(
@@ -283,6 +272,21 @@ final class CommittedStream<T> implements ReadStream<T> {
         }
       }
       drain();
+    }
+  }
+
+  private void readFailed(Throwable failure) {
+    boolean isStoreUndeployed =
+        failure instanceof ReplyException reply && reply.failureType() == ReplyFailure.NO_HANDLERS;
+    if (finishing && isStoreUndeployed) {
+      // Vert.x has undeployed the store first, since the application did not call Parley.close.
+      closed.tryComplete();
+    } else if (cursor.succeeded() && isTransient(failure)) {
+      mayHaveMore = true;
+      vertx.cancelTimer(retryTimer);
+      retryTimer = vertx.setTimer(RETRY_MILLIS, _ -> wake());
+    } else {
+      closed.tryFail(failure);
     }
   }
 

@@ -62,7 +62,7 @@ public final class OriginCheck {
    *
    * @param endpoint null if the request matches no endpoint of the node
    */
-  public void refuse(HttpServerRequest request, @Nullable Endpoint endpoint) {
+  public void requireAllowed(HttpServerRequest request, @Nullable Endpoint endpoint) {
     if (!isLocal.test(request)) {
       return;
     }

@@ -143,14 +143,15 @@ public final class RequestPipeline {
   private void admit(HttpExchange exchange, RoutedRequest routed) {
     HttpServerRequest request = exchange.request();
     Endpoint endpoint = routed.endpoint();
-    originCheck.refuse(request, endpoint);
+    originCheck.requireAllowed(request, endpoint);
     if (Cors.isPreflight(request)) {
       Cors.answerPreflight(exchange.response());
       exchange.end(204, null);
       return;
     }
     String notReady = readiness.refusal(request);
-    if (notReady != null && (endpoint == null || !endpoint.isOperations())) {
+    boolean isOperations = endpoint != null && endpoint.isOperations();
+    if (notReady != null && !isOperations) {
       throw HttpError.because(ErrorCode.NOT_READY, notReady);
     }
     clientIp.warnOfUntrustedProxy(exchange);
@@ -158,10 +159,11 @@ public final class RequestPipeline {
     boolean isSigned =
         endpoint != null
             && (endpoint.isSigned() || endpoint.maySign() && Credentials.areIn(request.headers()));
-    if (endpoint == null || isSigned || !endpoint.isOperations()) {
+    if (isSigned || !isOperations) {
       perIp.charge(ip, 1, "IP address", exchange.response());
     }
-    if (routed.isMounted() && endpoint != Endpoint.HOME && routed.prefix().equals(request.path())) {
+    boolean lacksTrailingSlash = routed.isMounted() && routed.prefix().equals(request.path());
+    if (lacksTrailingSlash && endpoint != Endpoint.HOME) {
       addSlash(exchange);
       return;
     }

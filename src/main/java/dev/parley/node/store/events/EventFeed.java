@@ -205,12 +205,12 @@ final class EventFeed {
 
   /** Sends a signal to the other users of its chat who have accepted that chat. */
   void relay(Signal signal) {
-    List<Subscriber> told =
+    List<Subscriber> recipients =
         listeningTo(signal)
             .filter(subscriber -> !subscriber.user().equals(signal.author()))
             .filter(subscriber -> chats.isAccepted(subscriber.user(), signal.chat()))
             .toList();
-    registry.send(signal, told);
+    registry.send(signal, recipients);
   }
 
   private Stream<Subscriber> listeningTo(Signal signal) {
@@ -280,26 +280,31 @@ final class EventFeed {
       candidates = union(union(candidates, coMembers), partners(event.record().author()));
     }
     Predicate<Subscriber> isRecipient = reads.recipients(event, arrival);
-    Map<Role, List<Subscriber>> told = new HashMap<>();
+    Map<Role, List<Subscriber>> recipientsByRole = new HashMap<>();
     for (Subscriber subscriber : candidates) {
       if (coMembers.contains(subscriber) || isRecipient.test(subscriber)) {
         Role role = reads.roleOf(event, subscriber);
-        if (subscriber.isFirstDelivery(event, role)) {
-          told.computeIfAbsent(role, absent -> new ArrayList<>()).add(subscriber);
+        if (subscriber.recordDeliveryIfNew(event, role)) {
+          recipientsByRole.computeIfAbsent(role, _ -> new ArrayList<>()).add(subscriber);
         }
       }
     }
-    told.forEach((role, users) -> registry.enqueue(EventReads.withRole(event, role), users));
+    recipientsByRole.forEach(
+        (role, users) -> registry.enqueue(EventReads.withRole(event, role), users));
+    updateGroupSubscriptions(event, arrival);
+  }
+
+  private void updateGroupSubscriptions(Event event, Arrival arrival) {
     if (event.record() instanceof MemberOp op) {
       for (Subscriber subscriber : List.copyOf(registry.find(arrival.tag()))) {
-        registry.member(subscriber, op.chat(), reads.roleOf(event, subscriber) != null);
+        registry.setMembership(subscriber, op.chat(), reads.roleOf(event, subscriber) != null);
       }
     } else if (event.record() instanceof ReadMark mark && event.kind() != ChatKind.DM) {
       // Subscribe the read mark's author to the group, which a flood of message requests may have
       // crowded out.
       Subscriber reader = registry.user(mark.author());
       if (reader != null) {
-        registry.member(reader, mark.chat(), true);
+        registry.setMembership(reader, mark.chat(), true);
       }
     }
   }

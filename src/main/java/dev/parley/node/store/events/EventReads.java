@@ -124,7 +124,7 @@ final class EventReads {
       return null;
     }
     Role role = roleOf(event, subscriber);
-    return subscriber.isFirstDelivery(event, role) ? withRole(event, role) : null;
+    return subscriber.recordDeliveryIfNew(event, role) ? withRole(event, role) : null;
   }
 
   /** Selects the recipients of an event among the subscribers found by the tags of its arrival. */

@@ -43,8 +43,12 @@ final class Subscriber {
     return streams;
   }
 
-  /** Filters duplicates: false if the user has just received the same op with the same role. */
-  boolean isFirstDelivery(Event event, @Nullable Role role) {
+  /**
+   * Remembers the last op delivered, to filter duplicates.
+   *
+   * @return false if the user has just received the same op with the same role
+   */
+  boolean recordDeliveryIfNew(Event event, @Nullable Role role) {
     if (!(event.record() instanceof MemberOp op)) {
       return true;
     }

@@ -129,7 +129,7 @@ final class SubscriberRegistry {
   }
 
   /** Sets whether a user is a member of a group. */
-  void member(Subscriber subscriber, Hash chat, boolean isMember) {
+  void setMembership(Subscriber subscriber, Hash chat, boolean isMember) {
     if (isMember && subscriber.groups().add(chat)) {
       memberships++;
       add(Tag.group(chat), subscriber);

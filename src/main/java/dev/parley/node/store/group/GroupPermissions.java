@@ -87,14 +87,18 @@ final class GroupPermissions {
       return rejected(Refusal.INVALID);
     }
 
+    boolean isUndoByAdmin = undo && author.isAdmin();
+    boolean hasEnoughAncestors = loadAncestors(group, isUndoByAdmin);
+    if (!hasEnoughAncestors) {
+      return missingAncestors();
+    }
     // A title change must descend from the current title's op, which could otherwise win the
     // conflict.
-    if (!findAncestors(group, undo && author.isAdmin())
-        || op.type() == OpType.SET_TITLE && !isSeen(group.titled().op())) {
+    if (op.type() == OpType.SET_TITLE && !isSeen(group.titled().op())) {
       return missingAncestors();
     }
     // A thief who keeps signing ops with an admin's key must not be able to delay its lock-out.
-    if (undo && author.isAdmin() && op.isLockOut()) {
+    if (isUndoByAdmin && op.isLockOut()) {
       return accepted();
     }
     return checkEffectOnTarget(author, rows.member(chat, op.target()));
@@ -104,7 +108,7 @@ final class GroupPermissions {
    * Loads the op's ancestors. Returns false if some are missing, or if the op is too far behind the
    * heads.
    */
-  private boolean findAncestors(GroupRow group, boolean mayLag) {
+  private boolean loadAncestors(GroupRow group, boolean mayLag) {
     OpAncestors found = new OpAncestors(rows, chat, group.heads(), op.prev());
     if (found.missing() != null) {
       return false;
@@ -124,20 +128,10 @@ final class GroupPermissions {
   }
 
   private Verdict checkEffectOnTarget(MemberRow author, MemberRow target) {
-    if (op.type() == OpType.REMOVE
-        && (op.role().isLimited() ? !hasLimitedRoleToRemove() : !target.isMember() && !undo)) {
+    if (op.type() == OpType.REMOVE && hasNothingToRemove(target)) {
       return rejected(Refusal.NOT_FOUND);
     }
-    // An op that needs all heads could otherwise outrank or invalidate ops that the client has not
-    // seen.
-    boolean needsAllHeads =
-        op.makesAdmin()
-            || op.isRevoking() && target.isAdmin() && !op.isLockOut()
-            || op.type() == OpType.CONFIGURE && !op.terms().isEmpty();
-    if (needsAllHeads
-        && !undo
-        && ancestors != null
-        && !requireNonNull(ancestors.unseen()).isEmpty()) {
+    if (needsAllHeads(target) && !undo && hasUnseenOps()) {
       return missingAncestors();
     }
     Seniority authority = null;
@@ -155,21 +149,46 @@ final class GroupPermissions {
     if (removesPerson && target.isMember() && target.membership() == null) {
       requireJoins(requireNonNull(target.by()));
     }
-    for (Grant grant : open(target.membership())) {
-      // An undo invalidates the op by which the admin has stepped down.
-      if (op.canRevoke(grant) && !(undoesAdmin && grant.by().equals(op.target()))) {
-        if (grant.isAdmin() && authority != null && !authority.isSeniorTo(grant.seniority())) {
-          return rejected(Refusal.NOT_ADMIN);
-        }
-        if (!(undoesAdmin && hasUnseenGrantor(grant))) {
-          require(grant.seniority().op());
-        }
+    for (Grant grant : revokedGrants(target, undoesAdmin)) {
+      boolean lacksSeniority =
+          grant.isAdmin() && authority != null && !authority.isSeniorTo(grant.seniority());
+      if (lacksSeniority) {
+        return rejected(Refusal.NOT_ADMIN);
+      }
+      boolean isExempt = undoesAdmin && hasUnseenGrantor(grant);
+      if (!isExempt) {
+        requireAncestor(grant.seniority().op());
       }
     }
     if (author.isAdmin() && ancestors != null) {
       requireTerminatedAdds();
     }
     return lacksCovered || !unreferenced.isEmpty() ? missingAncestors() : accepted();
+  }
+
+  /** An undo may still remove somebody who is no longer a member. */
+  private boolean hasNothingToRemove(MemberRow target) {
+    return op.role().isLimited() ? !hasLimitedRoleToRemove() : !target.isMember() && !undo;
+  }
+
+  /** Whether the op could outrank or invalidate ops that the client has not seen. */
+  private boolean needsAllHeads(MemberRow target) {
+    boolean revokesAdmin = op.isRevoking() && target.isAdmin() && !op.isLockOut();
+    boolean changesTerms = op.type() == OpType.CONFIGURE && !op.terms().isEmpty();
+    return op.makesAdmin() || revokesAdmin || changesTerms;
+  }
+
+  private boolean hasUnseenOps() {
+    return ancestors != null && !requireNonNull(ancestors.unseen()).isEmpty();
+  }
+
+  /** Returns the target's open grants that the op revokes. */
+  private List<Grant> revokedGrants(MemberRow target, boolean undoesAdmin) {
+    return open(target.membership()).stream()
+        .filter(op::canRevoke)
+        // An undo invalidates the op by which the admin has stepped down.
+        .filter(grant -> !(undoesAdmin && grant.by().equals(op.target())))
+        .toList();
   }
 
   private Verdict missingAncestors() {
@@ -215,7 +234,7 @@ final class GroupPermissions {
       rows.addedBy(chat, add.id())
           .filter(join -> join.getValue().equals(op.target()))
           .takeWhile(any -> unreferenced.size() < MAX_UNSEEN)
-          .forEach(join -> require(join.getKey()));
+          .forEach(join -> requireAncestor(join.getKey()));
     }
   }
 
@@ -228,7 +247,7 @@ final class GroupPermissions {
       rows.limited(chat, op.target())
           .filter(add -> add.isRemovedBy(op) && !add.ended())
           .limit(MAX_UNSEEN)
-          .forEach(add -> require(add.id()));
+          .forEach(add -> requireAncestor(add.id()));
       return;
     }
     for (Iterator<LimitedAdd> adds = Invitations.terminatedBy(rows, chat, op);
@@ -237,15 +256,16 @@ final class GroupPermissions {
       int before = unreferenced.size();
       rows.addedBy(chat, add.id())
           .takeWhile(any -> unreferenced.size() < MAX_UNSEEN)
-          .forEach(added -> require(added.getKey()));
+          .forEach(added -> requireAncestor(added.getKey()));
       // An op that descends from a limited op also descends from the Add that authorizes it.
       if (unreferenced.size() == before) {
-        require(add.id());
+        requireAncestor(add.id());
       }
     }
   }
 
-  private void require(Hash id) {
+  /** Records an op as missing, unless the checked op descends from it. */
+  private void requireAncestor(Hash id) {
     if (isSeen(id)) {
       return;
     }

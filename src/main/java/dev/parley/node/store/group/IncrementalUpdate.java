@@ -77,14 +77,15 @@ final class IncrementalUpdate {
     if (group == null || known != null && known.isInTrunk()) {
       return true;
     }
+    boolean isKnown = known != null;
     MemberRow author = rows.member(chat, op.author());
     if (author.mayHaveAuthority()) {
       ancestors = new OpAncestors(rows, chat, group.heads(), op.prev());
       if (ancestors.missing() != null) {
         change.recordMissingAncestor(op.id(), ancestors.missing());
-        return known != null || leave();
+        return isKnown || applyLeave();
       }
-      if (known != null || needsReplay(author.membership())) {
+      if (isKnown || needsReplay(author.membership())) {
         return false;
       }
       Grant authority = authorityOf(requireNonNull(author.membership()));
@@ -94,7 +95,10 @@ final class IncrementalUpdate {
     }
     // Unauthorized ops get no derived row, since anybody can sign thousands of them.
     LimitedAdd permit = authorizingAdd(op);
-    return permit != null ? applyLimitedOp(permit) : known != null || leave();
+    if (permit != null) {
+      return applyLimitedOp(permit);
+    }
+    return isKnown || applyLeave();
   }
 
   /** Whether the op has granted its target a role that may authorize stored ops of that key. */
@@ -176,7 +180,7 @@ final class IncrementalUpdate {
   // Unauthorized ops.
 
   /** Applies an op outside the trunk. It has an effect only if its author gives up a role. */
-  private boolean leave() throws RocksDBException {
+  private boolean applyLeave() throws RocksDBException {
     if (!op.isGivingUp() || !rows.hasAdd(chat, op.author())) {
       return true;
     }
@@ -198,13 +202,18 @@ final class IncrementalUpdate {
             .toList();
     List<Grant> seenGrants = grants.stream().filter(this::isSeen).toList();
     List<LimitedAdd> seenAdds = adds.stream().filter(add -> ancestors.contains(add.id())).toList();
+    if (adds.size() > MAX_CHANGED) {
+      return false;
+    }
     boolean seesAll = seenGrants.size() == grants.size() && seenAdds.size() == adds.size();
+    boolean isUndecided = !seesAll && ancestors.unseen() == null;
+    boolean revokesAuthority = seenGrants.stream().anyMatch(Grant::hasAuthority);
     // Replay if a role is already revoked, since another op may then drop out of the list for
     // clients.
-    if (adds.size() > MAX_CHANGED
-        || !seesAll && ancestors.unseen() == null
-        || seenGrants.stream().anyMatch(grant -> grant.hasAuthority() || !grant.isOpen())
-        || seenAdds.stream().anyMatch(add -> !add.isOpen())) {
+    boolean isAlreadyRevoked =
+        !seenGrants.stream().allMatch(Grant::isOpen)
+            || !seenAdds.stream().allMatch(LimitedAdd::isOpen);
+    if (isUndecided || revokesAuthority || isAlreadyRevoked) {
       return false;
     }
     if (!seenGrants.isEmpty()) {
@@ -344,18 +353,18 @@ final class IncrementalUpdate {
     }
     List<Grant> grants = new ArrayList<>();
     for (Grant grant : before.grants()) {
-      boolean takes = op.canRevoke(grant) && isSeen(grant);
+      boolean isTargeted = op.canRevoke(grant) && isSeen(grant);
       boolean overrules =
-          takes && (!grant.isAdmin() || authority.seniority().isSeniorTo(grant.seniority()));
-      boolean revokes = overrules || takes && op.isSteppingDown();
+          isTargeted && (!grant.isAdmin() || authority.seniority().isSeniorTo(grant.seniority()));
+      boolean revokes = overrules || isTargeted && op.isSteppingDown();
       if (revokes && movesRevocation(grant.until())) {
         return false;
       }
       if (revokes && grant.isOpen()) {
         recordDeletion(grant);
       }
-      Grant left = overrules ? grant.withoutAuthority() : grant;
-      grants.add(revokes ? left.revokedBy(op) : left);
+      Grant updated = overrules ? grant.withoutAuthority() : grant;
+      grants.add(revokes ? updated.revokedBy(op) : updated);
     }
     change.membership(op.target(), grants);
     return true;

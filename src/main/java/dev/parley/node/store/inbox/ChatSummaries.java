@@ -221,13 +221,20 @@ final class ChatSummaries {
         }
         capped = i > MAX_COUNTED || budget.isExhausted();
         budget.spend(messages.value(head));
-        if (!capped && visibility.allows(key, head)) {
-          last = newest.last() == null ? preview(key, messages.value()) : last;
-          boolean isNew = MessageKeys.hlcOf(key) > position;
-          if (isNew && MessageValue.isRegular(head) && !MessageValue.author(head).equals(user)) {
-            capped = unread == UNREAD_CAP;
-            unread += capped ? 0 : 1;
-          }
+        if (capped || !visibility.allows(key, head)) {
+          continue;
+        }
+        if (newest.last() == null) {
+          last = preview(key, messages.value());
+        }
+        boolean isUnread =
+            MessageKeys.hlcOf(key) > position
+                && MessageValue.isRegular(head)
+                && !MessageValue.author(head).equals(user);
+        if (isUnread && unread == UNREAD_CAP) {
+          capped = true;
+        } else if (isUnread) {
+          unread++;
         }
       }
     }

@@ -42,7 +42,9 @@ final class ArrivalReads {
     if (number >= 0) {
       ArrivalLog.after(database, number - 1, 1 + MAX_ARRIVALS_PER_PAGE, arrivals::add);
     }
-    if (arrivals.isEmpty() || (after != null && !after.equals(cursorOf(arrivals.getFirst())))) {
+    boolean isCursorInLog =
+        !arrivals.isEmpty() && (after == null || after.equals(cursorOf(arrivals.getFirst())));
+    if (!isCursorInLog) {
       return new Query.Arrivals.Page(List.of(), null, false);
     }
     Map<Hash, Query.Arrivals.Entry> entries = new LinkedHashMap<>();

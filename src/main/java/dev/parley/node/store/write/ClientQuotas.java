@@ -21,6 +21,7 @@ import dev.parley.node.store.rows.FileRows;
 import dev.parley.node.store.rows.RosterRows;
 import dev.parley.node.store.rows.Verdict;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.clock.HybridClock;
 import dev.parley.protocol.records.Domain;
@@ -84,6 +85,16 @@ public final class ClientQuotas {
    * exhaust it.
    */
   private record OpAllowance(Address user, boolean isForRemovals) {}
+
+  /**
+   * The space that a record needs.
+   *
+   * @param bytes the record's size, without a file's content
+   * @param isLarge whether the record adds a file, or is a large message
+   * @param payer whose quota applies; null if the network has no quota
+   * @param isOverQuota whether the payer's stored bytes and the record together exceed the quota
+   */
+  private record Usage(int bytes, boolean isLarge, @Nullable Address payer, boolean isOverQuota) {}
 
   private final Database database;
   private final Batch batch;
@@ -170,38 +181,66 @@ public final class ClientQuotas {
         return rejected(Refusal.FILE_TOO_LARGE);
       }
     }
-    boolean isLarge =
-        fileBytes > 0 || record instanceof Message && record.contentBytes() > MAX_SHORT_BYTES;
+    Usage usage = usageOf(record, fileBytes, network);
+    if (network.id() == null) {
+      return checkSpace(record, sender, usage, charge);
+    }
+    return record instanceof MemberOp op
+        ? checkOp(op, sender, usage, charge, network.id())
+        : checkTraffic(record, sender, usage, charge);
+  }
+
+  private Usage usageOf(SignedRecord record, long fileBytes, RosterSummary network) {
+    boolean isLargeMessage = record instanceof Message && record.contentBytes() > MAX_SHORT_BYTES;
     long quota = network.id() == null ? 0 : network.settings().quota();
     Address payer = quota > 0 ? payer(record) : null;
     int bytes = AuthorBytes.sizeOf(record);
-    boolean isOver = payer != null && bytesOf(payer) + bytes + Pieces.charged(fileBytes) > quota;
-    if (record instanceof MemberOp op && network.id() != null) {
-      // Roster ops are exempt: only admins, links and leaving users sign them, and a lock-out must
-      // always work.
-      if (op.chat().equals(network.id()) || takesNoSpace(op)) {
-        return accepted();
-      } else if (!charge.tryTake(opAllowances, allowanceOf(op, sender), bytes)) {
-        return rejected(Refusal.TOO_MANY_OPS);
-      } else if (op.type() == OpType.REMOVE) {
-        return accepted();
-      }
+    boolean isOverQuota =
+        payer != null && bytesOf(payer) + bytes + Pieces.charged(fileBytes) > quota;
+    return new Usage(bytes, fileBytes > 0 || isLargeMessage, payer, isOverQuota);
+  }
+
+  /** Charges an op to the daily allowance of a private node, and then checks the space. */
+  private Verdict checkOp(
+      MemberOp op, @Nullable Address sender, Usage usage, Charge charge, Hash rosterId)
+      throws RocksDBException {
+    // Roster ops are exempt: only admins, links and leaving users sign them, and a lock-out must
+    // always work.
+    if (op.chat().equals(rosterId) || takesNoSpace(op)) {
+      return accepted();
     }
-    TokenBuckets<Address> traffic =
-        network.id() == null ? null : trafficAllowances.get(record.domain());
-    if (traffic != null
-        && !charge.tryTake(traffic, sender == null ? record.author() : sender, bytes)) {
+    if (!charge.tryTake(opAllowances, allowanceOf(op, sender), usage.bytes())) {
+      return rejected(Refusal.TOO_MANY_OPS);
+    }
+    return op.type() == OpType.REMOVE ? accepted() : checkSpace(op, sender, usage, charge);
+  }
+
+  /** Charges a record to its daily traffic limit at a private node, and then checks the space. */
+  private Verdict checkTraffic(
+      SignedRecord record, @Nullable Address sender, Usage usage, Charge charge)
+      throws RocksDBException {
+    TokenBuckets<Address> traffic = trafficAllowances.get(record.domain());
+    Address user = sender == null ? record.author() : sender;
+    if (traffic != null && !charge.tryTake(traffic, user, usage.bytes())) {
       return rejected(
           record instanceof Message ? Refusal.TOO_MANY_MESSAGES : Refusal.TOO_MANY_UPDATES);
     }
-    if (!isOver && !(isLarge && isDiskLow) || takesNoSpace(record)) {
+    return checkSpace(record, sender, usage, charge);
+  }
+
+  /** Checks the quota and the disk. Above the quota, a small record is charged to an allowance. */
+  private Verdict checkSpace(
+      SignedRecord record, @Nullable Address sender, Usage usage, Charge charge)
+      throws RocksDBException {
+    boolean lacksSpace = usage.isOverQuota() || usage.isLarge() && isDiskLow;
+    if (!lacksSpace || takesNoSpace(record)) {
       return accepted();
     }
-    if (isLarge) {
-      return rejected(isOver ? Refusal.QUOTA_EXCEEDED : Refusal.DISK_LOW);
+    if (usage.isLarge()) {
+      return rejected(usage.isOverQuota() ? Refusal.QUOTA_EXCEEDED : Refusal.DISK_LOW);
     }
-    boolean isAllowed =
-        charge.tryTake(allowances, requireNonNull(sender == null ? payer : sender), bytes);
+    Address user = requireNonNull(sender == null ? usage.payer() : sender);
+    boolean isAllowed = charge.tryTake(allowances, user, usage.bytes());
     return rejectIf(!isAllowed, Refusal.TOO_FAST_ABOVE_QUOTA);
   }
 

@@ -48,7 +48,7 @@ class TagCollisionAttackTest {
 
   @Test
   void a_member_who_leaves_one_group_still_gets_the_events_of_the_other() {
-    registry.member(member, first, false);
+    registry.setMembership(member, first, false);
 
     assertThat(registry.find(tag)).containsExactly(member);
   }
