@@ -88,7 +88,7 @@ class DockerfileTest {
       }
       if (line.startsWith("COPY ") && !line.contains("--from=")) {
         List<String> words = List.of(line.split(" +"));
-        String target = words.get(words.size() - 1);
+        String target = words.getLast();
         for (String source : words.subList(1, words.size() - 1)) {
           Path from = Path.of(source);
           Path to = Path.of(target, target.endsWith("/") ? from.getFileName().toString() : "");

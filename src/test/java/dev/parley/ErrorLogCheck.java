@@ -66,7 +66,7 @@ public final class ErrorLogCheck implements BeforeAllCallback, AfterEachCallback
         .getStore(Namespace.create(ErrorLogCheck.class))
         .computeIfAbsent(
             Unchecked.class,
-            key -> new Unchecked(new LinkedBlockingQueue<>(MAX_ERRORS)),
+            _ -> new Unchecked(new LinkedBlockingQueue<>(MAX_ERRORS)),
             Unchecked.class)
         .errors();
   }

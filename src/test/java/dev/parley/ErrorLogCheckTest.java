@@ -45,7 +45,7 @@ class ErrorLogCheckTest {
     @Test
     void error_on_an_event_loop() {
       Vertx vertx = Vertx.vertx();
-      await(vertx.timer(50).andThen(done -> LoggerFactory.getLogger(Samples.class).error("a bug")));
+      await(vertx.timer(50).andThen(_ -> LoggerFactory.getLogger(Samples.class).error("a bug")));
       await(vertx.close());
     }
 

@@ -30,7 +30,7 @@ public final class FreePort {
         socket.setReuseAddress(true);
         socket.bind(new InetSocketAddress(NEXT.getAndIncrement()));
         return socket.getLocalPort();
-      } catch (IOException e) {
+      } catch (IOException _) {
         // Another program uses it.
       }
     }

@@ -47,6 +47,6 @@ public final class Parallelism
 
   @Override
   public Predicate<? super ForkJoinPool> getSaturatePredicate() {
-    return pool -> true;
+    return _ -> true;
   }
 }

@@ -106,7 +106,7 @@ class StableApiTest {
     for (String line : Files.readAllLines(PAGE)) {
       if (line.startsWith("| `dev.parley.")) {
         List<String> names = CODE.matcher(line).results().map(name -> name.group(1)).toList();
-        names.stream().skip(1).forEach(name -> listed.add(names.get(0) + "." + name));
+        names.stream().skip(1).forEach(name -> listed.add(names.getFirst() + "." + name));
       }
     }
 

@@ -51,7 +51,7 @@ final class ThreadDump {
   }
 
   private static String heading(List<ThreadInfo> alike) {
-    ThreadInfo first = alike.get(0);
+    ThreadInfo first = alike.getFirst();
     String owner =
         first.getLockOwnerName() == null ? "" : ", waits for " + first.getLockOwnerName();
     String more = alike.size() == 1 ? "" : ", and " + (alike.size() - 1) + " more with this stack";

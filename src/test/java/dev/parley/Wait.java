@@ -36,7 +36,7 @@ public final class Wait {
         .atMost(LIMIT)
         .conditionEvaluationListener(new TimeoutListener())
         .pollDelay(Duration.ZERO)
-        .pollInterval((polls, last) -> Duration.ofMillis(Math.min(100, 10L * polls)))
+        .pollInterval((polls, _) -> Duration.ofMillis(Math.min(100, 10L * polls)))
         // Otherwise a wait fails for an exception in any thread, also in one of another test class.
         .dontCatchUncaughtExceptions();
   }

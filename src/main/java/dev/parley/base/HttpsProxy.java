@@ -70,7 +70,7 @@ public record HttpsProxy(String host, int port, @Nullable String user, @Nullable
     URI url;
     try {
       url = new URI(text.contains("://") ? text : "http://" + text).parseServerAuthority();
-    } catch (URISyntaxException e) {
+    } catch (URISyntaxException _) {
       throw unusable();
     }
     if (!"http".equalsIgnoreCase(url.getScheme())
@@ -140,7 +140,7 @@ public record HttpsProxy(String host, int port, @Nullable String user, @Nullable
     try {
       // The brackets keep an invalid IPv6 address from triggering a DNS lookup.
       return InetAddress.getByName(isIp6 ? "[" + text + "]" : text).getAddress();
-    } catch (UnknownHostException e) {
+    } catch (UnknownHostException _) {
       return null;
     }
   }

@@ -110,7 +110,7 @@ public final class SecretFile {
       Files.createLink(file, temporary);
     } catch (FileAlreadyExistsException e) {
       throw e;
-    } catch (UnsupportedOperationException | FileSystemException e) {
+    } catch (UnsupportedOperationException | FileSystemException _) {
       Files.move(temporary, file);
     }
   }
@@ -119,7 +119,7 @@ public final class SecretFile {
   private static void makeNameDurable(Path directory) {
     try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
       channel.force(true);
-    } catch (IOException e) {
+    } catch (IOException _) {
       // Windows cannot open a directory, so it cannot be synced there.
     }
   }

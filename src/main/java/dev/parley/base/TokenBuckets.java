@@ -28,7 +28,7 @@ public final class TokenBuckets<K> {
   }
 
   private TokenBucket bucketOf(K key, long now) {
-    return buckets.computeIfAbsent(key, absent -> new TokenBucket(perSecond, burst, now));
+    return buckets.computeIfAbsent(key, _ -> new TokenBucket(perSecond, burst, now));
   }
 
   /** Removes full buckets, since they are equal to new ones. */

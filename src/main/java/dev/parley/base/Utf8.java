@@ -22,7 +22,7 @@ public final class Utf8 {
       byte[] bytes = new byte[encoded.remaining()];
       encoded.get(bytes);
       return bytes;
-    } catch (CharacterCodingException e) {
+    } catch (CharacterCodingException _) {
       throw new MalformedException(field, "must not contain half a surrogate pair");
     }
   }
@@ -43,7 +43,7 @@ public final class Utf8 {
           .newDecoder()
           .decode(ByteBuffer.wrap(bytes, offset, length))
           .toString();
-    } catch (CharacterCodingException e) {
+    } catch (CharacterCodingException _) {
       throw new MalformedException(field, "must be UTF-8");
     }
   }

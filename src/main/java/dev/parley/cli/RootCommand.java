@@ -73,7 +73,7 @@ final class RootCommand extends Command implements Runnable {
   private RootCommand() {
     super("A peer-to-peer messenger node, and the tools around it.");
     spec().name("parley").versionProvider(new Version());
-    spec().usageMessage().sectionKeys(List.of("all")).sectionMap(Map.of("all", help -> HELP));
+    spec().usageMessage().sectionKeys(List.of("all")).sectionMap(Map.of("all", _ -> HELP));
     flag(OptionSpec.builder("-h", "--help").usageHelp(true).description("Show this help and exit."))
         .inherited();
     flag(OptionSpec.builder("--version")
@@ -123,7 +123,7 @@ final class RootCommand extends Command implements Runnable {
 
   /** Builds the command line with all commands. */
   static CommandLine commandLine(Terminal terminal) {
-    return commandLine(terminal, name -> true);
+    return commandLine(terminal, _ -> true);
   }
 
   private static CommandLine commandLine(Terminal terminal, Predicate<String> isNeeded) {

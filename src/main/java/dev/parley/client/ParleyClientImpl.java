@@ -85,13 +85,7 @@ public final class ParleyClientImpl implements ParleyClient {
   private final Consumer<Message> onStored;
 
   ParleyClientImpl(@Nullable Vertx vertx, SignedRequests requests) {
-    this(
-        vertx,
-        new Procedures(vertx),
-        requests,
-        GroupMode.plaintext(),
-        new JoinBudget(),
-        stored -> {});
+    this(vertx, new Procedures(vertx), requests, GroupMode.plaintext(), new JoinBudget(), _ -> {});
   }
 
   private ParleyClientImpl(
@@ -166,7 +160,7 @@ public final class ParleyClientImpl implements ParleyClient {
   /** Sends a message that fails with {@code moved_on} if one of the conditions does not hold. */
   public Future<Receipt> send(
       Recipient to, Draft draft, WriteConcern concern, SendConditions conditions) {
-    return send(to, draft, concern, 0, conditions, signed -> {});
+    return send(to, draft, concern, 0, conditions, _ -> {});
   }
 
   /**
@@ -194,7 +188,7 @@ public final class ParleyClientImpl implements ParleyClient {
       Draft draft,
       WriteConcern concern,
       SendConditions conditions) {
-    return send(to, draft, concern, lost::ts, conditions, signed -> {});
+    return send(to, draft, concern, lost::ts, conditions, _ -> {});
   }
 
   private Future<Receipt> send(
@@ -261,7 +255,7 @@ public final class ParleyClientImpl implements ParleyClient {
   @Override
   public Future<Boolean> isStored(Hash id) {
     return requests
-        .get("/records/" + id, stored -> true)
+        .get("/records/" + id, _ -> true)
         .recover(failure ->
             isNotFound(failure) ? Future.succeededFuture(false) : Future.failedFuture(failure));
   }
@@ -434,7 +428,7 @@ public final class ParleyClientImpl implements ParleyClient {
     Future<?> done = Future.succeededFuture();
     for (List<Address> some : Chunks.of(all, IDENTITIES_PER_REQUEST)) {
       done =
-          done.compose(before -> identityBatch(some, versions))
+          done.compose(_ -> identityBatch(some, versions))
               .map(batch -> {
                 batch.forEach(identity -> found.put(identity.author(), identity));
                 return found;
@@ -446,7 +440,7 @@ public final class ParleyClientImpl implements ParleyClient {
   private Future<List<Identity>> identityBatch(
       List<Address> users, Map<Address, Identity.Version> versions) {
     if (users.size() == 1) {
-      return identity(users.get(0)).map(one -> one.stream().toList());
+      return identity(users.getFirst()).map(one -> one.stream().toList());
     }
     JsonArray addresses = new JsonArray();
     Map<Address, Identity.Version> known = new TreeMap<>();
@@ -516,7 +510,7 @@ public final class ParleyClientImpl implements ParleyClient {
         requests.signedBy(key),
         GroupMode.plaintext(),
         new JoinBudget(),
-        stored -> {});
+        _ -> {});
   }
 
   /** Signs and sends requests that this class has no method for. */

@@ -121,7 +121,7 @@ public final class Procedures {
     AtomicInteger busy =
         Thread.currentThread() instanceof Worker worker ? worker.busy : new AtomicInteger();
     CountDownLatch done = new CountDownLatch(1);
-    answer.onComplete(result -> {
+    answer.onComplete(_ -> {
       busy.incrementAndGet();
       done.countDown();
     });
@@ -188,7 +188,7 @@ public final class Procedures {
 
     void finish(Future<T> outcome) {
       try {
-        caller.runOnContext(turn -> result.handle(outcome));
+        caller.runOnContext(_ -> result.handle(outcome));
       } catch (RejectedExecutionException vertxIsClosed) {
         result.handle(outcome);
       }

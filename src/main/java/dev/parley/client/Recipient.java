@@ -82,7 +82,7 @@ public sealed interface Recipient {
   static Recipient parse(String text) {
     try {
       return text.startsWith("0x") ? new Peer(Address.parse(text)) : new Group(Hash.parse(text));
-    } catch (MalformedException e) {
+    } catch (MalformedException _) {
       throw new MalformedException(
           "recipient", "must be an address (0x and 40 hex digits) or a chat id (64 hex digits)");
     }

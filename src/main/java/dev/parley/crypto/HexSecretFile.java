@@ -55,7 +55,7 @@ public final class HexSecretFile {
     try {
       String digits = new String(content, StandardCharsets.US_ASCII).strip();
       return HexFormat.of().parseHex(digits);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       // Drops the cause, since its message would leak the secret.
       throw new UnusableKeyException(file + " must hold hex digits and no other characters");
     }

@@ -28,7 +28,7 @@ public final class SigningKey {
   public static SigningKey of(byte[] privateKey) {
     try {
       return new SigningKey(Secp256k1.load(), privateKey.clone());
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw new UnusableKeyException(
           "a private key is 32 bytes, above zero and below the curve's order");
     }

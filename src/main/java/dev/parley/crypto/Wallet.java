@@ -106,7 +106,7 @@ public final class Wallet {
           withHeapFor(blocks, () -> org.web3j.crypto.Wallet.decrypt(new String(passphrase), file));
       return SigningKey.of(
           Numeric.toBytesPadded(pair.getPrivateKey(), Secp256k1.PRIVATE_KEY_LENGTH));
-    } catch (CipherException e) {
+    } catch (CipherException _) {
       throw new UnusableKeyException("wrong passphrase");
     }
   }
@@ -126,7 +126,7 @@ public final class Wallet {
     }
     try {
       return scrypt.run();
-    } catch (OutOfMemoryError e) {
+    } catch (OutOfMemoryError _) {
       throw heapTooSmall(bytes);
     }
   }
@@ -142,7 +142,7 @@ public final class Wallet {
     }
     try {
       return JSON.readTree(json);
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw new UnusableKeyException("a wallet is a JSON object, this is not");
     }
   }

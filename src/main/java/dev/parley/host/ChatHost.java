@@ -163,7 +163,7 @@ public final class ChatHost {
           await(application.publishKey());
           return this;
         })
-        .recover(failure -> application.close().transform(closed -> Future.failedFuture(failure)));
+        .recover(failure -> application.close().transform(_ -> Future.failedFuture(failure)));
   }
 
   /**

@@ -51,7 +51,7 @@ record HostRouter(Sessions sessions, JsonObject description, String loginUrl) {
     }
     sessions
         .userOf(routing)
-        .onFailure(failure -> fail(response, Sessions.outage()))
+        .onFailure(_ -> fail(response, Sessions.outage()))
         .onSuccess(user ->
             user.ifPresentOrElse(
                 account -> send(response, 200, "application/json", json(account).encode()),

@@ -63,7 +63,7 @@ final class SessionGuard implements Guard {
   private void requireSession(AuthenticatedCall call, Runnable next) {
     sessions
         .userOf(call.routing())
-        .onFailure(failure -> call.exchange().fail(Sessions.outage()))
+        .onFailure(_ -> call.exchange().fail(Sessions.outage()))
         .onSuccess(user ->
             call.run(() -> {
               if (user.map(HostedAccount::address).equals(Optional.of(call.user()))) {

@@ -46,8 +46,7 @@ final class UnreadCounter {
   private final Cache<Hash, SharedSettings> cache =
       Caffeine.newBuilder()
           .maximumWeight(CACHE_BYTES)
-          .<Hash, SharedSettings>weigher(
-              (version, settings) -> ENTRY_BYTES + settings.sizeInBytes())
+          .<Hash, SharedSettings>weigher((_, settings) -> ENTRY_BYTES + settings.sizeInBytes())
           .executor(Runnable::run)
           .build();
 

@@ -27,7 +27,7 @@ public final class Libp2p {
    * with Vert.x. The handlers of the returned future run on that loop, so they may call the host.
    */
   public static Future<Host> host(Vertx vertx, HostOptions options) {
-    return host(vertx, options, host -> {});
+    return host(vertx, options, _ -> {});
   }
 
   /**
@@ -45,7 +45,7 @@ public final class Libp2p {
     Promise<Host> started = loop.context().promise();
     vertx
         .executeBlocking(Libp2p::load, false)
-        .compose(loaded -> onSockets(loop, options, prepare))
+        .compose(_ -> onSockets(loop, options, prepare))
         .onComplete(started);
     return started.future();
   }
@@ -70,7 +70,7 @@ public final class Libp2p {
 
   public static Future<Host> host(
       Loop loop, Transport transport, Security security, HostOptions options) {
-    return host(loop, transport, security, options, host -> {});
+    return host(loop, transport, security, options, _ -> {});
   }
 
   /** Starts a host on a custom transport; {@code prepare} runs before it listens. */

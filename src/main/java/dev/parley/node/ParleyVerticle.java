@@ -50,7 +50,7 @@ public final class ParleyVerticle extends VerticleBase {
         .executeBlocking(() -> ParleyOptions.fromJson(config()))
         .compose(options -> Parley.create(vertx, options))
         .onSuccess(this::started)
-        .onFailure(failure -> deployments().remove(deploymentID()));
+        .onFailure(_ -> deployments().remove(deploymentID()));
   }
 
   private void started(Parley started) {
@@ -63,7 +63,7 @@ public final class ParleyVerticle extends VerticleBase {
       LOG.info("clients connect to port {} with HTTPS", started.httpsPort());
     }
     started.peerAddresses().forEach(address -> LOG.info("peers connect to {}", address));
-    started.certified().onSuccess(certified -> invite(started));
+    started.certified().onSuccess(_ -> invite(started));
   }
 
   private static void invite(Parley started) {

@@ -58,7 +58,7 @@ public final class GossipThroughput {
   private void run(int count) throws Exception {
     End author = new End();
     End reader = new End();
-    Multiaddr target = reader.host.addresses().get(0).withPeer(reader.host.peerId());
+    Multiaddr target = reader.host.addresses().getFirst().withPeer(reader.host.peerId());
     on(author, () -> author.host.connect(target));
     Thread.sleep(3_000);
     for (int round = 0; round < 4; round++) {
@@ -128,7 +128,7 @@ public final class GossipThroughput {
             thread = Thread.currentThread().threadId();
             pubsub = GossipSub.start(host, options);
             topic = pubsub.join("p2p-mes/commands");
-            topic.handler(message -> received());
+            topic.handler(_ -> received());
             started.complete(null);
           });
       await(started);

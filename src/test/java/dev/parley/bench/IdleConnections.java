@@ -118,7 +118,7 @@ final class IdleConnections {
     dialling.setDaemon(true);
     dialling.start();
     if (one) {
-      awaitIdentified(hosts.get(0), count);
+      awaitIdentified(hosts.getFirst(), count);
       System.out.println("> " + (used() - before) / count);
     }
     Thread.sleep(600_000);
@@ -157,7 +157,8 @@ final class IdleConnections {
 
   private static String address(Host host) {
     Promise<Multiaddr> address = Promise.promise();
-    host.loop().execute(() -> address.complete(host.addresses().get(0).withPeer(host.peerId())));
+    host.loop()
+        .execute(() -> address.complete(host.addresses().getFirst().withPeer(host.peerId())));
     return await(address.future()).toString();
   }
 

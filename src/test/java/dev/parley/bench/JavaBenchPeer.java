@@ -83,7 +83,7 @@ final class JavaBenchPeer implements BenchPeer {
 
   @Override
   public Multiaddr address() {
-    return onLoop(() -> Future.succeededFuture(host.addresses().get(0))).withPeer(id());
+    return onLoop(() -> Future.succeededFuture(host.addresses().getFirst())).withPeer(id());
   }
 
   @Override
@@ -114,8 +114,8 @@ final class JavaBenchPeer implements BenchPeer {
     AtomicInteger count = new AtomicInteger();
     received.put(topic, count);
     Topic joined =
-        onLoop(() ->
-            Future.succeededFuture(pubsub.join(topic).handler(message -> count.incrementAndGet())));
+        onLoop(
+            () -> Future.succeededFuture(pubsub.join(topic).handler(_ -> count.incrementAndGet())));
     topics.put(topic, joined);
   }
 
@@ -173,7 +173,7 @@ final class JavaBenchPeer implements BenchPeer {
     }
     return host.connect(address)
         .compose(connection -> connection.close("that was all"))
-        .compose(closed -> handshakes(address, count - 1));
+        .compose(_ -> handshakes(address, count - 1));
   }
 
   @Override

@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 final class MemoryDuplex implements Duplex {
 
   private MemoryDuplex other;
-  private Consumer<ByteBuf> reader = bytes -> {};
+  private Consumer<ByteBuf> reader = _ -> {};
   private ByteBuf unread = Unpooled.EMPTY_BUFFER;
   private boolean offering;
 

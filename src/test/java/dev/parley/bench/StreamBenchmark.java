@@ -68,7 +68,7 @@ public class StreamBenchmark {
     YamuxSession session = new YamuxSession(ends[0], true, loop, options);
     new YamuxSession(ends[1], false, loop, options).streamHandler(this::accept);
     bulk = new DuplexStream(session.open(), "/bulk", null, true);
-    bulk.drainHandler(room -> pump());
+    bulk.drainHandler(_ -> pump());
     time.run(0);
     framed =
         new FramedStream(
@@ -79,7 +79,7 @@ public class StreamBenchmark {
   private void accept(Duplex duplex) {
     DuplexStream stream = new DuplexStream(duplex, "/test", null, false);
     if (bulkIsAccepted) {
-      new FramedStream(stream, Prefix.VARINT, 1_000).handler(each -> messages++);
+      new FramedStream(stream, Prefix.VARINT, 1_000).handler(_ -> messages++);
     } else {
       bulkIsAccepted = true;
       stream.handler(bytes -> read += bytes.length());

@@ -83,7 +83,7 @@ class GroupDownloadTest {
     assertThat(downloadOf("send", group, "second")).isLessThan(LITTLE);
     assertThat(downloadOf("read", group)).isLessThan(2 * LITTLE);
 
-    Object removed = withoutKey(group).get(0);
+    Object removed = withoutKey(group).getFirst();
     run("group", "remove", group, removed.toString());
 
     assertThat(downloadOf("send", group, "third")).isLessThan(LITTLE);

@@ -57,7 +57,7 @@ public final class InProcessCli {
   /** Creates a key file that is quick to unlock, and returns its address. */
   public static String newKey(Path file, Map<String, String> passphrase) {
     InProcessCli shell = new InProcessCli().environment(passphrase);
-    return shell.run("key", "new", "--light", "--key", file.toString()).lines().get(0);
+    return shell.run("key", "new", "--light", "--key", file.toString()).lines().getFirst();
   }
 
   public Result run(String... words) {
@@ -75,7 +75,7 @@ public final class InProcessCli {
     try (FileOutputStream out = new FileOutputStream(file)) {
       StringWriter err = new StringWriter();
       BufferedReader in = new BufferedReader(new StringReader(input));
-      PrintWriter writer = StandardOutput.writer(out, StandardCharsets.UTF_8, broken -> {});
+      PrintWriter writer = StandardOutput.writer(out, StandardCharsets.UTF_8, _ -> {});
       int code = execute(in, writer, err, words);
       return new Result(code, "", err.toString());
     }
@@ -83,7 +83,7 @@ public final class InProcessCli {
 
   private int execute(BufferedReader in, PrintWriter out, StringWriter err, String... words) {
     Terminal terminal =
-        new Terminal(in, attended ? prompt -> secrets.pop().toCharArray() : null, environment);
+        new Terminal(in, attended ? _ -> secrets.pop().toCharArray() : null, environment);
     CommandLine line = RootCommand.commandLine(terminal, List.of(words));
     line.setOut(out);
     line.setErr(new PrintWriter(err, true));

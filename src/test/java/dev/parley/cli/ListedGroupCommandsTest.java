@@ -267,7 +267,7 @@ class ListedGroupCommandsTest {
 
     assertThat(removed).noneMatch(line -> line.contains("from the"));
     await().until(() -> listed("ada", "Juniors").getInteger("members") == 1);
-    run("ada", "network add " + removed.get(0).replace("removed ", ""));
+    run("ada", "network add " + removed.getFirst().replace("removed ", ""));
     assertThat(run("mara", "chat inbox").err()).contains("You joined the group \"Juniors\".");
   }
 

@@ -117,7 +117,7 @@ class FailoverTest {
             await(
                 client
                     .send(toBob, Draft.text("perhaps"), WriteConcern.ACCEPTED)
-                    .<Throwable>map(receipt -> null)
+                    .<Throwable>map(_ -> null)
                     .otherwise(failure -> failure));
 
     assertThat(await(client.isStored(lost.id()))).isTrue();
@@ -134,7 +134,7 @@ class FailoverTest {
   @Test
   void a_silent_node_uses_only_its_share_of_the_timeout() {
     HttpServer silent =
-        await(vertx.createHttpServer().requestHandler(request -> {}).listen(0, "127.0.0.1"));
+        await(vertx.createHttpServer().requestHandler(_ -> {}).listen(0, "127.0.0.1"));
     URI url = URI.create("http://127.0.0.1:" + silent.actualPort());
     ClientOptions options =
         ClientOptions.of(List.of(url, other.url()), alice)

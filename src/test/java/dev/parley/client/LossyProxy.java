@@ -41,8 +41,7 @@ public final class LossyProxy {
   private final AtomicReference<Loss> lostWrites = new AtomicReference<>(Loss.NONE);
   private final AtomicReference<Loss> lostAnswers = new AtomicReference<>(Loss.NONE);
   private final Map<String, Supplier<Future<?>>> beforeAnswer = new ConcurrentHashMap<>();
-  private volatile BiFunction<String, Buffer, Future<?>> gate =
-      (path, body) -> Future.succeededFuture();
+  private volatile BiFunction<String, Buffer, Future<?>> gate = (_, _) -> Future.succeededFuture();
   private volatile boolean losing;
   private volatile boolean losingLookups;
 

@@ -103,7 +103,7 @@ class ParleyClientTest {
     MessagePage page = await(bob.messages(to(alice), MessageFilter.latest(10)));
     assertThat(page.rejected()).isEmpty();
     assertThat(page.messages()).hasSize(1);
-    SignedMessage message = page.messages().get(0);
+    SignedMessage message = page.messages().getFirst();
     assertThat(message.text()).isEqualTo("hi, Bob 👋");
     assertThat(message.key()).isEqualTo(receipt.key());
     assertThat(message.author()).isEqualTo(alice.address());
@@ -121,7 +121,8 @@ class ParleyClientTest {
     Bytes control = Bytes.of(new byte[] {0, 1, -1});
     await(alice.send(to(bob), Draft.control(7, control), WriteConcern.ACCEPTED));
 
-    Message message = await(bob.recordPage(to(alice), MessageFilter.latest(1))).records().get(0);
+    Message message =
+        await(bob.recordPage(to(alice), MessageFilter.latest(1))).records().getFirst();
     assertThat(message.type()).isEqualTo(7);
     assertThat(message.control()).isEqualTo(control);
   }
@@ -131,7 +132,7 @@ class ParleyClientTest {
     Bytes control = Bytes.of(new byte[] {42});
     await(alice.send(to(bob), Draft.control(0, control), WriteConcern.ACCEPTED));
 
-    Conversation conversation = await(bob.conversations(1, null)).conversations().get(0);
+    Conversation conversation = await(bob.conversations(1, null)).conversations().getFirst();
     assertThat(conversation.unread()).isEqualTo(1);
     assertThat(conversation.last().control()).isEqualTo(control);
   }
@@ -141,7 +142,8 @@ class ParleyClientTest {
     Bytes control = Bytes.of(new byte[] {42});
     await(alice.send(to(bob), Draft.of("both", 3, control), WriteConcern.ACCEPTED));
 
-    Message message = await(bob.recordPage(to(alice), MessageFilter.latest(1))).records().get(0);
+    Message message =
+        await(bob.recordPage(to(alice), MessageFilter.latest(1))).records().getFirst();
     assertThat(message.text()).isEqualTo("both");
     assertThat(message.control()).isEqualTo(control);
   }
@@ -196,13 +198,13 @@ class ParleyClientTest {
     await(alice.send(to(bob), Draft.text("one"), WriteConcern.ACCEPTED));
     Receipt last = await(alice.send(to(bob), Draft.text("two"), WriteConcern.ACCEPTED));
 
-    Conversation before = await(bob.conversations(10, null)).conversations().get(0);
+    Conversation before = await(bob.conversations(10, null)).conversations().getFirst();
     assertThat(before.unread()).isEqualTo(2);
     assertThat(before.last().text()).isEqualTo("two");
     assertThat(before.recipient()).isEqualTo(to(alice));
 
     await(bob.markRead(to(alice), last.hlc()));
-    Conversation after = await(bob.conversations(10, null)).conversations().get(0);
+    Conversation after = await(bob.conversations(10, null)).conversations().getFirst();
     assertThat(after.unread()).isZero();
     assertThat(after.readPosition()).isEqualTo(last.hlc());
   }
@@ -215,7 +217,7 @@ class ParleyClientTest {
     Receipt marked = await(bob.markRead(to(alice), sent.hlc()));
     ReadPosition read = new ReadPosition(sent.hlc(), marked.ts());
     assertThat(await(alice.messages(to(bob), MessageFilter.latest(1))).peerRead()).isEqualTo(read);
-    assertThat(await(alice.conversations(1, null)).conversations().get(0).peerRead())
+    assertThat(await(alice.conversations(1, null)).conversations().getFirst().peerRead())
         .isEqualTo(read);
   }
 

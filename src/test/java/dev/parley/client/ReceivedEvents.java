@@ -15,7 +15,7 @@ public final class ReceivedEvents {
   private final BlockingQueue<Object> received = new LinkedBlockingQueue<>();
 
   public ReceivedEvents(ReadStream<LiveEvent> stream) {
-    stream.endHandler(end -> received.add(END));
+    stream.endHandler(_ -> received.add(END));
     stream.exceptionHandler(received::add).handler(received::add);
   }
 

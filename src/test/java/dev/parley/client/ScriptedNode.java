@@ -168,7 +168,7 @@ public final class ScriptedNode {
     /** Ends a poll, and closes its connection as a node does. */
     public void endPoll(String cursor) {
       event(cursor, "end", new JsonObject().put("reason", "poll"));
-      request.response().end().onComplete(sent -> request.connection().close());
+      request.response().end().onComplete(_ -> request.connection().close());
     }
 
     public Stream ready(String cursor) {

@@ -92,6 +92,6 @@ public final class SteeredHttp implements HttpTransport.Http {
 
   private <T> Future<T> counted(Future<T> work) {
     running.incrementAndGet();
-    return work.onComplete(done -> running.decrementAndGet());
+    return work.onComplete(_ -> running.decrementAndGet());
   }
 }

@@ -95,7 +95,7 @@ class UntrustedNodeTest {
     MessagePage page = read(tampered, JsonTrees.of(ApiJson::writeMessage, message("true")));
     assertThat(page.messages()).extracting(SignedMessage::text).containsExactly("true");
     assertThat(page.rejected()).hasSize(1);
-    assertThat(page.rejected().get(0).reason()).contains(reason);
+    assertThat(page.rejected().getFirst().reason()).contains(reason);
   }
 
   @Test
@@ -222,7 +222,7 @@ class UntrustedNodeTest {
   @Test
   void a_silent_node_is_unreachable() {
     HttpServer silent =
-        await(vertx.createHttpServer().requestHandler(request -> {}).listen(0, "127.0.0.1"));
+        await(vertx.createHttpServer().requestHandler(_ -> {}).listen(0, "127.0.0.1"));
     ClientOptions options =
         ClientOptions.of(URI.create("http://127.0.0.1:" + silent.actualPort()), reader)
             .withTimeouts(Duration.ofSeconds(1), Duration.ofMillis(200));

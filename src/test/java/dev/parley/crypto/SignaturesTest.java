@@ -90,7 +90,7 @@ class SignaturesTest {
   private boolean accepts(Signatures signatures, byte[] signature) {
     try {
       return signatures.signedBy(key.address(), PLAIN, TEXT, Signature.of(signature));
-    } catch (MalformedException e) {
+    } catch (MalformedException _) {
       return false;
     }
   }

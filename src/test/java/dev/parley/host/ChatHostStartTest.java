@@ -56,10 +56,10 @@ class ChatHostStartTest {
   void a_verticle_creates_the_node_and_the_host_on_its_event_loop() {
     ParleyOptions options = ParleyOptions.fromJson(TestHost.settings(data));
     Deployable verticle =
-        context ->
+        _ ->
             Parley.create(vertx, options)
                 .compose(node -> ChatHost.create(vertx, node, TestHost.SECRET, "Hill School"))
-                .compose(host -> host.put("anna", "Anna").compose(put -> host.unread("anna")));
+                .compose(host -> host.put("anna", "Anna").compose(_ -> host.unread("anna")));
 
     assertThat(await(vertx.deployVerticle(verticle))).isNotEmpty();
   }

@@ -277,7 +277,7 @@ class ChatHostTest {
     Context caller = test.vertx.getOrCreateContext();
     Promise<List<Context>> seen = Promise.promise();
 
-    caller.runOnContext(turn ->
+    caller.runOnContext(_ ->
         Future.all(
                 List.of(
                         host.put(anna, "Anna"),
@@ -285,7 +285,7 @@ class ChatHostTest {
                         host.unread(anna),
                         host.inviteNode())
                     .stream()
-                    .map(call -> call.map(result -> Vertx.currentContext()))
+                    .map(call -> call.map(_ -> Vertx.currentContext()))
                     .toList())
             .map(all -> all.<Context>list())
             .onComplete(seen));

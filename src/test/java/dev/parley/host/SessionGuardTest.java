@@ -195,7 +195,7 @@ class SessionGuardTest {
                         heads,
                         signed),
                 null,
-                (json, op) -> json);
+                (json, _) -> json);
     assertThat(refusal(left).code()).isEqualTo("not_admin");
   }
 
@@ -284,11 +284,11 @@ class SessionGuardTest {
   void a_failure_of_the_application_is_an_outage() {
     for (URI url :
         List.of(
-            test.mount(test.host.router(request -> Future.failedFuture("down"), "/login")),
+            test.mount(test.host.router(_ -> Future.failedFuture("down"), "/login")),
             test.mount(
                 test.host.router(
                     request -> Future.succeededFuture(request.user().subject()), "/login")),
-            test.mount(test.host.router(request -> null, "/login")),
+            test.mount(test.host.router(_ -> null, "/login")),
             test.sessionOf(""))) {
       assertThat(send(get(url, "account").headers(OWN_SCRIPT)).statusCode()).isEqualTo(503);
       assertThat(send(signed(url, annasKey, "GET", "/conversations", "")).statusCode())
@@ -301,7 +301,7 @@ class SessionGuardTest {
     URI url =
         test.mount(
             test.host.router(
-                request ->
+                _ ->
                     Future.fromCompletionStage(
                         CompletableFuture.supplyAsync(
                             () -> "anna",
@@ -320,7 +320,7 @@ class SessionGuardTest {
     URI url =
         test.mount(
             test.host.router(
-                request -> Future.succeededFuture("anna"), "/login", Duration.ofMillis(200)));
+                _ -> Future.succeededFuture("anna"), "/login", Duration.ofMillis(200)));
 
     assertThat(send(signed(url, annasKey, "GET", "/events", "")).statusCode()).isEqualTo(200);
   }

@@ -79,7 +79,7 @@ final class TestHost implements AutoCloseable {
 
   /** Returns the URL of the chat in the session of a user, or with null in none. */
   URI sessionOf(String id) {
-    return mount(host.router(request -> Future.succeededFuture(id), "/login"));
+    return mount(host.router(_ -> Future.succeededFuture(id), "/login"));
   }
 
   HostedAccount account(String id) {

@@ -45,7 +45,7 @@ public final class LinkPair {
     var dialling = here.dial(listening.result().address(), 5_000);
     until(() -> dialling.isComplete() && !accepted.isEmpty());
     near = dialling.result();
-    far = accepted.get(0);
+    far = accepted.getFirst();
   }
 
   /** Lets time pass until something is so; fails if it never is. */

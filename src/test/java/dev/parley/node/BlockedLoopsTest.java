@@ -23,10 +23,10 @@ class BlockedLoopsTest {
     Vertx vertx = Vertx.vertx(BlockedLoops.options());
     BlockedLoops loops = BlockedLoops.watch(vertx);
     CountDownLatch caught = new CountDownLatch(1);
-    vertx.runOnContext(turn -> {
+    vertx.runOnContext(_ -> {
       try {
         caught.await();
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
       }
     });
@@ -46,7 +46,7 @@ class BlockedLoopsTest {
     AtomicBoolean caught = new AtomicBoolean();
     vertx.setTimer(
         100,
-        timer -> {
+        _ -> {
           while (!caught.get()) {
             Thread.onSpinWait();
           }
@@ -67,12 +67,12 @@ class BlockedLoopsTest {
     Promise<Void> done = Promise.promise();
     vertx.setTimer(
         100,
-        timer -> {
+        _ -> {
           for (int i = 0; i < 30; i++) {
-            vertx.runOnContext(turn -> work(10));
+            vertx.runOnContext(_ -> work(10));
           }
-          vertx.runOnContext(turn -> stallWithoutWork(300));
-          vertx.runOnContext(turn -> done.complete());
+          vertx.runOnContext(_ -> stallWithoutWork(300));
+          vertx.runOnContext(_ -> done.complete());
         });
 
     await(done.future());

@@ -212,10 +212,10 @@ class ClusterTest {
 
     assertThat(receipt.status()).isEqualTo("committed");
     assertThat(read(bob, to(alice))).containsExactly("Ünïcödé 👋", "hello");
-    Conversation inbox = await(bob.conversations(10, null)).conversations().get(0);
+    Conversation inbox = await(bob.conversations(10, null)).conversations().getFirst();
     assertThat(inbox.unread()).isEqualTo(2);
     await(bob.markRead(to(alice), receipt.hlc()));
-    assertThat(await(bob.conversations(10, null)).conversations().get(0).unread()).isZero();
+    assertThat(await(bob.conversations(10, null)).conversations().getFirst().unread()).isZero();
   }
 
   @Test
@@ -351,11 +351,7 @@ class ClusterTest {
     NodeOptions dead = NodeOptions.at(directory.resolve("dead"));
     Parley alone = frontWhoseStoreHasStopped(dead);
     // The cluster still lists the address of a killed process, and nothing answers there.
-    await(
-        serving
-            .eventBus()
-            .consumer(Addresses.of(alone.peerId()).writer(), lost -> {})
-            .completion());
+    await(serving.eventBus().consumer(Addresses.of(alone.peerId()).writer(), _ -> {}).completion());
     URI url = URI.create("http://" + LOOPBACK + ":" + alone.httpPort());
     ParleyClientImpl dave =
         ParleyClientImpl.create(serving, ClientOptions.of(url, SigningKey.random()));

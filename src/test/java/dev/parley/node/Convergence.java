@@ -54,7 +54,7 @@ public final class Convergence {
     }
     try (RecordSnapshot snapshot = RecordSnapshot.open(NodeOptions.storeIn(data))) {
       snapshot.forEach(
-          record -> digests.compute(record.domain(), (domain, before) -> add(before, record)));
+          record -> digests.compute(record.domain(), (_, before) -> add(before, record)));
     }
     return digests;
   }

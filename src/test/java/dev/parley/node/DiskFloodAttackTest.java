@@ -53,8 +53,8 @@ class DiskFloodAttackTest {
           .ignoreExceptions()
           .until(() -> admin.stream().anyMatch(at -> blames(await(at.storage(10)), hostile)));
 
-      await(admin.get(0).remove(Signatures.addressOf(hostile.peerId())));
-      await(admin.get(0).purge(new Purge(List.of(), List.of(), List.of(), true)));
+      await(admin.getFirst().remove(Signatures.addressOf(hostile.peerId())));
+      await(admin.getFirst().purge(new Purge(List.of(), List.of(), List.of(), true)));
 
       for (int i = 0; i < honest.size(); i++) {
         String node = HONEST.get(i);

@@ -67,10 +67,10 @@ class EveryDomainTest {
     }
 
     StoreOptions options = StoreOptions.at(directory.resolve("node-0"));
-    assertThat(Store.repair(options, true, line -> {})).isTrue();
+    assertThat(Store.repair(options, true, _ -> {})).isTrue();
     List<String> problems = new ArrayList<>();
     Verifier.Summary summary =
-        Verifier.verify(options, record -> true, (place, problem) -> problems.add(problem));
+        Verifier.verify(options, _ -> true, (_, problem) -> problems.add(problem));
     assertThat(problems).isEmpty();
     assertThat(summary.records()).isEqualTo(DOMAINS);
     try (Store store = Store.open(options, () -> Instant.ofEpochMilli(nowMs))) {

@@ -169,7 +169,7 @@ class NetworkStorageTest {
   }
 
   private RosterStatus rosterStatus(Parley node, Address key) {
-    return await(reader(node).rosterStatuses(List.of(key))).get(0);
+    return await(reader(node).rosterStatuses(List.of(key))).getFirst();
   }
 
   private ReaderClient reader(Parley node) {

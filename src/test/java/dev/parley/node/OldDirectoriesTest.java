@@ -109,7 +109,7 @@ class OldDirectoriesTest {
         .extracting(Conversation::kind, Conversation::title, Conversation::unread)
         .containsExactly(tuple(ChatKind.GROUP, "Crew", 0), tuple(ChatKind.DM, "", 1));
     assertThat(texts(ben, new Recipient.Peer(ADA.address()))).containsExactly("unread", "read");
-    Recipient crew = new Recipient.Group(inbox.get(0).chat());
+    Recipient crew = new Recipient.Group(inbox.getFirst().chat());
     await(client(ADA).send(crew, Draft.text("new"), WriteConcern.COMMITTED));
     assertThat(texts(ben, crew)).containsExactly("new", "Grüße 👋");
   }

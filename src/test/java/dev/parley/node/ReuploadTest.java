@@ -109,7 +109,8 @@ class ReuploadTest {
       assertThat(((ApiException) failure(xaver.conversations(1, null))).code())
           .isEqualTo("not_invited");
       await()
-          .until(() -> gossiped.size() > lost.size() && gossiped.contains(messages.get(0).key()));
+          .until(
+              () -> gossiped.size() > lost.size() && gossiped.contains(messages.getFirst().key()));
 
       JoinLink forNode = await(LinkClient.of(ada).forNode(LinkOptions.NODE)).link();
       Parley second = network.start("second", options -> options.withJoinLink(forNode));
@@ -118,7 +119,7 @@ class ReuploadTest {
       assertThat(await(there.groups().ops(group))).hasSize(5).isSubsetOf(ops);
       assertThat(await(there.recordPage(chat, MessageFilter.latest(10))).records())
           .extracting(Message::signed)
-          .containsExactly(messages.get(0).signed());
+          .containsExactly(messages.getFirst().signed());
     }
   }
 

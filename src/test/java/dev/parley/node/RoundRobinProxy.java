@@ -86,7 +86,7 @@ public final class RoundRobinProxy implements AutoCloseable {
                   return body.length() == 0 ? passed.send() : passed.send(body);
                 }))
         .onSuccess(answer -> answer(request, answer))
-        .onFailure(failure -> request.response().setStatusCode(502).end());
+        .onFailure(_ -> request.response().setStatusCode(502).end());
   }
 
   private void answer(HttpServerRequest request, HttpClientResponse answer) {
@@ -99,8 +99,8 @@ public final class RoundRobinProxy implements AutoCloseable {
     }
     if (request.path().equals("/events")) {
       streams.add(request.connection());
-      answer.exceptionHandler(broken -> request.connection().close());
-      request.response().closeHandler(closed -> answer.request().reset());
+      answer.exceptionHandler(_ -> request.connection().close());
+      request.response().closeHandler(_ -> answer.request().reset());
     }
     request.response().setStatusCode(answer.statusCode()).headers().addAll(answer.headers());
     // A client of HTTP/2 resets a stream that has hop-by-hop headers.

@@ -176,7 +176,8 @@ class RoundRobinTest {
     for (Parley sibling : List.of(second, third)) {
       await()
           .ignoreExceptions()
-          .until(() -> missed(sibling, key, missed(first, key, null).get(0).cursor()).size() == 1);
+          .until(
+              () -> missed(sibling, key, missed(first, key, null).getFirst().cursor()).size() == 1);
     }
     proxy.use(first);
     List<LiveEvent> events = new CopyOnWriteArrayList<>();

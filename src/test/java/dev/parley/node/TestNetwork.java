@@ -186,7 +186,7 @@ public final class TestNetwork implements AutoCloseable {
       String[] parts = setting.split("=", 2);
       json.put(parts[0], parts[1]);
     }
-    return start(name, defaults -> NodeOptions.fromJson(json));
+    return start(name, _ -> NodeOptions.fromJson(json));
   }
 
   /** Starts an open node that dials another one at a URL, and waits until both are connected. */
@@ -225,7 +225,7 @@ public final class TestNetwork implements AutoCloseable {
           ask(
               Addresses.of(node.peerId()).reader(),
               new SyncQuery.Digests(domain, List.of(Range.ALL)));
-      digests.put(domain, answer.digests().get(0));
+      digests.put(domain, answer.digests().getFirst());
     }
     return digests;
   }
@@ -251,7 +251,7 @@ public final class TestNetwork implements AutoCloseable {
         ask(
             Addresses.of(node.peerId()).writer(),
             new Submission(List.of(message), Source.LOCAL, false));
-    assertThat(stored.outcomes().get(0).status()).isEqualTo(Outcome.Status.STORED);
+    assertThat(stored.outcomes().getFirst().status()).isEqualTo(Outcome.Status.STORED);
   }
 
   public NetworkState state(Parley node) {
@@ -297,7 +297,9 @@ public final class TestNetwork implements AutoCloseable {
       MemberOp op = sign(type, target, role, terms, prev);
       Submission submission = new Submission(List.of(op), Source.LOCAL, false);
       Outcome outcome =
-          this.<Outcomes>ask(Addresses.of(first().peerId()).writer(), submission).outcomes().get(0);
+          this.<Outcomes>ask(Addresses.of(first().peerId()).writer(), submission)
+              .outcomes()
+              .getFirst();
       if (outcome.refusal() == null) {
         return op;
       }

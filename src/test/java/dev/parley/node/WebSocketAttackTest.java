@@ -110,7 +110,7 @@ class WebSocketAttackTest {
     }
 
     nodes.replicate(node, nodes.dialling(node));
-    sockets.get(0).awaitClose();
+    sockets.getFirst().awaitClose();
   }
 
   @Test

@@ -57,7 +57,7 @@ class WebSocketPeersTest {
             "http.limits.ip_connections=2",
             "p2p.sync_interval=1m");
     Parley peer = nodes.dialling(node);
-    NetworkState.Peer before = nodes.state(node).peers().get(0);
+    NetworkState.Peer before = nodes.state(node).peers().getFirst();
 
     List<Socket> idle = new ArrayList<>();
     for (int i = 0; i < 5; i++) {
@@ -71,7 +71,7 @@ class WebSocketPeersTest {
 
     nodes.replicate(node, peer);
     assertThat(before.address()).matches("/ip4/127.0.0.1/tcp/\\d+/ws");
-    assertThat(nodes.state(node).peers().get(0).address()).isEqualTo(before.address());
+    assertThat(nodes.state(node).peers().getFirst().address()).isEqualTo(before.address());
   }
 
   @Test

@@ -63,7 +63,7 @@ class WrongClockAttackTest {
           network.ask(
               Addresses.of(network.first().peerId()).writer(),
               new Submission(List.of(create), Submission.Source.LOCAL, false));
-      assertThat(created.outcomes().get(0).refusal()).isNull();
+      assertThat(created.outcomes().getFirst().refusal()).isNull();
       ahead = Duration.ZERO;
 
       network.byRoot(OpType.REMOVE, xaver, Role.MEMBER, Terms.NONE);

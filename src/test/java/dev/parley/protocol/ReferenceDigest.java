@@ -47,11 +47,10 @@ public final class ReferenceDigest {
   private static Map<Character, List<Item>> groups(List<Item> items) {
     int digit =
         Arrays.mismatch(
-            items.get(0).position.toCharArray(),
-            items.get(items.size() - 1).position.toCharArray());
+            items.getFirst().position.toCharArray(), items.getLast().position.toCharArray());
     Map<Character, List<Item>> groups = new TreeMap<>();
     for (Item item : items) {
-      groups.computeIfAbsent(item.position.charAt(digit), first -> new ArrayList<>()).add(item);
+      groups.computeIfAbsent(item.position.charAt(digit), _ -> new ArrayList<>()).add(item);
     }
     return groups;
   }

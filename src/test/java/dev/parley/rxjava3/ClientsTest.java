@@ -195,7 +195,7 @@ class ClientsTest {
         .blockingGet();
 
     ChatMessage message = reader.allMessages(toAlice, MessageFilter.latest(5)).blockingSingle();
-    FileDownload file = message.downloads().get(0);
+    FileDownload file = message.downloads().getFirst();
 
     assertThat(message.isEncrypted()).isTrue();
     assertThat(reader.stream(file, 1, 3).blockingSingle().getBytes()).containsExactly(2, 3);

@@ -110,7 +110,7 @@ final class LyingStore implements RecordStore {
   private static boolean isBelievable(Domain domain, byte[] damaged, byte[] record) {
     try {
       return signed(domain, damaged).equals(signed(domain, record));
-    } catch (MalformedException e) {
+    } catch (MalformedException _) {
       return false;
     }
   }
@@ -127,7 +127,7 @@ final class LyingStore implements RecordStore {
     SignedRecord record = RecordCodec.decode(domain, encoded);
     try {
       return RecordCodec.encode(restamped(record));
-    } catch (MalformedException e) {
+    } catch (MalformedException _) {
       return encoded;
     }
   }

@@ -36,7 +36,7 @@ final class MachineFiles implements LocalFiles {
     this.lies = lies;
     files =
         new FileStore(
-            new FileDirectory(disk.files()), new Records(store), Durability.NEVER, bytes -> true);
+            new FileDirectory(disk.files()), new Records(store), Durability.NEVER, _ -> true);
   }
 
   private record Records(InlineStore store) implements Liveness {

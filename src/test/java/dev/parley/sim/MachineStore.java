@@ -151,7 +151,7 @@ final class MachineStore implements RecordStore {
     if (refuses()) {
       return Future.failedFuture("the writer's queue is full");
     }
-    return enqueue(List.of(record), source).map(outcomes -> outcomes.get(0));
+    return enqueue(List.of(record), source).map(outcomes -> outcomes.getFirst());
   }
 
   private boolean refuses() {
@@ -180,7 +180,7 @@ final class MachineStore implements RecordStore {
     waiting.clear();
     List<Runnable> answers = new ArrayList<>();
     while (!taken.isEmpty()) {
-      Source source = taken.get(0).source();
+      Source source = taken.getFirst().source();
       List<Job> together = taken.stream().takeWhile(job -> job.source() == source).toList();
       answers.addAll(apply(together, source));
       taken = taken.subList(together.size(), taken.size());
@@ -205,8 +205,8 @@ final class MachineStore implements RecordStore {
     for (Job job : jobs) {
       int to = from + job.records().size();
       List<Outcome> outcomes = List.copyOf(applied.outcomes().subList(from, to));
-      if (source != Source.REPLICA && isPromised(job.records().get(0), outcomes.get(0))) {
-        unsynced.add(job.records().get(0).withHlc(outcomes.get(0).hlc()));
+      if (source != Source.REPLICA && isPromised(job.records().getFirst(), outcomes.getFirst())) {
+        unsynced.add(job.records().getFirst().withHlc(outcomes.getFirst().hlc()));
       }
       answers.add(() -> job.answer().complete(outcomes));
       from = to;

@@ -34,7 +34,7 @@ final class Memberships {
     Map<Hash, List<MemberOp>> groups = new LinkedHashMap<>();
     for (SignedRecord record : StoreSnapshot.records(machine.store(), Domain.MEMBERS, 0)) {
       MemberOp op = (MemberOp) record;
-      groups.computeIfAbsent(op.chat(), chat -> new ArrayList<>()).add(op);
+      groups.computeIfAbsent(op.chat(), _ -> new ArrayList<>()).add(op);
     }
     groups.forEach((chat, ops) -> {
       String wanted = shown(ops);

@@ -126,7 +126,7 @@ final class SimAdmins {
     SimUser admin = anyAdmin().user();
     Address user = users.anybody().address();
     if (random.nextBoolean()) {
-      roster.sendAfterAll(machine, Draft.add(admin, user, Role.MEMBER), op -> {});
+      roster.sendAfterAll(machine, Draft.add(admin, user, Role.MEMBER), _ -> {});
     } else {
       roster.sendAfterAll(
           machine, Draft.remove(admin, user, Role.MEMBER), op -> roster.count("removal", op));
@@ -208,8 +208,8 @@ final class SimAdmins {
     List<Message> some = Stream.generate(() -> (Message) world.oneOf(held)).limit(5).toList();
     return switch (choice) {
       case 0 -> Terms.NONE.with(Term.RECORDS, withOneFile(machine, some));
-      case 1 -> Terms.NONE.with(Term.CHATS, List.of(some.get(0).chat(), roster.id()));
-      default -> Terms.NONE.with(Term.AUTHORS, some.get(0).author());
+      case 1 -> Terms.NONE.with(Term.CHATS, List.of(some.getFirst().chat(), roster.id()));
+      default -> Terms.NONE.with(Term.AUTHORS, some.getFirst().author());
     };
   }
 

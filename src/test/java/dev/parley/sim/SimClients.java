@@ -62,7 +62,7 @@ final class SimClients {
     Domain domain = Domain.of(world.random.nextInt(Domain.values().length));
     List<Hash> keys =
         StoreSnapshot.records(other.store(), domain, other.records().cutoffMs(domain)).stream()
-            .filter(record -> world.random.nextInt(4) == 0)
+            .filter(_ -> world.random.nextInt(4) == 0)
             .map(SignedRecord::key)
             .limit(MOST_ASKED)
             .toList();

@@ -69,7 +69,7 @@ final class SimRoster {
   SimRoster(World world, List<SimUser> members) {
     this.world = world;
     root = newKey();
-    firstNode = world.machines.get(0).name();
+    firstNode = world.machines.getFirst().name();
     Bytes nonce = Bytes.of(new byte[Limits.NONCE_BYTES]);
     founding.add(
         world.authorship.note(
@@ -84,14 +84,14 @@ final class SimRoster {
   }
 
   private Hash found(Address target, Role role) {
-    List<Hash> prev = List.of(founding.get(founding.size() - 1).key());
+    List<Hash> prev = List.of(founding.getLast().key());
     MemberOp add = sign(Draft.add(root, target, role), prev, firstNode, world.wallClock());
     founding.add(add);
     return add.key();
   }
 
   Hash id() {
-    return founding.get(0).chat();
+    return founding.getFirst().chat();
   }
 
   /** The ops that each node has from the start. */

@@ -124,7 +124,7 @@ public final class Simulation {
       world.machines.add(new SimMachine(world, i, plan.has(Trait.HOSTILE) && i == 1));
     }
     if (plan.has(Trait.OLD)) {
-      AGES.forEach(age -> world.machines.get(0).offline(age, this::use));
+      AGES.forEach(age -> world.machines.getFirst().offline(age, this::use));
     }
     if (isPrivate) {
       found();
@@ -158,7 +158,7 @@ public final class Simulation {
 
   /** What happened on a machine before it met the others. */
   private void use(InlineStore store) {
-    SimMachine machine = world.machines.get(0);
+    SimMachine machine = world.machines.getFirst();
     for (int i = 0; i < OLD_RECORDS; i++) {
       store.apply(List.of(users.next(machine.name(), machine.clock(), store::heads)), Source.LOCAL);
     }
@@ -315,7 +315,7 @@ public final class Simulation {
     if (world.chronicle.isBroken()) {
       return;
     }
-    SimMachine first = world.honest().get(0);
+    SimMachine first = world.honest().getFirst();
     ToLongFunction<Domain> cutoffs = first.records()::cutoffMs;
     for (Domain domain : Domain.values()) {
       long cutoff = cutoffs.applyAsLong(domain);
@@ -328,7 +328,7 @@ public final class Simulation {
       }
     }
     RosterOracle oracle = isPrivate ? new RosterOracle(first.store(), world.roster.id()) : null;
-    Predicate<SignedRecord> purged = isPrivate ? oracle::mayLose : record -> false;
+    Predicate<SignedRecord> purged = isPrivate ? oracle::mayLose : _ -> false;
     for (SimMachine machine : world.honest()) {
       Memberships.check(machine, world.chronicle);
       machine.ledger().check(machine.store(), machine.toString(), cutoffs, purged);

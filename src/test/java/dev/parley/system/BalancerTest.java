@@ -96,10 +96,10 @@ class BalancerTest {
     HttpClient client = vertx.createHttpClient();
     try (Balancer balancer = new Balancer(kind, directory, port, ports)) {
       // Lets the first health checks pass, so that the balancer still trusts the node.
-      nodes.forEach(node -> assertPieceIsEchoed(client, port));
-      await(nodes.get(0).close());
+      nodes.forEach(_ -> assertPieceIsEchoed(client, port));
+      await(nodes.getFirst().close());
 
-      nodes.forEach(node -> assertPieceIsEchoed(client, port));
+      nodes.forEach(_ -> assertPieceIsEchoed(client, port));
 
       assertThat(balancer.answers()).allMatch(answer -> answer.status() == 200);
     }
@@ -205,7 +205,7 @@ class BalancerTest {
     List<AtomicBoolean> stopped = new ArrayList<>();
     for (ParleyClientImpl user : users) {
       stopped.add(new AtomicBoolean());
-      talk(vertx, user, new Recipient.Peer(listener.address()), stopped.get(stopped.size() - 1));
+      talk(vertx, user, new Recipient.Peer(listener.address()), stopped.getLast());
     }
 
     for (int i = 0; i < RESTARTS; i++) {
@@ -255,8 +255,8 @@ class BalancerTest {
     user.send(to, Draft.text("hello"), WriteConcern.COMMITTED)
         .map(Receipt::key)
         .onSuccess(sent::add)
-        .compose(key -> user.messages(to, MessageFilter.latest(2)))
+        .compose(_ -> user.messages(to, MessageFilter.latest(2)))
         .onFailure(failures::add)
-        .onComplete(done -> vertx.setTimer(PAUSE_MS, timer -> talk(vertx, user, to, stopped)));
+        .onComplete(_ -> vertx.setTimer(PAUSE_MS, _ -> talk(vertx, user, to, stopped)));
   }
 }

@@ -239,7 +239,7 @@ class ClusterIT {
       for (Path link : links.toList()) {
         try {
           files.add(Files.readSymbolicLink(link).toString());
-        } catch (IOException e) {
+        } catch (IOException _) {
           // It was closed meanwhile.
         }
       }

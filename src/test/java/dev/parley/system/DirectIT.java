@@ -155,7 +155,7 @@ class DirectIT {
   void it_talks_with_tweetnacl_as_the_connecting_side() throws Exception {
     try (InteractiveProcess other = tweetnacl("listen")) {
       other.sees("port ");
-      String port = other.lines().get(0).substring("port ".length());
+      String port = other.lines().getFirst().substring("port ".length());
       try (InteractiveProcess connecter = start("connect", port, "--nick", "parley")) {
         exchange(connecter, other);
       }

@@ -186,7 +186,7 @@ class EnduranceIT {
     ProcessBuilder starting =
         Jar.launcher(JAVA_OPTIONS, directory, settings, "node", "--http=127.0.0.1:0", data, flag);
     nodes.add(new JarNode(starting));
-    return nodes.get(nodes.size() - 1);
+    return nodes.getLast();
   }
 
   /** The messages that reach their listeners in a second, in the best minute at full speed. */
@@ -285,8 +285,7 @@ class EnduranceIT {
       compare(relativeCpu(rows, node), "relative CPU" + of, percent -> percent, 1.25, 0);
       limit("index" + of + ": at most", most(all, ProcessResources::indexMib), INDEX_MIB);
       limit("RocksDB" + of + ": at most", most(all, ProcessResources::rocksMib), ROCKS_MIB);
-      System.out.println(
-          "      grown most, KiB: " + all.get(all.size() - 1).grownSince(all.get(0)));
+      System.out.println("      grown most, KiB: " + all.getLast().grownSince(all.getFirst()));
     }
   }
 

@@ -96,6 +96,6 @@ class FailoverIT {
             new Recipient.Peer(ann.address()),
             Draft.text(Integer.toString(number)),
             WriteConcern.ACCEPTED)
-        .compose(sent -> write(writer, number + 1));
+        .compose(_ -> write(writer, number + 1));
   }
 }

@@ -218,7 +218,8 @@ class FatJarIT {
   @Test
   @Tag("smoke")
   void two_users_talk() throws Exception {
-    String alice = run("key", "new", "--light", "--key", "a.json").out().lines().toList().get(0);
+    String alice =
+        run("key", "new", "--light", "--key", "a.json").out().lines().toList().getFirst();
     String bob = InProcessCli.newKey(directory.resolve("b.json"), PASSPHRASE);
     try (JarNode node = JarNode.start(data(), Map.of())) {
       String url = node.url().toString();

@@ -31,7 +31,7 @@ class GrowthIT {
 
   @BeforeAll
   static void fill(@TempDir Path directory) throws IOException {
-    large = LargeStore.in(directory.resolve("large"), RECORDS, written -> {});
+    large = LargeStore.in(directory.resolve("large"), RECORDS, _ -> {});
     nodes = new LargeNodes(large, directory);
   }
 
@@ -45,7 +45,7 @@ class GrowthIT {
       await(strangers.attack(vertx, first.address()), Wait.LONG);
       assertThat(strangers.errors()).anyMatch(error -> error.contains("more than 131072 records"));
       try (JarNode second = nodes.start(nodes.copy("behind"), first)) {
-        assertThat(LargeNodes.sessions(first, second).get(0)).contains("differences=10 ");
+        assertThat(LargeNodes.sessions(first, second).getFirst()).contains("differences=10 ");
         // The sender may log the session before the receiver has committed its records.
         await().until(() -> second.messages() == RECORDS + LargeNodes.MISSING);
         assertThat(first.log() + second.log()).doesNotContain("rebuil", "OutOfMemory");

@@ -215,7 +215,7 @@ class GuideIT {
               .start()
               .waitFor()
           == 0;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }

@@ -94,7 +94,7 @@ class KilledTransferIT {
       proxy.leadTo(node.url());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

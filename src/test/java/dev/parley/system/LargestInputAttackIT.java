@@ -356,7 +356,7 @@ class LargestInputAttackIT {
   private static String opsBody(List<MemberOp> ops) {
     HttpTestUser writer = new HttpTestUser(null);
     List<JsonObject> json =
-        ops.stream().map(op -> writer.json(op, text -> op.signed().signature())).toList();
+        ops.stream().map(op -> writer.json(op, _ -> op.signed().signature())).toList();
     return JsonObject.of("ops", json, "undo", true).encode();
   }
 
@@ -378,7 +378,7 @@ class LargestInputAttackIT {
       while (guests.size() < 32 && !isOver) {
         HostileGuest next = connect(PrivateKey.generate(KeyType.SECP256K1, new SecureRandom()));
         guests.add(next);
-        on(next, () -> next.hello().compose(greeted -> next.show(requests)));
+        on(next, () -> next.hello().compose(_ -> next.show(requests)));
         hits.merge("guest", 1, Integer::sum);
       }
     } finally {
@@ -431,7 +431,7 @@ class LargestInputAttackIT {
                 network, ChatKind.NETWORK, OpType.ADD, Role.INVITATION, List.of(nodeAdd));
     SignedRecord first = invitations.get();
     List<byte[]> ops = LargestRecords.fill(SYNC_FRAME, 32_768, invitations);
-    ops.add(0, LargestRecords.encode(first, 1));
+    ops.addFirst(LargestRecords.encode(first, 1));
     push(node, Domain.MEMBERS, ops);
     push(node, Domain.MEMBERS, List.of(LargestRecords.encode(first, 0)));
   }
@@ -452,7 +452,7 @@ class LargestInputAttackIT {
         Libp2p.host(vertx, HostOptions.of(key))
             .compose(host ->
                 host.connect(address)
-                    .onFailure(refused -> host.close())
+                    .onFailure(_ -> host.close())
                     .map(connection -> new HostileGuest(host, connection, network))),
         PATIENCE);
   }

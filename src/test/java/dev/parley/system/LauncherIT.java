@@ -233,7 +233,7 @@ class LauncherIT {
 
   private Path ownCache() throws IOException {
     assertThat(caches()).hasSize(1);
-    return caches().get(0);
+    return caches().getFirst();
   }
 
   @Test
@@ -284,7 +284,8 @@ class LauncherIT {
           List<String> words = List.of(call.split(" "));
           assertThat(words)
               .filteredOn(word -> word.matches("--?[a-zA-Z].*"))
-              .allMatch(option -> option.matches("-(" + PORTABLE_OPTIONS.get(words.get(0)) + ")"));
+              .allMatch(
+                  option -> option.matches("-(" + PORTABLE_OPTIONS.get(words.getFirst()) + ")"));
         });
   }
 
@@ -380,7 +381,7 @@ class LauncherIT {
   @Test
   void an_archive_that_was_not_finished_is_not_used() throws Exception {
     run(Map.of(), "--version");
-    Path archive = ownCache().resolve(archives().get(0));
+    Path archive = ownCache().resolve(archives().getFirst());
     Files.delete(archive);
     Files.write(archive, new byte[4_096]);
     assertThat(run(Map.of(), "--version")).startsWith("0 parley ").hasLineCount(1);

@@ -201,7 +201,7 @@ class LostDiskIT {
     for (int i = 0; i < SENDERS; i++) {
       Promise<Void> end = Promise.promise();
       senders.add(end.future());
-      vertx.setTimer(1 + i * PAUSE_MS / SENDERS, begun -> send(client, end));
+      vertx.setTimer(1 + i * PAUSE_MS / SENDERS, _ -> send(client, end));
     }
   }
 
@@ -220,7 +220,7 @@ class LostDiskIT {
         .onSuccess(receipt -> {
           waits.recordValue((System.nanoTime() - start) / 1_000_000);
           log(current, receipt);
-          vertx.setTimer(PAUSE_MS, paused -> send(client, end));
+          vertx.setTimer(PAUSE_MS, _ -> send(client, end));
         })
         .onFailure(end::fail);
   }

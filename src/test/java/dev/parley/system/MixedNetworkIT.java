@@ -117,7 +117,7 @@ class MixedNetworkIT {
     places.forEach(this::add);
     report((System.nanoTime() - quietSince) / 1_000_000);
     // No node drops a message, so equal counts are equal sets.
-    assertThat(places.get(0).node.messages())
+    assertThat(places.getFirst().node.messages())
         .isGreaterThanOrEqualTo(writings.stream().mapToInt(ContinuousWriter::count).sum());
     assertThat(mostSilent.getLong("silent_ms"))
         .as("%s", mostSilent)

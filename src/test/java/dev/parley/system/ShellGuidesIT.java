@@ -223,7 +223,7 @@ class ShellGuidesIT {
     shell.replace("$ ", "");
     shell.replace("DIR", "data");
 
-    assertThat(shell.run(shell.commands("--verify").get(0)))
+    assertThat(shell.run(shell.commands("--verify").getFirst()))
         .matches("entries=1 removed=0 end=1:\\S+ signatures=\\d+ signers=\\S* problems=0");
     shell.assertAllBlocksRanBut("Parley.create");
   }

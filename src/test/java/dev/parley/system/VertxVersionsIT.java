@@ -166,7 +166,7 @@ class VertxVersionsIT {
 
     try (InteractiveProcess program = run(OLDEST, "Readme")) {
       program.sees("http://127.0.0.1:");
-      send(URI.create(program.lines().get(0)), SigningKey.random().address());
+      send(URI.create(program.lines().getFirst()), SigningKey.random().address());
       program.sees("type 0 from ");
     }
   }
@@ -243,7 +243,7 @@ class VertxVersionsIT {
       if (span.getString("attributes").contains(".writer")) {
         List<String> names = new ArrayList<>();
         for (JsonObject step = span; step != null; step = spans.get(step.getString("parent"))) {
-          names.add(0, step.getString("name"));
+          names.addFirst(step.getString("name"));
         }
         paths.add(names);
       }

@@ -122,7 +122,7 @@ class WideAreaNetworkIT {
         TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - healed));
     nodes.forEach(node -> node.awaitPeers(NODES - 1));
     Convergence.awaitSame(IntStream.range(0, NODES).mapToObj(this::dataOf).toList());
-    assertThat(acknowledged).allMatch(id -> await(authorAt.get(0).isStored(id)));
+    assertThat(acknowledged).allMatch(id -> await(authorAt.getFirst().isStored(id)));
     measure("after the faults");
     for (JarNode node : nodes) {
       assertNoBanBy(node);
@@ -133,14 +133,14 @@ class WideAreaNetworkIT {
     JarNode first = start(0);
     nodes.add(first);
     authorAt.add(client(0, author));
-    await(LinkClient.of(authorAt.get(0)).join(first.firstLink()));
-    await(NetworkClient.of(authorAt.get(0)).add(reader.address(), Role.MEMBER));
+    await(LinkClient.of(authorAt.getFirst()).join(first.firstLink()));
+    await(NetworkClient.of(authorAt.getFirst()).add(reader.address(), Role.MEMBER));
     listenAt(0);
   }
 
   private void growTo(int size) throws Exception {
     for (int host = nodes.size(); host < size; host++) {
-      JoinLink link = await(LinkClient.of(authorAt.get(0)).forNode(LinkOptions.NODE)).link();
+      JoinLink link = await(LinkClient.of(authorAt.getFirst()).forNode(LinkOptions.NODE)).link();
       nodes.add(start(host, "--join=" + link.url()));
       authorAt.add(client(host, author));
       listenAt(host);

@@ -31,7 +31,7 @@ public final class Alarm {
   public static Alarm of(Vertx vertx, Runnable task) {
     return new Alarm(
         (delayMs, ring) -> {
-          long timer = vertx.setTimer(Math.max(1, delayMs), fired -> ring.run());
+          long timer = vertx.setTimer(Math.max(1, delayMs), _ -> ring.run());
           return () -> vertx.cancelTimer(timer);
         },
         task);

@@ -61,6 +61,6 @@ public final class AsyncLoop {
   }
 
   private static Future<Boolean> start(Supplier<Future<Boolean>> step) {
-    return Future.succeededFuture().compose(started -> step.get());
+    return Future.succeededFuture().compose(_ -> step.get());
   }
 }

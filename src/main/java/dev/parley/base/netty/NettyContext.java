@@ -140,8 +140,8 @@ public final class NettyContext {
    */
   public void closeWithContext(Supplier<Future<Void>> close, Future<?> closed) {
     CloseFuture owner = context.closeFuture();
-    Closeable hook = done -> runOnContext(turn -> close.get().onComplete(done));
+    Closeable hook = done -> runOnContext(_ -> close.get().onComplete(done));
     owner.add(hook);
-    closed.onComplete(done -> owner.remove(hook));
+    closed.onComplete(_ -> owner.remove(hook));
   }
 }

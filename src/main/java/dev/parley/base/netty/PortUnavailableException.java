@@ -91,7 +91,7 @@ public final class PortUnavailableException extends BindException {
       socket.setReuseAddress(true);
       socket.bind(new InetSocketAddress(address, port));
       return true;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }

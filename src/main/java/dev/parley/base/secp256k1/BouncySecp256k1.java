@@ -71,7 +71,7 @@ public final class BouncySecp256k1 implements Secp256k1 {
     System.arraycopy(signature, 0, compressed, 1, NUMBER_LENGTH);
     try {
       return curve.getCurve().decodePoint(compressed);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return null;
     }
   }

@@ -38,7 +38,7 @@ public final class NativeSecp256k1 implements Secp256k1 {
     try {
       byte[] numbers = Arrays.copyOf(signature, SIGNATURE_LENGTH);
       return withoutPrefix(library.ecdsaRecover(numbers, hash, recoveryId));
-    } catch (Secp256k1Exception e) {
+    } catch (Secp256k1Exception _) {
       // The library throws if a number is out of range, or if no curve point has r as its x.
       return null;
     }

@@ -188,7 +188,7 @@ public final class ApiCommand extends Command implements Callable<Integer> {
     JsonObject complete = op.copy().put("sig", unsigned.requireSignature().toHex());
     byte[] alone = JsonObject.of("ops", List.of(complete)).toBuffer().getBytes();
     return SigningString.ofRecord(
-        OpsBody.read(alone, chat, unsigned.author(), unsigned.origin()).ops().get(0));
+        OpsBody.read(alone, chat, unsigned.author(), unsigned.origin()).ops().getFirst());
   }
 
   /** Returns a signing string, and prints it if {@code --signing-string} is given. */
@@ -218,7 +218,8 @@ public final class ApiCommand extends Command implements Callable<Integer> {
     byte[] bytes = request.body().length == 0 ? null : request.body();
     HttpTransport.Response response =
         link.await(
-            http.send(options.nodes().get(0), request.method(), request.target(), headers, bytes));
+            http.send(
+                options.nodes().getFirst(), request.method(), request.target(), headers, bytes));
     String text = new String(response.body(), UTF_8);
     // Output may reach a terminal through a pipe too, so escape sequences are never passed on.
     text.lines().map(Printable::jsonLine).forEach(out()::println);

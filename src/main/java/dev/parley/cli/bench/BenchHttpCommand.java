@@ -140,7 +140,7 @@ final class BenchHttpCommand extends Command implements Callable<Integer> {
       report.print(out());
     }
     out().flush();
-    LoadReport last = runs.get(runs.size() - 1).report();
+    LoadReport last = runs.getLast().report();
     if (last.failed()) {
       throw new Failure(
           "requests were refused or unanswered, so there is no valid rate"

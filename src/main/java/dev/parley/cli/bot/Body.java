@@ -64,8 +64,8 @@ final class Body {
     request
         .handler(this::add)
         .exceptionHandler(
-            broken -> refuse(CallRefused.badRequest("the body is malformed or incomplete")))
-        .endHandler(end -> complete.tryComplete(this))
+            _ -> refuse(CallRefused.badRequest("the body is malformed or incomplete")))
+        .endHandler(_ -> complete.tryComplete(this))
         .resume();
     return complete.future();
   }

@@ -76,7 +76,7 @@ final class CommandMenu {
   /** Returns the list that a call concerns; empty for a language, or a scope that is ignored. */
   private static Optional<String> listOf(Parameters given) {
     return Optional.ofNullable(LISTS.get(given.object("scope").text("type")))
-        .filter(list -> given.text("language_code").isEmpty());
+        .filter(_ -> given.text("language_code").isEmpty());
   }
 
   private static JsonObject commandOf(Object json) {

@@ -38,11 +38,11 @@ record Document(ChatStorageImpl storage, DeviceStore store) {
   }
 
   void setBytes(byte[] content) {
-    store.update(old -> Bytes.of(content));
+    store.update(_ -> Bytes.of(content));
   }
 
   void delete() {
-    store.update(old -> Bytes.EMPTY);
+    store.update(_ -> Bytes.EMPTY);
   }
 
   /** Runs work on any documents in one transaction. The work must not take a lock. */

@@ -99,7 +99,7 @@ final class Gateway extends VerticleBase {
     router.routeWithRegex("/bot(?<token>[^/]+)/(?<method>\\w+)/?").handler(serving(this::call));
     router.getWithRegex("/file/bot(?<token>[^/]+)/(?<id>[^/]+)").handler(serving(this::download));
     router.route(HOOKS + ":secret").handler(serving(this::hook));
-    router.route().handler(serving(any -> Future.failedFuture(new CallRefused(404, GUIDE))));
+    router.route().handler(serving(_ -> Future.failedFuture(new CallRefused(404, GUIDE))));
     router.errorHandler(
         400, it -> refuse(it.request(), CallRefused.badRequest("the URL is malformed")));
     router.errorHandler(404, it -> refuse(it.request(), new CallRefused(404, GUIDE)));
@@ -121,7 +121,7 @@ final class Gateway extends VerticleBase {
 
   private void connected(HttpConnection connection) {
     connection.closeHandler(
-        closed -> List.of(strangers, callers).forEach(all -> all.remove(connection)));
+        _ -> List.of(strangers, callers).forEach(all -> all.remove(connection)));
     addNewest(strangers, connection);
   }
 
@@ -179,13 +179,13 @@ final class Gateway extends VerticleBase {
   private Future<?> download(RoutingContext context) {
     String id = context.pathParam("id");
     HttpServerResponse response = context.response();
-    return serve(context, Budget.TOKEN, tokenCheck(context), body -> telegram.download(id))
+    return serve(context, Budget.TOKEN, tokenCheck(context), _ -> telegram.download(id))
         .compose(download -> {
           long size = download.file().size();
           response.putHeader(HttpHeaders.CONTENT_TYPE, "application/octet-stream");
           response.putHeader(HttpHeaders.CONTENT_LENGTH, String.valueOf(size));
           ReadStream<Buffer> content = client.stream(download, 0, size);
-          response.closeHandler(closed -> content.handler(null));
+          response.closeHandler(_ -> content.handler(null));
           return content.pipe().endOnFailure(false).to(response);
         });
   }
@@ -205,7 +205,7 @@ final class Gateway extends VerticleBase {
       return Future.failedFuture(new CallRefused(405, "a webhook takes only POST"));
     }
     return serve(context, secret, () -> groupOf(secret), body -> post(groupOf(secret), body))
-        .onSuccess(queued -> answer(context.response(), "ok"));
+        .onSuccess(_ -> answer(context.response(), "ok"));
   }
 
   private Secrets.Group groupOf(String hook) {
@@ -234,14 +234,14 @@ final class Gateway extends VerticleBase {
         };
     return vertx
         .executeBlocking(Executors.callable(check), false)
-        .compose(proved -> {
+        .compose(_ -> {
           if (strangers.remove(connection) || callers.remove(connection)) {
             addNewest(callers, connection);
           }
           return body.read();
         })
-        .compose(read -> onOwnThread(caller, checkedWork))
-        .andThen(done -> body.release());
+        .compose(_ -> onOwnThread(caller, checkedWork))
+        .andThen(_ -> body.release());
   }
 
   private <T> Future<T> onOwnThread(String caller, Callable<T> work) {
@@ -253,7 +253,7 @@ final class Gateway extends VerticleBase {
         .plain()
         .procedures()
         .spawn(work)
-        .andThen(done -> requests.release(caller, 1));
+        .andThen(_ -> requests.release(caller, 1));
   }
 
   private void refuse(HttpServerRequest request, Throwable failure) {
@@ -282,8 +282,8 @@ final class Gateway extends VerticleBase {
 
   private void discardBody(HttpServerRequest request) {
     if (!request.isEnded()) {
-      long timer = vertx.setTimer(LINGER_MS, late -> request.connection().close());
-      request.handler(null).endHandler(end -> vertx.cancelTimer(timer)).resume();
+      long timer = vertx.setTimer(LINGER_MS, _ -> request.connection().close());
+      request.handler(null).endHandler(_ -> vertx.cancelTimer(timer)).resume();
     }
   }
 

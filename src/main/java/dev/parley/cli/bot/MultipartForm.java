@@ -30,7 +30,7 @@ record MultipartForm(Map<String, String> fields, Map<String, Body.File> files) {
     request.headers().set(HttpHeaderNames.CONTENT_TYPE, contentType);
     try {
       return decode(request, body);
-    } catch (DecoderException | IllegalArgumentException e) {
+    } catch (DecoderException | IllegalArgumentException _) {
       throw CallRefused.badRequest("a form needs a boundary, a known charset and valid parts");
     }
   }

@@ -160,7 +160,7 @@ final class OutgoingWebhook {
           && parsed.getPort() <= 65_535) {
         return parsed;
       }
-    } catch (URISyntaxException e) {
+    } catch (URISyntaxException _) {
       // Refused below, without the exception's message, which quotes the URL.
     }
     throw CallRefused.badRequest("bad webhook: the URL must begin with https:// and a host");
@@ -178,7 +178,7 @@ final class OutgoingWebhook {
             "bad webhook: an HTTPS URL must be provided, except for loopback and private addresses");
       }
       return address;
-    } catch (UnknownHostException e) {
+    } catch (UnknownHostException _) {
       throw CallRefused.badRequest("bad webhook: failed to resolve host");
     }
   }
@@ -211,7 +211,7 @@ final class OutgoingWebhook {
         if (!settings.isEmpty()) {
           deliver(http, settings, next, caller);
         }
-      } catch (ClosedException e) {
+      } catch (ClosedException _) {
         return;
       } catch (InterruptedException e) {
         throw e;
@@ -274,7 +274,7 @@ final class OutgoingWebhook {
             open.send(update.toBuffer())
                 .compose(OutgoingWebhook::read)
                 .timeout(TIMEOUT_MS, TimeUnit.MILLISECONDS)
-                .onFailure(failure -> open.reset()));
+                .onFailure(_ -> open.reset()));
   }
 
   /** Reads a response. It discards the rest of a long body, which cannot be a call. */
@@ -285,7 +285,7 @@ final class OutgoingWebhook {
     String type = Objects.requireNonNullElse(response.getHeader(HttpHeaders.CONTENT_TYPE), "");
     return response
         .end()
-        .map(ended -> new Response(response.statusCode(), response.statusMessage(), type, body));
+        .map(_ -> new Response(response.statusCode(), response.statusMessage(), type, body));
   }
 
   /** The program cannot learn the result of such a call, so a failure is logged. */

@@ -82,8 +82,8 @@ final class Parameters {
       new QueryStringDecoder(
               "?" + form.replace("#", "%23"), StandardCharsets.UTF_8, true, MAX_FIELDS, true)
           .parameters()
-          .forEach((name, all) -> fields.put(name, all.get(0)));
-    } catch (IllegalArgumentException e) {
+          .forEach((name, all) -> fields.put(name, all.getFirst()));
+    } catch (IllegalArgumentException _) {
       throw CallRefused.badRequest("a % in the form is not followed by two hex digits");
     }
     return fields;
@@ -104,7 +104,7 @@ final class Parameters {
   private static @Nullable Object parse(String json, String what) {
     try {
       return JacksonCodec.fromParser(JSON.createParser(json), Object.class);
-    } catch (DecodeException | IOException e) {
+    } catch (DecodeException | IOException _) {
       throw CallRefused.badRequest(what + " is not valid JSON, or has too many parts");
     }
   }

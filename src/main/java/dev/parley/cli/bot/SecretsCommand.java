@@ -81,8 +81,8 @@ abstract class SecretsCommand extends Command implements Runnable {
                 ? "the bot is in no such group; `parley bot --key FILE show` lists its groups"
                 : found.size() + " groups have this title: give the webhook of one of them");
       }
-      secrets.replaceHook(found.get(0).chat());
-      printer.printHook(secrets.group(found.get(0).chat()).orElseThrow());
+      secrets.replaceHook(found.getFirst().chat());
+      printer.printHook(secrets.group(found.getFirst().chat()).orElseThrow());
     }
   }
 }

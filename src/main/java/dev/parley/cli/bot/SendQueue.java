@@ -136,7 +136,7 @@ final class SendQueue implements Outbox.Listener {
       return text.withReplyTo(
           Optional.ofNullable(text.replyTo()).flatMap(this::messageId).orElse(null));
     }
-    Hash entryId = queued.targets().get(0);
+    Hash entryId = queued.targets().getFirst();
     if (queued instanceof Content.Delete) {
       // Only now are the chat's earlier entries sent, which may have keyboards too.
       numbers

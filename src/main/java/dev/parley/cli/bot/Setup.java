@@ -118,7 +118,7 @@ final class Setup {
       err.println(
           Printable.of(String.valueOf(refused.getMessage())) + " The bot starts without it.");
     }
-    String url = client.encrypted().plain().urls().get(0).toString();
+    String url = client.encrypted().plain().urls().getFirst().toString();
     account.rememberNode(URI.create(url.replaceFirst("/$", "")));
   }
 

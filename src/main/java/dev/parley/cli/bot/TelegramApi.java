@@ -129,7 +129,7 @@ final class TelegramApi {
         return new JsonArray(batch);
       }
       // Acknowledges updates that were all filtered out, since the bot program never sees them.
-      updates.confirmBefore(next.get(next.size() - 1).id() + 1);
+      updates.confirmBefore(next.getLast().id() + 1);
     }
   }
 
@@ -273,7 +273,7 @@ final class TelegramApi {
     FileDownload download =
         Optional.of(parts)
             .filter(Matcher::matches)
-            .flatMap(matched -> numbers.message(Long.parseLong(parts.group(1))))
+            .flatMap(_ -> numbers.message(Long.parseLong(parts.group(1))))
             .filter(target -> target.id() != null)
             .flatMap(target -> json.text(target.chat(), requireNonNull(target.id())))
             .flatMap(text ->

@@ -69,7 +69,7 @@ final class ChatFormat {
   List<String> dated(
       ChatPage page, @Nullable ReadPosition peerRead, boolean withIds, List<Hash> pins) {
     List<String> lines = new ArrayList<>();
-    page.rejected().forEach(rejected -> lines.add(0, rejected(rejected)));
+    page.rejected().forEach(rejected -> lines.addFirst(rejected(rejected)));
     MessageLines format = linesFor(page.messages());
     lines.addAll(
         format.page(

@@ -42,9 +42,9 @@ final class CheckedSearch {
           }
           Future<Void> done = Future.succeededFuture();
           for (Recipient chat : unchecked) {
-            done = done.compose(before -> outage == null ? check(chat) : Future.succeededFuture());
+            done = done.compose(_ -> outage == null ? check(chat) : Future.succeededFuture());
           }
-          return done.compose(all -> search(words, in, author, filter));
+          return done.compose(_ -> search(words, in, author, filter));
         });
   }
 

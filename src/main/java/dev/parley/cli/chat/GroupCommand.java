@@ -215,7 +215,7 @@ final class GroupCommand extends Command {
         if (chosen.isEmpty()) {
           throw new Failure("you are no admin of a group that waits for this key");
         }
-        link.await(NewKeyCommands.lines(link.chat(), List.of(change), one -> ""))
+        link.await(NewKeyCommands.lines(link.chat(), List.of(change), _ -> ""))
             .forEach(err()::println);
         chosen.forEach(group ->
             err()

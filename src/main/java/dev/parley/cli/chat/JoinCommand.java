@@ -138,7 +138,7 @@ final class JoinCommand extends Command implements Runnable {
   }
 
   private static URI url(BlockingClient node) {
-    return URI.create(node.client().urls().get(0).toString().replaceFirst("/$", ""));
+    return URI.create(node.client().urls().getFirst().toString().replaceFirst("/$", ""));
   }
 
   /**

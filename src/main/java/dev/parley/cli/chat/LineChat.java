@@ -264,7 +264,7 @@ final class LineChat implements Outbox.Listener {
     for (FileDownload file : message.downloads()) {
       downloads =
           downloads
-              .transform(previous -> client.save(file, directory))
+              .transform(_ -> client.save(file, directory))
               .onSuccess(saved -> notice("Saved " + saved))
               .onFailure(cause -> error("Not saved: " + Notices.of(cause)))
               .otherwiseEmpty();
@@ -376,7 +376,7 @@ final class LineChat implements Outbox.Listener {
   private void markRead(long position) {
     if (position > 0 && sendsReceipts.getAsBoolean()) {
       Recipient chat = requireNonNull(openChat);
-      receipts = receipts.transform(previous -> client.markRead(chat, position)).otherwiseEmpty();
+      receipts = receipts.transform(_ -> client.markRead(chat, position)).otherwiseEmpty();
     }
   }
 

@@ -42,6 +42,6 @@ final class MarkCommand extends Command implements Runnable {
     if (page.messages().isEmpty()) {
       throw new Failure("there is no message to mark as read");
     }
-    return page.messages().get(0).hlc();
+    return page.messages().getFirst().hlc();
   }
 }

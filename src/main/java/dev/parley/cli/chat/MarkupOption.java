@@ -63,7 +63,7 @@ final class MarkupOption {
       return Map.of(peer.address(), Role.MEMBER);
     }
     Hash group = chat.chat(client.address());
-    return await(client.group(group).map(Optional::of).recover(failure -> client.knownGroup(group)))
+    return await(client.group(group).map(Optional::of).recover(_ -> client.knownGroup(group)))
         .map(GroupDetails::members)
         .orElse(Map.of());
   }

@@ -44,7 +44,7 @@ record MessageLookup(ChatClient client, Recipient with) {
       throw new Failure(
           "the id of a message is the 4 to 64 hex digits that begin its line, as in `read --ids`");
     }
-    return id.length() == 2 * Hash.LENGTH ? Hash.parse(id) : find("message", id, any -> true).id();
+    return id.length() == 2 * Hash.LENGTH ? Hash.parse(id) : find("message", id, _ -> true).id();
   }
 
   private ChatMessage find(String noun, String id, Predicate<ChatMessage> wanted) {
@@ -59,7 +59,7 @@ record MessageLookup(ChatClient client, Recipient with) {
       if (found.size() > 1 && !id.isEmpty()) {
         throw new Failure("several " + noun + "s begin with " + id + ": write more of the id");
       } else if (!found.isEmpty()) {
-        return found.get(0);
+        return found.getFirst();
       }
       filter = page.next() == null ? null : filter.next(page.next());
     }

@@ -37,7 +37,7 @@ final class NewKeysCommand extends Command implements Runnable {
       List<NewKey> shown =
           accept.get() == null ? link.await(changes.list()) : List.of(find(link, accept.get()));
       if (accept.get() != null) {
-        link.await(changes.accept(shown.get(0)));
+        link.await(changes.accept(shown.getFirst()));
       }
       List<NewKey> open = link.await(changes.unaccepted());
       if (chat.json()) {

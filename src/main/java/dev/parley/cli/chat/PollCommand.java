@@ -53,7 +53,7 @@ final class PollCommand extends MessageCommand {
               text.replace(' ', 'T'), OffsetDateTime::from, LocalDateTime::from);
       return Instant.from(
           time instanceof LocalDateTime local ? local.atZone(ZoneId.systemDefault()) : time);
-    } catch (DateTimeParseException e) {
+    } catch (DateTimeParseException _) {
       throw new MalformedException("write a time such as 2027-01-09T09:30");
     }
   }

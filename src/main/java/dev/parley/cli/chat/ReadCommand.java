@@ -74,7 +74,7 @@ final class ReadCommand extends Command implements Runnable {
         // Only the user's last message shows a read receipt, so earlier pages have none.
         ReadPosition peerRead = paging.after() == null ? page.peerRead() : null;
         group
-            .filter(any -> paging.after() == null)
+            .filter(_ -> paging.after() == null)
             .ifPresent(it -> GroupInfoText.description(it.description()).forEach(out()::println));
         format.dated(page, peerRead, ids.get(), pins).forEach(out()::println);
       }

@@ -65,7 +65,7 @@ final class DemosChatSession implements Callable<Integer> {
       while (!over) {
         link.mail().print(Long.MAX_VALUE);
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -60,7 +60,7 @@ public final class DemosCommand extends Command {
     public void run() {
       String words = textOrInput(text.get());
       DemosOutput output = output(out(), target.json());
-      try (DemosLink<SignalingClient> link = target.open(output, nobody -> false)) {
+      try (DemosLink<SignalingClient> link = target.open(output, _ -> false)) {
         output.say(
             sent(peer.get(), Await.await(link.client().send(peer.get(), words)), target.json()));
       }
@@ -79,7 +79,7 @@ public final class DemosCommand extends Command {
     @Override
     public @Nullable Void call() throws InterruptedException {
       DemosOutput output = output(out(), target.json()).reading();
-      try (DemosLink<SignalingClient> link = target.open(output, nobody -> false)) {
+      try (DemosLink<SignalingClient> link = target.open(output, _ -> false)) {
         until.print(link.mail());
       }
       return null;

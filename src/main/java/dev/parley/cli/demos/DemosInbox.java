@@ -85,7 +85,7 @@ final class DemosInbox {
         Path file = listed.poll();
         try {
           return Optional.of(new Kept(file, new JsonObject(Files.readString(file))));
-        } catch (NoSuchFileException e) {
+        } catch (NoSuchFileException _) {
           // Another process has shown and deleted the message meanwhile.
         }
       }

@@ -116,7 +116,7 @@ final class DemosL2psCommand extends Command {
           output.say(new Line(line.text(entry.time()), json.put("status", entry.status())));
         }
         if (page.more() && !entries.isEmpty()) {
-          err().println("There is more: --before " + entries.get(0).time());
+          err().println("There is more: --before " + entries.getFirst().time());
         }
       }
     }
@@ -230,7 +230,7 @@ final class DemosL2psCommand extends Command {
   private static Instant time(String text) {
     try {
       return Instant.parse(text);
-    } catch (DateTimeParseException e) {
+    } catch (DateTimeParseException _) {
       throw new MalformedException(text + " is not a time such as 2026-11-21T12:00:00Z");
     }
   }

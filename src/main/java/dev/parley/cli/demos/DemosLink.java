@@ -52,7 +52,7 @@ final class DemosLink<C> implements AutoCloseable {
   private static void pause(DemosException why) {
     try {
       Thread.sleep(why.retryAfter().toMillis());
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw why;
     }

@@ -180,7 +180,7 @@ final class DemosLogCommand extends Command implements Callable<Integer> {
     PublicKey key;
     try {
       key = PublicKey.decode(signer.view());
-    } catch (MalformedException e) {
+    } catch (MalformedException _) {
       return "has an invalid public key";
     }
     String name = key.peerId().toString();

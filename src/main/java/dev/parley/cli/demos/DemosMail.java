@@ -46,7 +46,7 @@ final class DemosMail {
     try {
       inbox.keep(message);
       output.wake();
-    } catch (IOException e) {
+    } catch (IOException _) {
       // Prints a message that cannot be stored, since showing it out of order beats losing it.
       output.say(format.apply(message));
     }

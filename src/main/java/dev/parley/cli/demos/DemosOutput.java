@@ -69,7 +69,7 @@ final class DemosOutput {
     try {
       // Wait for a message that is being printed, but with a timeout: the output may be blocked.
       quiet = printing.tryLock(LOCK_TIMEOUT_MS, TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
     stopReading();

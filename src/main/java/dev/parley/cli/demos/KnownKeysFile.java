@@ -87,7 +87,7 @@ final class KnownKeysFile implements KnownKeys {
       return text instanceof String base64
           ? KemPublicKey.parse(Base64.getDecoder().decode(base64))
           : Optional.empty();
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return Optional.empty();
     }
   }
@@ -105,7 +105,7 @@ final class KnownKeysFile implements KnownKeys {
     }
     try {
       return new JsonObject(Buffer.buffer(Files.readAllBytes(file)));
-    } catch (DecodeException | ClassCastException e) {
+    } catch (DecodeException | ClassCastException _) {
       throw damaged();
     }
   }

@@ -82,7 +82,7 @@ final class DirectChat {
         handle(events.take());
       }
       return code;
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return LineConsole.INTERRUPTED;
     } finally {
@@ -108,7 +108,7 @@ final class DirectChat {
     if (left != null) {
       try {
         left.leave(commands.farewell()).await(GOODBYE_SECONDS, TimeUnit.SECONDS);
-      } catch (Exception e) {
+      } catch (Exception _) {
         // A failed goodbye is ignored, since the process is exiting.
       }
     }
@@ -119,7 +119,7 @@ final class DirectChat {
     try {
       lines.acquire();
       events.add(new Event.Entered(input));
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
@@ -215,7 +215,7 @@ final class DirectChat {
       // Don't wait for the send: the user must be able to quit even if the peer doesn't read.
       lines.release();
     } else {
-      sent.onComplete(written -> lines.release());
+      sent.onComplete(_ -> lines.release());
     }
   }
 

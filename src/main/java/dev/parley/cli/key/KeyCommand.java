@@ -171,7 +171,7 @@ public final class KeyCommand extends Command {
     }
     try {
       return SigningKey.of(HexFormat.of().parseHex(hex));
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       // Drops the cause, since its message would leak the secret.
       throw new Failure("a key has 64 hex digits, but this has other characters");
     }
@@ -182,7 +182,7 @@ public final class KeyCommand extends Command {
     try {
       String address = keyFile.json().getString("address", "");
       return Optional.of(Address.parse(address.startsWith("0x") ? address : "0x" + address));
-    } catch (ClassCastException | MalformedException e) {
+    } catch (ClassCastException | MalformedException _) {
       return Optional.empty();
     }
   }

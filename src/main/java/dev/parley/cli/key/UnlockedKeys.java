@@ -76,7 +76,7 @@ final class UnlockedKeys {
         directory = Optional.of(shared.resolve("parley-" + user()));
       }
       return directory.map(path -> new UnlockedKeys(path, InstantSource.system()));
-    } catch (IOException e) {
+    } catch (IOException _) {
       return Optional.empty();
     }
   }
@@ -106,7 +106,7 @@ final class UnlockedKeys {
           Files.deleteIfExists(entry);
         }
       }
-    } catch (IOException | RuntimeException | InvalidCipherTextException e) {
+    } catch (IOException | RuntimeException | InvalidCipherTextException _) {
       // A cache miss: the caller asks for the passphrase.
     }
     return Optional.empty();
@@ -133,7 +133,7 @@ final class UnlockedKeys {
         deleteAfter(entry, time);
         out.write(ByteBuffer.wrap(content));
       }
-    } catch (IOException | InvalidCipherTextException e) {
+    } catch (IOException | InvalidCipherTextException _) {
       // Caching is best-effort: the next command asks for the passphrase again.
     }
   }

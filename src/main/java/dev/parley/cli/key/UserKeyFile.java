@@ -168,7 +168,7 @@ public final class UserKeyFile {
     }
     try {
       Wallet.create(path(), key, passphrase().chosen(), cost);
-    } catch (FileAlreadyExistsException e) {
+    } catch (FileAlreadyExistsException _) {
       throw taken();
     } catch (IOException e) {
       throw new Failure("cannot write the key file " + path() + ": " + FailureText.of(e), e);
@@ -178,7 +178,7 @@ public final class UserKeyFile {
 
   /** Opens the file with the key that was just written into it. */
   UserKeyFile unlockedWith(SigningKey key) {
-    account = open(wallet -> key);
+    account = open(_ -> key);
     return this;
   }
 
@@ -218,7 +218,7 @@ public final class UserKeyFile {
       return new JacksonCodec().fromString(text) instanceof JsonObject json
           ? json
           : new JsonObject();
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       return new JsonObject();
     }
   }

@@ -23,7 +23,7 @@ public record BenchMachine(int cores, String model, String jdk, String system) {
           .map(line -> line.substring(line.indexOf(':') + 1).strip())
           .findFirst()
           .orElse(System.getProperty("os.arch"));
-    } catch (IOException e) {
+    } catch (IOException _) {
       return System.getProperty("os.arch");
     }
   }

@@ -108,7 +108,7 @@ final class LoadConnection {
     key.cancel();
     try {
       channel.close();
-    } catch (IOException e) {
+    } catch (IOException _) {
       // A failed close is ignored, since the connection is being discarded.
     }
     for (int i = 0; i < inFlight; i++) {

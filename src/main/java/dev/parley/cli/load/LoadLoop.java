@@ -122,7 +122,7 @@ final class LoadLoop implements AutoCloseable {
         if (connection.hasRoom()) {
           idle.add(connection);
         }
-      } catch (IOException e) {
+      } catch (IOException _) {
         replace(connection);
       }
     }
@@ -166,7 +166,7 @@ final class LoadLoop implements AutoCloseable {
       }
     } catch (ResponseParser.NotHttp e) {
       notHttp = e;
-    } catch (IOException | CancelledKeyException e) {
+    } catch (IOException | CancelledKeyException _) {
       replace(connection);
     }
   }
@@ -177,7 +177,7 @@ final class LoadLoop implements AutoCloseable {
     connection.close(recorder);
     try {
       connect();
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The node accepts no connections now; the run continues with the remaining ones.
     }
   }

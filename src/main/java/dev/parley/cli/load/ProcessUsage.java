@@ -26,7 +26,7 @@ public final class ProcessUsage {
       String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
       long ticks = Long.parseLong(fields[UTIME]) + Long.parseLong(fields[STIME]);
       return Optional.of(ticks * MICROS_PER_TICK);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return Optional.empty();
     }
   }
@@ -47,7 +47,7 @@ public final class ProcessUsage {
           .filter(line -> line.startsWith(name))
           .map(line -> Long.parseLong(line.substring(name.length()).replaceAll("\\D", "")))
           .findFirst();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return Optional.empty();
     }
   }

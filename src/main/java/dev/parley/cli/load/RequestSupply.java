@@ -107,7 +107,7 @@ final class RequestSupply implements AutoCloseable {
                 .mapToObj(index -> request(index, clock.millis()))
                 .toList());
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
       failure = e;

@@ -131,7 +131,7 @@ public final class SpawnedNode implements AutoCloseable {
     try {
       TimeUnit.SECONDS.sleep(STARTUP_SECONDS);
       process.destroyForcibly();
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
@@ -142,8 +142,8 @@ public final class SpawnedNode implements AutoCloseable {
         new Thread(
             () -> {
               try (out) {
-                out.lines().forEach(line -> {});
-              } catch (IOException | UncheckedIOException e) {
+                out.lines().forEach(_ -> {});
+              } catch (IOException | UncheckedIOException _) {
                 // The pipe closes when the child process exits.
               }
             },
@@ -154,7 +154,7 @@ public final class SpawnedNode implements AutoCloseable {
 
   private String lastLogLine() throws IOException {
     List<String> lines = Files.readAllLines(directory.resolve("stderr"));
-    return lines.isEmpty() ? "it said nothing" : lines.get(lines.size() - 1);
+    return lines.isEmpty() ? "it said nothing" : lines.getLast();
   }
 
   /** Returns the URL of a listener in the ready line, such as {@code http} or {@code https}. */
@@ -191,13 +191,13 @@ public final class SpawnedNode implements AutoCloseable {
       if (!process.waitFor(SHUTDOWN_SECONDS, TimeUnit.SECONDS)) {
         process.destroyForcibly().waitFor();
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       process.destroyForcibly();
       Thread.currentThread().interrupt();
     }
     try (Stream<Path> files = Files.walk(directory)) {
       files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
-    } catch (IOException e) {
+    } catch (IOException _) {
       // Leftover files are left to the system's cleanup of its temporary directory.
     }
   }

@@ -46,7 +46,7 @@ final class GroupRemoval {
     JsonObject json =
         new JsonObject().put("removed", person.toString()).put("chat_id", group.chat().toHex());
     attempt(session.link().client().groups().remove(group.chat(), person), "Cannot remove " + what)
-        .ifPresent(receipt -> session.print("removed " + what, json));
+        .ifPresent(_ -> session.print("removed " + what, json));
   }
 
   private <T> Optional<T> attempt(Future<T> step, String problem) {

@@ -64,7 +64,7 @@ final class People {
     if (found.size() > 1) {
       throw new Failure(found.size() + " people have this name: give the address of one of them");
     }
-    return new Target(found.get(0).address(), found.get(0).standing().equals(NODE));
+    return new Target(found.getFirst().address(), found.getFirst().standing().equals(NODE));
   }
 
   /** Compares the names as they are shown, with or without the quotes. */

@@ -124,7 +124,7 @@ public final class NodeCommand extends Command implements Callable<Integer> {
   public Integer call() throws Exception {
     NodeConfig settings = NodeConfig.load(config.get(), System.getenv(), flags());
     Logging.configure(settings.logLevel(), settings.jsonLog());
-    settings.cluster().ifPresent(cluster -> Logging.silenceClusterConnections());
+    settings.cluster().ifPresent(_ -> Logging.silenceClusterConnections());
     Logging.watchErrors(this::endUnlessStarted);
     NativeLibraries.loadAll(settings.options().data());
     log().info("signatures by {}", Secp256k1.load().name());
@@ -152,7 +152,7 @@ public final class NodeCommand extends Command implements Callable<Integer> {
               page(settings.options(), node),
               node.firstLink() == null ? "" : "; the first link follows when it does"));
     }
-    node.certified().onSuccess(certified -> invite(settings, node));
+    node.certified().onSuccess(_ -> invite(settings, node));
     return RUNS_ON;
   }
 
@@ -288,7 +288,7 @@ public final class NodeCommand extends Command implements Callable<Integer> {
     if (node.httpsPort() >= 0) {
       listening += " https=" + settings.options().http().https().url(node.httpsPort());
     }
-    String met = node.peerAddresses().isEmpty() ? "" : " p2p=" + node.peerAddresses().get(0);
+    String met = node.peerAddresses().isEmpty() ? "" : " p2p=" + node.peerAddresses().getFirst();
     StringBuilder others = new StringBuilder();
     node.listeners().forEach((role, at) -> others.append(" " + role + "=" + at));
     return listening + met + others + " node=" + node.peerId();
@@ -304,13 +304,13 @@ public final class NodeCommand extends Command implements Callable<Integer> {
             .info(
                 "stopped; writing a class archive for faster starts, once. This can take half a minute");
       }
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       System.err.println("parley node: did not stop cleanly within " + seconds + " seconds");
       code = 1;
     } catch (Exception e) {
       System.err.println("parley node: did not stop cleanly: " + e.getMessage());
       code = 1;
-    } catch (LinkageError e) {
+    } catch (LinkageError _) {
       System.err.println(
           "parley node: did not stop cleanly, because its jar was replaced while it ran");
       code = 1;

@@ -225,8 +225,8 @@ final class PublicUrlCheck {
   private static Future<Answer> headOf(HttpClientResponse response) {
     if (response.statusCode() == 101) {
       // Without these handlers, Vert.x logs an error when the connection is closed.
-      response.request().exceptionHandler(closed -> {});
-      response.exceptionHandler(closed -> {});
+      response.request().exceptionHandler(_ -> {});
+      response.exceptionHandler(_ -> {});
       return Future.succeededFuture(new Answer(101, ""));
     }
     Promise<Void> read = Promise.promise();
@@ -238,7 +238,7 @@ final class PublicUrlCheck {
         read.tryComplete();
       }
     });
-    return read.future().map(done -> new Answer(response.statusCode(), head.toString()));
+    return read.future().map(_ -> new Answer(response.statusCode(), head.toString()));
   }
 
   private static CheckResult passed(String claim) {

@@ -90,7 +90,7 @@ public final class RestoreCommand extends Command implements Callable<Integer> {
     List<Backup> backups = backups();
     if (!isReadOnly) {
       requireOneNode(backups);
-      restore(backups.get(backups.size() - 1));
+      restore(backups.getLast());
       return 0;
     }
     BackupCheck files = new BackupCheck();

@@ -125,7 +125,7 @@ public final class WebCommand extends Command implements Callable<Integer> {
           .redirectOutput(Redirect.DISCARD)
           .redirectError(Redirect.DISCARD)
           .start();
-    } catch (IOException e) {
+    } catch (IOException _) {
       // No browser launcher is installed, so the user has to open the printed URL.
     }
   }

@@ -166,7 +166,7 @@ public final class BlockingClient implements AutoCloseable {
     NodeList nodes = client.requests().nodes();
     if (err != null && nodes.isAtLearnedNode()) {
       err.println(
-          nodes.given().get(0) + " does not respond. Using " + nodes.current() + " instead.");
+          nodes.given().getFirst() + " does not respond. Using " + nodes.current() + " instead.");
       err.flush();
     }
     await(chat == null ? client.close() : chat.close());

@@ -35,7 +35,7 @@ public final class FailureHandler
 
   private static String unmatched(UnmatchedArgumentException failure) {
     List<String> meant = failure.getSuggestions();
-    String argument = failure.getUnmatched().get(0);
+    String argument = failure.getUnmatched().getFirst();
     String unknown = describe(failure) + ": " + argument;
     boolean takesText =
         failure.getCommandLine().getCommandSpec().positionalParameters().stream()
@@ -43,7 +43,7 @@ public final class FailureHandler
     if (takesText && failure.isUnknownOption() && !argument.startsWith("--")) {
       return unknown + "; put -- before a text that begins with a dash";
     }
-    return unknown + (meant.isEmpty() ? "" : "; did you mean " + meant.get(0) + "?");
+    return unknown + (meant.isEmpty() ? "" : "; did you mean " + meant.getFirst() + "?");
   }
 
   private static String describe(UnmatchedArgumentException failure) {

@@ -96,7 +96,7 @@ final class LineEditor implements LineConsole {
               .dumb(false)
               .encoding(charset())
               .build());
-    } catch (IOException | IllegalStateException e) {
+    } catch (IOException | IllegalStateException _) {
       return Optional.empty();
     }
   }
@@ -121,11 +121,11 @@ final class LineEditor implements LineConsole {
         reader.option(LineReader.Option.ERASE_LINE_ON_FINISH, false);
         String text = reader.readLine(PROMPT);
         (splitsPaste ? text.lines() : Stream.of(text)).map(Input.Typed::new).forEach(inputs);
-      } catch (UserInterruptException e) {
+      } catch (UserInterruptException _) {
         if (!closed) {
           inputs.accept(new Input.Interrupted());
         }
-      } catch (EndOfFileException e) {
+      } catch (EndOfFileException _) {
         inputs.accept(new Input.Ended());
         return;
       }
@@ -153,9 +153,9 @@ final class LineEditor implements LineConsole {
         typing.join(CLOSING_MILLIS);
       }
       terminal.close();
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The terminal was closed.
     }
   }

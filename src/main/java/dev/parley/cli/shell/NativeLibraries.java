@@ -80,7 +80,7 @@ public final class NativeLibraries {
     try (NativeDirectory directory = NativeDirectory.in(parent)) {
       System.setProperty(SQLITE_TEMPORARY, directory.path().toString());
       return SQLiteJDBCLoader.initialize();
-    } catch (Exception e) {
+    } catch (Exception _) {
       return false;
     } finally {
       System.clearProperty(SQLITE_TEMPORARY);
@@ -104,7 +104,7 @@ public final class NativeLibraries {
       }
       // On a file system that is mounted noexec, no file is executable.
       return file.toFile().setExecutable(true) && Files.isExecutable(file);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }
@@ -141,7 +141,7 @@ public final class NativeLibraries {
       unpackAndLoadSecp256k1(directory.path());
       others.run();
       return true;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     } finally {
       PROPERTIES.forEach(System::clearProperty);

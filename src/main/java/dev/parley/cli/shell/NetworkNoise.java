@@ -42,7 +42,7 @@ final class NetworkNoise extends Filter<ILoggingEvent> {
   private synchronized boolean tryTake(ILoggingEvent event) {
     long slowTime = event.getTimeStamp() / SECONDS_PER_LINE;
     return lines
-        .computeIfAbsent(event.getLoggerName(), first -> new TokenBucket(1, BURST, slowTime))
+        .computeIfAbsent(event.getLoggerName(), _ -> new TokenBucket(1, BURST, slowTime))
         .tryTake(slowTime);
   }
 

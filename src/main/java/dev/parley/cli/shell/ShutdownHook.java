@@ -14,7 +14,7 @@ public final class ShutdownHook implements AutoCloseable {
   public void close() {
     try {
       Runtime.getRuntime().removeShutdownHook(hook);
-    } catch (IllegalStateException e) {
+    } catch (IllegalStateException _) {
       // The JVM is already shutting down, so the hook cannot be removed.
     }
   }

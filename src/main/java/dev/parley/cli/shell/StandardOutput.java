@@ -93,7 +93,7 @@ public final class StandardOutput extends OutputStream {
     try {
       out.getChannel().position();
       return true;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }

@@ -73,7 +73,7 @@ public final class Account {
     SecureRandom random = new SecureRandom();
     SigningKey key = SigningKey.random(random);
     Wallet.create(keyFile, key, passphrase, Wallet.Cost.STANDARD);
-    Account account = unlock(keyFile, wallet -> key);
+    Account account = unlock(keyFile, _ -> key);
     OwnKeys.create(ChatStorageImpl.of(account.storage()).keys(), random);
     return account;
   }
@@ -126,7 +126,7 @@ public final class Account {
   public Optional<URI> node() {
     try {
       return Optional.ofNullable(node).map(url -> checked(URI.create(url.toString())));
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw new UnusableKeyException(
           "the field " + NODE + " in " + file + " is not the URL of a node");
     }
@@ -146,7 +146,7 @@ public final class Account {
   }
 
   private URI checked(URI url) {
-    return ClientOptions.of(url, key).nodes().get(0);
+    return ClientOptions.of(url, key).nodes().getFirst();
   }
 
   /**
@@ -213,7 +213,7 @@ public final class Account {
       if (new JacksonCodec().fromString(text) instanceof JsonObject json) {
         return json;
       }
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       // The parse error is reported below, without quoting the file's content.
     }
     throw new UnusableKeyException("a wallet is a JSON object, this is not");

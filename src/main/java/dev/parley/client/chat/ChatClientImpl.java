@@ -120,7 +120,7 @@ public final class ChatClientImpl implements ChatClient {
     this.housekeeping = new HousekeepingSchedule(reader);
     this.purgedDeletes = new PurgedDeletes(reader, writer);
     this.nodes = KnownNodes.keep(client.plain(), storage.document("nodes"));
-    client.onKeys(chat -> List.copyOf(streams).forEach(ChatStream::wake));
+    client.onKeys(_ -> List.copyOf(streams).forEach(ChatStream::wake));
     procedures.start(reader::eraseExpired);
   }
 
@@ -361,13 +361,13 @@ public final class ChatClientImpl implements ChatClient {
    * have no event stream.
    */
   public Future<Void> runHousekeepingIfDue() {
-    return housekeeping.runIfDue().compose(done -> purgedDeletes.runIfDue());
+    return housekeeping.runIfDue().compose(_ -> purgedDeletes.runIfDue());
   }
 
   /** Erases expired and deleted messages in the background, unless such a run is in progress. */
   private void eraseDue() {
     if (isErasing.compareAndSet(false, true)) {
-      procedures.start(reader::eraseDue).onComplete(done -> isErasing.set(false));
+      procedures.start(reader::eraseDue).onComplete(_ -> isErasing.set(false));
     }
   }
 
@@ -408,7 +408,7 @@ public final class ChatClientImpl implements ChatClient {
 
   @Override
   public ReadStream<ChatEvent> events(@Nullable String after) {
-    return chatStream(after, (event, events) -> events);
+    return chatStream(after, (_, events) -> events);
   }
 
   @Override
@@ -469,7 +469,7 @@ public final class ChatClientImpl implements ChatClient {
 
   @Override
   public Future<Void> fetchAll() {
-    return fetchAll(progress -> {}).mapEmpty();
+    return fetchAll(_ -> {}).mapEmpty();
   }
 
   /**
@@ -657,8 +657,7 @@ public final class ChatClientImpl implements ChatClient {
           Optional<GroupUpdate> arrival =
               op.type() == OpType.ADD ? GroupUpdate.of(op, state, ops, true) : Optional.empty();
           return arrival
-              .filter(
-                  any -> !await(client.takeNewReaders(op.chat(), op.target()::equals)).isEmpty())
+              .filter(_ -> !await(client.takeNewReaders(op.chat(), op.target()::equals)).isEmpty())
               .or(() -> GroupUpdate.of(op, state, ops, false));
         });
   }
@@ -687,9 +686,9 @@ public final class ChatClientImpl implements ChatClient {
   public Future<Void> close() {
     Future<?> settled = Future.join(client.flushKeyExchange(), writer.hints.flush());
     return (settled.isComplete() ? settled : settled.timeout(SETTLE_SECONDS, TimeUnit.SECONDS))
-        .transform(done -> nodes.saveWrites())
-        .transform(saved -> procedures.start(storage::release))
-        .transform(released -> client.plain().close());
+        .transform(_ -> nodes.saveWrites())
+        .transform(_ -> procedures.start(storage::release))
+        .transform(_ -> client.plain().close());
   }
 
   public SkippedMessages skipped() {

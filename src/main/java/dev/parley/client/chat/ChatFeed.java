@@ -315,7 +315,7 @@ final class ChatFeed {
               : null;
       return state != null
           && !state.requireGroup().mayWrite(state.membership(typing.author()).role());
-    } catch (ApiException | UnreachableException | UntrustedResponseException e) {
+    } catch (ApiException | UnreachableException | UntrustedResponseException _) {
       // Drops the typing indicator, which is not worth a retry.
       return true;
     }
@@ -334,7 +334,7 @@ final class ChatFeed {
     return !blocking.users().isEmpty()
         && chat instanceof Recipient.Group group
         && blocking.isInvitation(chat, await(client.groupState(group.chat()).otherwiseEmpty()))
-        && !accepted.computeIfAbsent(chat, any -> await(client.isListedAsAccepted(chat)));
+        && !accepted.computeIfAbsent(chat, _ -> await(client.isListedAsAccepted(chat)));
   }
 
   /**
@@ -409,7 +409,7 @@ final class ChatFeed {
     }
     if (message.read().awaitsKey()) {
       waiting
-          .computeIfAbsent(message.chat(), any -> new BoundedMap<>(MAX_EMITTED))
+          .computeIfAbsent(message.chat(), _ -> new BoundedMap<>(MAX_EMITTED))
           .put(message.id(), true);
     }
     if (message.isShown() || !message.read().awaitsKey()) {

@@ -116,7 +116,7 @@ final class ChatReader {
       settings
           .deletedSince(before)
           .forEach(chat -> storage.history().eraseDeleted(chat, self, settings));
-    } catch (StorageException e) {
+    } catch (StorageException _) {
       // The deleted messages stay hidden, and erasing them is retried at the next start.
     }
   }
@@ -310,7 +310,7 @@ final class ChatReader {
     tryToFetch(() ->
         storage
             .history()
-            .eraseExpired(self, chat -> sync.facts(chat, user -> false), confirmedNowMs()));
+            .eraseExpired(self, chat -> sync.facts(chat, _ -> false), confirmedNowMs()));
   }
 
   /**
@@ -354,7 +354,7 @@ final class ChatReader {
           await(client.groupState(group));
           catchUp(chat, false, MAX_PAGE, () -> Position.START);
         });
-    ChatFacts facts = sync.facts(chat, user -> false);
+    ChatFacts facts = sync.facts(chat, _ -> false);
     if (failure == null) {
       storage.history().eraseHidden(group, facts, confirmedNowMs());
     } else if (ApiException.hasCode(failure, "not_member")) {

@@ -356,7 +356,7 @@ final class ChatWriter {
         onSigned ->
             client.send(
                 to,
-                timer -> draft,
+                _ -> draft,
                 new Delivery(
                     WriteConcern.COMMITTED, replacedTs, isTargetShared, check.andThen(onSigned))));
   }
@@ -389,7 +389,7 @@ final class ChatWriter {
     } else if (!change.type().isChange()) {
       return post(chat, change.toDraft(), 0, false, check);
     }
-    Hash id = change.targets().get(0);
+    Hash id = change.targets().getFirst();
     String verb = change instanceof Content.Vote ? "vote on" : "react to";
     ChatMessage target =
         change instanceof Content.Edit
@@ -475,7 +475,7 @@ final class ChatWriter {
    */
   private void requireRole(Recipient chat, List<ChatMessage> deleted, long hlc) {
     ChatReader.tryToFetch(() -> await(client.readGroup(chat.chat(self))));
-    ChatFacts facts = reader.sync.facts(chat, user -> false);
+    ChatFacts facts = reader.sync.facts(chat, _ -> false);
     Predicate<ChatMessage> isAllowed =
         text ->
             facts.people().isSamePerson(text.author(), self)
@@ -488,7 +488,7 @@ final class ChatWriter {
   /** Signs copies of the deletes of other users' texts. See {@link PurgedDeletes}. */
   void copyDeletes(Recipient group, List<FullMessage> texts) {
     List<Hash> ids = texts.stream().flatMap(text -> text.ids().stream()).distinct().toList();
-    postDeletes(group, ids, true, signed -> {});
+    postDeletes(group, ids, true, _ -> {});
   }
 
   private @Nullable Sent postDeletes(

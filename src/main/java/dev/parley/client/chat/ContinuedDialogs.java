@@ -83,15 +83,15 @@ final class ContinuedDialogs {
   static ReadResult<ChatPage> join(List<ReadResult<ChatPage>> parts, boolean hasMoreParts) {
     List<ChatPage> pages = parts.stream().map(ReadResult::page).toList();
     List<ChatMessage> all = pages.stream().flatMap(page -> page.all().stream()).toList();
-    String next = pages.get(pages.size() - 1).next();
+    String next = pages.getLast().next();
     return new ReadResultImpl<>(
         new ChatPageImpl(
             all,
             pages.stream().flatMap(page -> page.rejected().stream()).toList(),
-            next == null && hasMoreParts ? all.get(all.size() - 1).position().toString() : next,
-            pages.get(0).peerRead(),
-            pages.get(0).readPosition(),
+            next == null && hasMoreParts ? all.getLast().position().toString() : next,
+            pages.getFirst().peerRead(),
+            pages.getFirst().readPosition(),
             pages.stream().allMatch(ChatPage::hasAllChanges)),
-        parts.get(0).failure());
+        parts.getFirst().failure());
   }
 }

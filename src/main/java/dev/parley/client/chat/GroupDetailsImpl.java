@@ -33,9 +33,7 @@ record GroupDetailsImpl(
   static GroupDetails of(
       GroupState state, List<MemberOp> ops, Address self, Pins pins, KeyChanges keyChanges) {
     Map<Address, Role> members = new HashMap<>();
-    state
-        .users()
-        .forEach((user, membership) -> members.compute(user, (key, none) -> membership.role()));
+    state.users().forEach((user, membership) -> members.compute(user, (_, _) -> membership.role()));
     keyChanges.obsoleteAmong(members.keySet()).forEach(members::remove);
 
     long joined = state.membership(self).since();

@@ -132,7 +132,7 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
         .max(Comparator.comparingLong(MemberOp::hlc))
         .filter(before -> before.title().equals(op.title()))
         .filter(before -> !before.terms().bytes(Term.PICTURE).equals(picture))
-        .map(before -> picture.isEmpty() ? Action.PICTURE_REMOVED : Action.PICTURE_SET)
+        .map(_ -> picture.isEmpty() ? Action.PICTURE_REMOVED : Action.PICTURE_SET)
         .orElse(Action.RENAMED);
   }
 

@@ -83,7 +83,7 @@ final class HousekeepingSchedule {
     }
     // Stores the time only on success, so that the next process repeats a round that could not
     // reach the node.
-    stored.update(old -> encode(nowMs));
+    stored.update(_ -> encode(nowMs));
   }
 
   /**

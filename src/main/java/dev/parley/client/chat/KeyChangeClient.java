@@ -164,7 +164,7 @@ public final class KeyChangeClient {
     // Never re-adds a new key that has left the group or was removed from it.
     if (role != null && state.membership(change.key()).grants().isEmpty()) {
       if (!GroupClientImpl.isFull(state)) {
-        steps.add(0, Change.add(change.key(), role));
+        steps.addFirst(Change.add(change.key(), role));
       } else if (!steps.isEmpty()) {
         steps.add(Change.add(change.key(), role));
       }

@@ -51,7 +51,7 @@ final class KnownNodes {
     this.client = client;
     this.store = store;
     this.nodes = client.requests().nodes();
-    this.home = nodes.given().get(0).toString();
+    this.home = nodes.given().getFirst().toString();
   }
 
   /**
@@ -63,8 +63,8 @@ final class KnownNodes {
     Future<?> loaded = client.compute(known::load).onFailure(KnownNodes::log).otherwiseEmpty();
     known.nodes.keepUpToDate(
         loaded,
-        () -> loaded.onSuccess(done -> known.refreshIfDue()),
-        () -> loaded.onSuccess(done -> known.refresh()));
+        () -> loaded.onSuccess(_ -> known.refreshIfDue()),
+        () -> loaded.onSuccess(_ -> known.refresh()));
     return known;
   }
 
@@ -128,9 +128,9 @@ final class KnownNodes {
         .compose(found -> client.compute(() -> store.update(old -> with(old, found, now))))
         // Retries early: a new user is refused until the join, and would otherwise have no failover
         // node for an hour.
-        .onFailure(failure -> queriedMs.compareAndSet(now, now - REFRESH_MS + RETRY_MS))
+        .onFailure(_ -> queriedMs.compareAndSet(now, now - REFRESH_MS + RETRY_MS))
         .onFailure(KnownNodes::log)
-        .onComplete(done -> {
+        .onComplete(_ -> {
           if (wanted.addAndGet(-served) > 0) {
             ask();
           }

@@ -48,7 +48,7 @@ final class MentionHints {
           reader.inBackground(
               () -> reader.view().find(chat, id).ifPresent(sent -> post(chat, sent)));
       running.add(hints);
-      hints.onComplete(done -> running.remove(hints));
+      hints.onComplete(_ -> running.remove(hints));
     }
   }
 

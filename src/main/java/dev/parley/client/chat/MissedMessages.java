@@ -174,7 +174,7 @@ final class MissedMessages {
     plain
         .requests()
         .pause(failures == 0 ? 0 : BACKOFF.jittered(failures - 1, SharedRandom.INSTANCE))
-        .compose(paused -> plain.procedures().start(() -> fetch(resync, fromMs)))
+        .compose(_ -> plain.procedures().start(() -> fetch(resync, fromMs)))
         .onComplete(result -> {
           Throwable cause = result.cause();
           boolean isTransient =

@@ -112,7 +112,7 @@ public final class NameResolver {
               noun,
               name));
     }
-    return matches.get(0);
+    return matches.getFirst();
   }
 
   /** Returns the user's conversations without the message requests of strangers. */

@@ -257,7 +257,7 @@ public final class OutboxImpl implements Outbox {
     client
         .requests()
         .pause(BACKOFF.jittered(failures, SharedRandom.INSTANCE))
-        .onComplete(paused -> {
+        .onComplete(_ -> {
           if (delays.get(lane) == delay) {
             schedule(lane);
           }

@@ -113,7 +113,7 @@ final class OutboxSender {
     Hash messageId;
     try {
       messageId = send(item);
-    } catch (StaleEntryException e) {
+    } catch (StaleEntryException _) {
       return;
     } catch (RuntimeException failure) {
       handleFailure(item, failure);

@@ -200,7 +200,7 @@ final class OutboxStore {
     for (int i = 0; i < files.size(); i++) {
       FileUpload file = files.get(i);
       if (file.path().isEmpty()) {
-        fileDocument(item, i).update(none -> Bytes.of(file.readAll()));
+        fileDocument(item, i).update(_ -> Bytes.of(file.readAll()));
       }
     }
     setQueue(chat, queue.with(item));
@@ -370,9 +370,9 @@ final class OutboxStore {
   }
 
   private void delete(Item item) {
-    document(item.chat, item.sequence).update(old -> Bytes.EMPTY);
+    document(item.chat, item.sequence).update(_ -> Bytes.EMPTY);
     for (int i = 0; i < item.paths().size(); i++) {
-      fileDocument(item, i).update(old -> Bytes.EMPTY);
+      fileDocument(item, i).update(_ -> Bytes.EMPTY);
     }
   }
 
@@ -420,7 +420,7 @@ final class OutboxStore {
   }
 
   private static void write(DeviceStore document, JsonObject json) {
-    document.update(old -> json.isEmpty() ? Bytes.EMPTY : encode(json));
+    document.update(_ -> json.isEmpty() ? Bytes.EMPTY : encode(json));
   }
 
   private static Bytes encode(JsonObject json) {

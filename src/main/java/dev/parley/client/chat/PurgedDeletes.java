@@ -60,9 +60,9 @@ final class PurgedDeletes {
     dueMs.set(Long.MAX_VALUE);
     return reader
         .inBackground(this::run)
-        .andThen(done -> isRunning.set(false))
+        .andThen(_ -> isRunning.set(false))
         // Runs again if an event has asked for that during the run.
-        .compose(done -> dueMs.get() == 0 ? runIfDue() : Future.succeededFuture());
+        .compose(_ -> dueMs.get() == 0 ? runIfDue() : Future.succeededFuture());
   }
 
   private void run() {
@@ -85,7 +85,7 @@ final class PurgedDeletes {
 
   private void copy(Recipient.Group group, Set<Address> purged) {
     List<Hash> targets =
-        history.takenDownBy(group.chat(), purged, reader.sync.facts(group, user -> false));
+        history.takenDownBy(group.chat(), purged, reader.sync.facts(group, _ -> false));
     if (targets.isEmpty() || !mayNeedCopies(group, targets)) {
       return;
     }
@@ -94,7 +94,7 @@ final class PurgedDeletes {
       retryLater();
       return;
     }
-    ChatFacts facts = reader.sync.facts(group, user -> false);
+    ChatFacts facts = reader.sync.facts(group, _ -> false);
     writer.copyDeletes(
         group,
         targets.stream()
@@ -105,7 +105,7 @@ final class PurgedDeletes {
   }
 
   private boolean mayNeedCopies(Recipient.Group group, List<Hash> targets) {
-    ChatFacts facts = reader.sync.facts(group, user -> false);
+    ChatFacts facts = reader.sync.facts(group, _ -> false);
     return isAdmin(facts)
         && targets.stream()
             .map(id -> history.find(group.chat(), id))

@@ -91,7 +91,9 @@ final class StoreView {
 
   /** Computes something from a stored message; empty if that is null or fails. */
   private <T> Optional<T> attempt(FullMessage message, Supplier<@Nullable T> work) {
-    return storage.skipped().attempt(message.attempts().get(0).chat(), message.posted().id(), work);
+    return storage
+        .skipped()
+        .attempt(message.attempts().getFirst().chat(), message.posted().id(), work);
   }
 
   private boolean test(FullMessage message, BooleanSupplier condition) {
@@ -107,7 +109,8 @@ final class StoreView {
     Posted posted = message.posted();
     // The readers of a channel may send changes and nothing else.
     boolean mayWrite =
-        message.attempts().get(0).isChange() || facts(chat).mayWrite(posted.author(), posted.hlc());
+        message.attempts().getFirst().isChange()
+            || facts(chat).mayWrite(posted.author(), posted.hlc());
     return mayWrite
         && facts(chat).counts(posted)
         && isMeantForUser(chat, message.read())
@@ -134,7 +137,7 @@ final class StoreView {
         || facts(chat).wasMember(self, read.message().hlc())
         || read.isShared()
             && hasHistory.computeIfAbsent(
-                chat, any -> group.hasHistory(storage.groups().ops(chat.chat(self))));
+                chat, _ -> group.hasHistory(storage.groups().ops(chat.chat(self))));
   }
 
   /** Whether a message is by somebody who may send nothing to its chat. */
@@ -192,7 +195,7 @@ final class StoreView {
 
   private Stream<FullMessage> shown(Recipient chat, Stream<FullMessage> stored) {
     return stored.filter(
-        one -> one.attempts().get(0).isShown() && test(one, () -> isVisible(chat, one)));
+        one -> one.attempts().getFirst().isShown() && test(one, () -> isVisible(chat, one)));
   }
 
   /**
@@ -223,7 +226,7 @@ final class StoreView {
     while (!blocking.hidesDialog(chat) && stored.hasNext()) {
       FullMessage message = stored.next();
       Posted posted = message.posted();
-      boolean isOfShownKind = message.attempts().get(0).isShown();
+      boolean isOfShownKind = message.attempts().getFirst().isShown();
       if (isByNonMember(chat, posted.author(), posted.hlc())) {
         strangers.add(
             new RejectedImpl(
@@ -283,26 +286,24 @@ final class StoreView {
             .iterator();
     while (found.size() <= filter.limit() && stored.hasNext()) {
       FullMessage message = stored.next();
-      Recipient chat = Recipient.of(message.attempts().get(0).read().message(), self);
+      Recipient chat = Recipient.of(message.attempts().getFirst().read().message(), self);
       if ((isAuthor == null || isAuthor.test(message.posted().author()))
           && test(message, () -> matches(chat, message, wanted))) {
         showIfVisible(chat, message).ifPresent(one -> found.add(one.withoutGap()));
       }
     }
     List<ChatMessage> page = found.stream().limit(filter.limit()).toList();
-    String next =
-        page.size() < found.size() ? page.get(page.size() - 1).position().toString() : null;
+    String next = page.size() < found.size() ? page.getLast().position().toString() : null;
     return new ChatPageImpl(page, List.of(), next, null, 0, false);
   }
 
   private boolean matches(Recipient chat, FullMessage message, SearchWords wanted) {
     MessageView view = message.view(facts(chat), nowMs);
-    return message.attempts().get(0).isShown()
+    return message.attempts().getFirst().isShown()
         && view.state() == MessageView.State.SHOWN
         && !(view.content() instanceof Content.Unreadable)
         && wanted.areIn(
-            Markdown.withLabels(
-                view.content().searchText(), view.content().markup(), mention -> " "));
+            Markdown.withLabels(view.content().searchText(), view.content().markup(), _ -> " "));
   }
 
   /** Whether a change has an effect, or may have one when its target arrives. */

@@ -37,7 +37,7 @@ public final class OneTimeCipher {
     }
     try {
       return process(false, key, header, sealed);
-    } catch (InvalidCipherTextException e) {
+    } catch (InvalidCipherTextException _) {
       throw new MalformedException("box", "was changed, or belongs to another chat or author");
     }
   }

@@ -125,7 +125,7 @@ public record AttachmentImpl(
     ByteBuffer in = ByteBuffer.wrap(item.value().view());
     try {
       return Optional.of(read(in));
-    } catch (MalformedException e) {
+    } catch (MalformedException _) {
       return Optional.empty();
     }
   }

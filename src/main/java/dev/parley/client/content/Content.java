@@ -40,8 +40,8 @@ public sealed interface Content {
      * A response that is not a vote. For their shared number, {@link #of} returns {@link #VOTE}.
      */
     RESPONSE(19, Use.RESPONSE, Response::parse),
-    UNKNOWN(-1, Use.SHOWN, fields -> Optional.empty()),
-    UNREADABLE(-1, Use.SHOWN, fields -> Optional.empty());
+    UNKNOWN(-1, Use.SHOWN, _ -> Optional.empty()),
+    UNREADABLE(-1, Use.SHOWN, _ -> Optional.empty());
 
     private enum Use {
       /** Displayed as a line in the chat. */
@@ -322,7 +322,7 @@ public sealed interface Content {
       if (!text.isEmpty() || files.isEmpty()) {
         return text;
       }
-      return files.size() == 1 ? files.get(0).label() : "[" + files.size() + " files]";
+      return files.size() == 1 ? files.getFirst().label() : "[" + files.size() + " files]";
     }
 
     @Override
@@ -435,7 +435,7 @@ public sealed interface Content {
     private static Optional<Content> parse(Draft fields) {
       return new ContentItems(fields.control())
           .target()
-          .filter(target -> isValid(fields.text()))
+          .filter(_ -> isValid(fields.text()))
           .map(target -> new Reaction(target, fields.text()));
     }
 

@@ -193,7 +193,7 @@ final class ContentItems {
    */
   private Optional<ByteBuffer> first(int type, int length) {
     List<ByteBuffer> values = all(type, length, 1);
-    return values.isEmpty() ? Optional.empty() : Optional.of(values.get(0));
+    return values.isEmpty() ? Optional.empty() : Optional.of(values.getFirst());
   }
 
   /**

@@ -200,7 +200,7 @@ public record IdentityBlob(List<Item> items) {
     try {
       String name = Utf8.decode(value.view(), 0, value.length(), "name");
       return value.equals(nameItem(name)) ? Optional.of(name) : Optional.empty();
-    } catch (MalformedException e) {
+    } catch (MalformedException _) {
       return Optional.empty();
     }
   }

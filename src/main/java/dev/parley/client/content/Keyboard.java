@@ -140,7 +140,7 @@ public record Keyboard(Kind kind, List<List<Button>> rows) {
       Object json = Json.decodeValue(Utf8.decode(encoded, 1, encoded.length - 1, "keyboard"));
       return Optional.of(
           new Keyboard(Kind.values()[kind], listOf(json, row -> listOf(row, Keyboard::buttonOf))));
-    } catch (DecodeException | MalformedException | ClassCastException e) {
+    } catch (DecodeException | MalformedException | ClassCastException _) {
       return Optional.empty();
     }
   }

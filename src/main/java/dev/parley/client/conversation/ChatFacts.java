@@ -37,7 +37,7 @@ public record ChatFacts(
   }
 
   public static ChatFacts ofDialog(Address self, Address peer, Predicate<Address> blocked) {
-    return new ChatFacts(self, peer, null, blocked, RosterFacts.NONE, (key, hlc) -> false);
+    return new ChatFacts(self, peer, null, blocked, RosterFacts.NONE, (_, _) -> false);
   }
 
   public static ChatFacts ofGroup(
@@ -48,7 +48,7 @@ public record ChatFacts(
         group == null || group.group() == null ? null : group,
         blocked,
         RosterFacts.NONE,
-        (key, hlc) -> false);
+        (_, _) -> false);
   }
 
   public ChatFacts with(RosterFacts facts) {

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 public final class PurgeIndex {
 
-  public static final PurgeIndex NONE = new PurgeIndex(List.of(), purge -> 0);
+  public static final PurgeIndex NONE = new PurgeIndex(List.of(), _ -> 0);
 
   private record Entry(Takedown takedown, long until) {}
 
@@ -39,7 +39,7 @@ public final class PurgeIndex {
   }
 
   private static <K> void add(Map<K, List<Entry>> index, List<K> keys, Entry entry) {
-    keys.forEach(key -> index.computeIfAbsent(key, any -> new ArrayList<>(1)).add(entry));
+    keys.forEach(key -> index.computeIfAbsent(key, _ -> new ArrayList<>(1)).add(entry));
   }
 
   /** Returns the authors under the purges that this device first saw after a time. */

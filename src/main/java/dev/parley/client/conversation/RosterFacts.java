@@ -25,6 +25,6 @@ public record RosterFacts(
           Hash.of(new byte[Hash.LENGTH]),
           People.NONE,
           PurgeIndex.NONE,
-          key -> false,
-          (key, hlc) -> false);
+          _ -> false,
+          (_, _) -> false);
 }

@@ -25,7 +25,7 @@ record VotesImpl(List<List<Address>> byOption, List<Integer> own) implements Vot
             .filter(facts::counts)
             .toList();
     List<List<Address>> byOption = new ArrayList<>();
-    poll.options().forEach(option -> byOption.add(new ArrayList<>()));
+    poll.options().forEach(_ -> byOption.add(new ArrayList<>()));
     List<Integer> own = List.of();
     // Votes must match the poll's hash, since its author could reuse the id for another poll by
     // sending a repeat.

@@ -104,7 +104,7 @@ public final class DeviceMap {
       if (!entries.isEmpty() && !read().state.knowsAll(entries, 0)) {
         merge(entries, nowMs);
       }
-    } catch (StorageException e) {
+    } catch (StorageException _) {
       // Ignores the failure: a full disk must not prevent chatting, and the entries will be
       // inferred again.
     }

@@ -90,7 +90,7 @@ public record MapEntry(int kind, Bytes key, long time, Bytes value) {
       for (ByteBuffer in = ByteBuffer.wrap(control.view()); in.hasRemaining(); ) {
         entries.add(read(in));
       }
-    } catch (BufferUnderflowException e) {
+    } catch (BufferUnderflowException _) {
       throw new MalformedException("an entry of the shared settings is truncated");
     }
     return entries;
@@ -102,7 +102,7 @@ public record MapEntry(int kind, Bytes key, long time, Bytes value) {
       return text.isEmpty()
           ? decode(control).stream().filter(entry -> entry.time <= ts).toList()
           : List.of();
-    } catch (MalformedException e) {
+    } catch (MalformedException _) {
       return List.of();
     }
   }
@@ -116,7 +116,7 @@ public record MapEntry(int kind, Bytes key, long time, Bytes value) {
         groups.add(new ArrayList<>());
         size = 0;
       }
-      groups.get(groups.size() - 1).add(entry);
+      groups.getLast().add(entry);
       size += entry.size();
     }
     return groups;

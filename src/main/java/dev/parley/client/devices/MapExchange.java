@@ -260,7 +260,7 @@ final class MapExchange {
       if (isDeviceDue(state, nowMs)) {
         state.set(EntryKind.DEVICE, state.deviceId, state.device, nowMs);
       }
-      state.rows.replaceAll((id, row) -> withPossibleTime(row, nowMs));
+      state.rows.replaceAll((_, row) -> withPossibleTime(row, nowMs));
     });
     return map.read().state.rows.values().stream()
         .filter(row -> row.sent() == 0 && row.entry().time() <= nowMs + SIGN_AHEAD_MS)
@@ -289,7 +289,7 @@ final class MapExchange {
     Draft draft = Draft.control(ReadMessage.SHARED_SETTINGS, MapEntry.encode(entries));
     long latest = entries.stream().mapToLong(MapEntry::time).max().orElseThrow();
     Delivery delivery = new Delivery(WriteConcern.COMMITTED, latest, false);
-    long ts = await(client.send(dialog, timer -> draft, delivery)).receipt().ts();
+    long ts = await(client.send(dialog, _ -> draft, delivery)).receipt().ts();
     // If the clock was corrected while sending, readers ignore entries later than the signed time,
     // so those stay unsent.
     List<MapEntry> taken = entries.stream().filter(entry -> entry.time() <= ts).toList();

@@ -125,7 +125,7 @@ final class MapState {
   }
 
   void markAllUnsent() {
-    rows.replaceAll((id, row) -> new Row(row.entry, 0, row.effect));
+    rows.replaceAll((_, row) -> new Row(row.entry, 0, row.effect));
   }
 
   static MapState decode(Bytes stored) {

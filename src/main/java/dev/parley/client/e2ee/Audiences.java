@@ -90,7 +90,7 @@ final class Audiences {
     try {
       refreshDialog(peer.address());
       return ofDialog(peer.address(), roster.view());
-    } catch (RuntimeException e) {
+    } catch (RuntimeException _) {
       // Falls back to the cached audience, since reading does not need the peer's key.
       return known;
     }

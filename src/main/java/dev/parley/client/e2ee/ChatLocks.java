@@ -40,15 +40,13 @@ final class ChatLocks {
   /** Queues a background task for the chat's lock. It occupies no thread while it waits. */
   Future<Void> start(Hash chat, Procedures.Task task) {
     Promise<Void> end = Promise.promise();
-    return enqueue(chat, end)
-        .compose(turn -> procedures.start(task))
-        .andThen(done -> end.complete());
+    return enqueue(chat, end).compose(_ -> procedures.start(task)).andThen(_ -> end.complete());
   }
 
   /** Appends a task to the chat's queue, and returns the completion of its predecessor. */
   private Future<Void> enqueue(Hash chat, Promise<Void> end) {
     Future<Void> before = last.put(chat, end.future());
-    end.future().onComplete(done -> last.remove(chat, end.future()));
+    end.future().onComplete(_ -> last.remove(chat, end.future()));
     return before == null ? Future.succeededFuture() : before;
   }
 }

@@ -101,7 +101,7 @@ final class Contacts {
   /** Records that HPKE has rejected the public keys of these users. */
   void markKeyless(Collection<Address> users) {
     if (!users.isEmpty()) {
-      device.update(state -> state.withContacts(users, (user, known) -> known.withoutKey()));
+      device.update(state -> state.withContacts(users, (_, known) -> known.withoutKey()));
     }
   }
 
@@ -124,7 +124,7 @@ final class Contacts {
         keys.put(in.address(), in.bytes(IdentityBlob.KEY_BYTES));
       }
       return keys;
-    } catch (StorageException | MalformedException e) {
+    } catch (StorageException | MalformedException _) {
       return Map.of();
     }
   }
@@ -135,7 +135,7 @@ final class Contacts {
     Bytes content = out.toBytes();
     try {
       storeOf(chat).update(stored -> stored.equals(content) ? stored : content);
-    } catch (StorageException | MalformedException | RefusedException e) {
+    } catch (StorageException | MalformedException | RefusedException _) {
       // Ignores the failed write: the keys are in memory, and a later run fetches them again.
     }
   }
@@ -184,7 +184,7 @@ final class Contacts {
       if (!old.isEmpty()) {
         learn(old, await(client.identities(old, versions(state, old))), contact -> contact);
       }
-    } catch (RuntimeException e) {
+    } catch (RuntimeException _) {
       // Falls back to the stale profiles until the next call.
     }
     return profiles(device.state(), users);

@@ -59,7 +59,7 @@ final class DeviceStateJson {
     } catch (DecodeException
         | ClassCastException
         | IllegalArgumentException
-        | MalformedException e) {
+        | MalformedException _) {
       // The cause is dropped, since a parser's message may quote the secret.
       throw new MalformedException("the stored state of encryption has another format");
     }

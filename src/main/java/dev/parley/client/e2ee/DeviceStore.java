@@ -33,7 +33,7 @@ public interface DeviceStore {
 
       @Override
       public DeviceStore child(String name) {
-        return children.computeIfAbsent(name, absent -> inMemory());
+        return children.computeIfAbsent(name, _ -> inMemory());
       }
 
       @Override

@@ -113,7 +113,7 @@ public final class EncryptedClient {
 
   /** Creates a client that persists group ops, to avoid downloading them at every start. */
   public static EncryptedClient of(ParleyClientImpl client, DeviceStore store, GroupCache groups) {
-    return of(client, store, groups, EncryptedClient::isAccepted, (chat, user) -> 0);
+    return of(client, store, groups, EncryptedClient::isAccepted, (_, _) -> 0);
   }
 
   /**
@@ -144,7 +144,7 @@ public final class EncryptedClient {
       WriteConcern concern, long replacedTs, boolean isTargetShared, Consumer<Message> onSigned) {
 
     public Delivery(WriteConcern concern, long replacedTs, boolean isTargetShared) {
-      this(concern, replacedTs, isTargetShared, signed -> {});
+      this(concern, replacedTs, isTargetShared, _ -> {});
     }
   }
 
@@ -201,7 +201,7 @@ public final class EncryptedClient {
    *     with {@link MissingKeysException} if this device does not have the user's keys
    */
   public Future<Sent> send(Recipient to, Draft draft, WriteConcern concern) {
-    return send(to, timer -> draft, new Delivery(concern, 0, false));
+    return send(to, _ -> draft, new Delivery(concern, 0, false));
   }
 
   /**

@@ -106,7 +106,7 @@ public final class EphemeralMessages {
               && Json.decodeValue(Buffer.buffer(plaintext.view())) instanceof JsonObject json
           ? Optional.of(json)
           : Optional.empty();
-    } catch (MalformedException | DecodeException e) {
+    } catch (MalformedException | DecodeException _) {
       return Optional.empty();
     }
   }

@@ -65,7 +65,7 @@ public final class GroupCache {
       List<MemberOp> appended = journalOps(chat, journal(chat).read());
       Bytes content = store.child(chat.toHex()).read();
       return content.isEmpty() ? History.NONE : decode(content.view()).with(appended);
-    } catch (StorageException | MalformedException e) {
+    } catch (StorageException | MalformedException _) {
       return History.NONE;
     }
   }
@@ -85,7 +85,7 @@ public final class GroupCache {
             History stored = read(chat);
             return stored.ops().isEmpty() ? count : compact(chat, stored.with(List.of(op)), count);
           }
-          slot(chat, size).update(old -> Bytes.of(RecordCodec.encode(op)));
+          slot(chat, size).update(_ -> Bytes.of(RecordCodec.encode(op)));
           return Bytes.of(new CborOutput(Integer.BYTES).uint(size + 1L).toArray());
         });
   }
@@ -98,8 +98,8 @@ public final class GroupCache {
   /** Writes a snapshot that includes the journal, and returns the count of the emptied journal. */
   private Bytes compact(Hash chat, History history, Bytes count) {
     History all = history.with(journalOps(chat, count)).with(history.ops());
-    store.child(chat.toHex()).update(old -> Bytes.of(encode(all)));
-    IntStream.range(0, size(count)).forEach(index -> slot(chat, index).update(old -> Bytes.EMPTY));
+    store.child(chat.toHex()).update(_ -> Bytes.of(encode(all)));
+    IntStream.range(0, size(count)).forEach(index -> slot(chat, index).update(_ -> Bytes.EMPTY));
     return Bytes.EMPTY;
   }
 
@@ -114,7 +114,7 @@ public final class GroupCache {
   private void updateJournal(Hash chat, UnaryOperator<Bytes> change) {
     try {
       journal(chat).update(change);
-    } catch (StorageException | MalformedException | RefusedException e) {
+    } catch (StorageException | MalformedException | RefusedException _) {
       // A failed cache write is ignored, so that a full disk does not prevent chatting.
     }
   }

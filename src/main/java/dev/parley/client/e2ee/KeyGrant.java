@@ -65,14 +65,14 @@ record KeyGrant(List<Hash> seen, List<ChatKey> keys) {
     try {
       ByteReader in = new ByteReader(message.control());
       List<Hash> seen = in.hashes(in.u8());
-      List<Bytes> boxes = readers.stream().map(one -> in.sized()).toList();
+      List<Bytes> boxes = readers.stream().map(_ -> in.sized()).toList();
       if (seen.size() > MAX_SEEN || in.remaining() > 0) {
         return Optional.empty();
       }
       Hash info = info(chat, author, reader, new ByteWriter().u8(seen.size()).all(seen).toBytes());
       Bytes text = Box.open(secret.keyPair(), info, boxes.get(readers.indexOf(reader)));
       return Optional.of(new KeyGrant(seen, keys(text)));
-    } catch (MalformedException e) {
+    } catch (MalformedException _) {
       return Optional.empty();
     }
   }

@@ -79,7 +79,7 @@ final class KeyRequester {
   private void reconcileAfter(Recipient chat, long delayMs) {
     Long sinceMs = due.putIfAbsent(chat, client.nowMs());
     if (!client.isBlocking() && sinceMs == null) {
-      client.requests().pause(delayMs).onSuccess(paused -> reconcileIfDue(chat));
+      client.requests().pause(delayMs).onSuccess(_ -> reconcileIfDue(chat));
     } else if (client.isBlocking() && sinceMs != null && client.nowMs() - sinceMs >= WAIT_MS) {
       reconcileSoon(chat);
     }

@@ -102,7 +102,7 @@ final class KeySharer {
       client
           .requests()
           .pause(SharedRandom.INSTANCE.nextInt(1 + WAIT_MS_PER_READER * audience.readers().size()))
-          .onSuccess(paused -> answerSoon(chat, requester::equals));
+          .onSuccess(_ -> answerSoon(chat, requester::equals));
     }
   }
 
@@ -113,7 +113,7 @@ final class KeySharer {
       KeyRequest.of(Draft.of(message))
           .ifPresent(request -> {
             Map<Address, PendingRequest> byUser =
-                pending.computeIfAbsent(chat, any -> new BoundedMap<>(EncryptedClient.MAX_READERS));
+                pending.computeIfAbsent(chat, _ -> new BoundedMap<>(EncryptedClient.MAX_READERS));
             PendingRequest before = byUser.get(message.author());
             if (before == null || before.hlc < message.hlc()) {
               byUser.put(
@@ -147,7 +147,7 @@ final class KeySharer {
 
   /** Answers the pending key requests of one chat in the background. */
   void answerSoon(Recipient chat) {
-    answerSoon(chat, requester -> true);
+    answerSoon(chat, _ -> true);
   }
 
   private void answerSoon(Recipient chat, Predicate<Address> requesters) {

@@ -71,7 +71,7 @@ final class Keyring {
   int number(Address user) {
     return numbers.computeIfAbsent(
         user,
-        absent -> {
+        _ -> {
           users.add(user);
           return users.size() - 1;
         });
@@ -109,7 +109,7 @@ final class Keyring {
     StoredKey stored =
         keys.computeIfAbsent(
             key.id(chat),
-            id -> {
+            _ -> {
               StoredKey added = new StoredKey(key, source);
               added.grant = grant;
               return added;
@@ -251,7 +251,7 @@ final class Keyring {
         .sorted(Comparator.comparing(entry -> !entry.getValue().writers.isEmpty()))
         .forEach(entry ->
             bySource
-                .computeIfAbsent(entry.getValue().source, any -> new ArrayDeque<>())
+                .computeIfAbsent(entry.getValue().source, _ -> new ArrayDeque<>())
                 .add(entry.getKey()));
     while (keys.size() > MAX_KEYS) {
       keys.remove(

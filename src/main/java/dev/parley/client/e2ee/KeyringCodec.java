@@ -81,7 +81,7 @@ final class KeyringCodec {
         new StoredKey(ChatKey.parse(in.bytes(ChatKey.BYTES)).orElseThrow(), in.address());
     in.u64(); // RESERVED
     List<Hash> grant = readIds(in);
-    stored.grant = grant == null ? null : grant.get(0);
+    stored.grant = grant == null ? null : grant.getFirst();
     stored.missingOps = readIds(in);
     for (BitSet set : List.of(stored.readers, stored.writers, stored.given)) {
       set.or(BitSet.valueOf(in.sized().view()));

@@ -218,7 +218,7 @@ final class MessageReader {
       Draft content = sealed.open(key, message.chat(), message.author());
       return new ReadMessage(
           with(message, content), message, new Protection.Encrypted(key.isShared()));
-    } catch (MalformedException e) {
+    } catch (MalformedException _) {
       return unreadable(message, Protection.Reason.DAMAGED);
     }
   }

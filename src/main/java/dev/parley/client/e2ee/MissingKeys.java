@@ -44,8 +44,8 @@ final class MissingKeys {
   synchronized void add(Recipient chat, Message message, Hash keyId) {
     List<Need> needs =
         byChat
-            .computeIfAbsent(chat, any -> new BoundedMap<>(MAX_AUTHORS))
-            .computeIfAbsent(message.author(), any -> new ArrayList<>());
+            .computeIfAbsent(chat, _ -> new BoundedMap<>(MAX_AUTHORS))
+            .computeIfAbsent(message.author(), _ -> new ArrayList<>());
     if (needs.stream().noneMatch(need -> need.keyId.equals(keyId))) {
       needs.add(new Need(keyId, message.hlc()));
       needs.sort(NEWEST_FIRST);

@@ -95,7 +95,7 @@ public final class OwnKeys {
   /** Retries {@link #status} in the background until a node responds. */
   void publishEventually() {
     if (isRetrying.compareAndSet(false, true)) {
-      retryStatus(FIRST_RETRY_MS).onComplete(done -> isRetrying.set(false));
+      retryStatus(FIRST_RETRY_MS).onComplete(_ -> isRetrying.set(false));
     }
   }
 
@@ -103,7 +103,7 @@ public final class OwnKeys {
     return client
         .requests()
         .pause(backoffMs)
-        .compose(paused -> client.procedures().spawn(this::isAnswered))
+        .compose(_ -> client.procedures().spawn(this::isAnswered))
         .compose(isAnswered ->
             isAnswered
                 ? Future.succeededFuture()
@@ -208,7 +208,7 @@ public final class OwnKeys {
     // An identity in a foreign format was published deliberately, and must not be overwritten.
     boolean isFree = blob.isEmpty() || IdentityBlob.parse(blob).isPresent();
     boolean isFirst = state.own().keyDigest() == null && isFree && !state.isRecovered();
-    return Optional.ofNullable(state.secret()).filter(secret -> isFirst);
+    return Optional.ofNullable(state.secret()).filter(_ -> isFirst);
   }
 
   static KeyStatus status(DeviceState state) {
@@ -267,7 +267,7 @@ public final class OwnKeys {
    * the user says that no other device has any.
    */
   public Future<KeyStatus> publish() {
-    return publish(unseen -> {});
+    return publish(_ -> {});
   }
 
   /**

@@ -117,7 +117,7 @@ final class ReaderLog {
             edit.accept(rows);
             return encode(rows);
           });
-    } catch (StorageException | RefusedException e) {
+    } catch (StorageException | RefusedException _) {
       // Ignores the failed write, so that a full disk does not prevent chatting. The next
       // comparison finds the same change.
     }

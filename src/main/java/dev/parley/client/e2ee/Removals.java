@@ -87,7 +87,7 @@ final class Removals {
   static Set<Hash> withAllAncestors(List<MemberOp> ops) {
     Map<Hash, List<MemberOp>> children = new HashMap<>();
     ops.forEach(op ->
-        op.prev().forEach(id -> children.computeIfAbsent(id, any -> new ArrayList<>(1)).add(op)));
+        op.prev().forEach(id -> children.computeIfAbsent(id, _ -> new ArrayList<>(1)).add(op)));
     Set<Hash> whole = new HashSet<>();
     for (Deque<MemberOp> open = new ArrayDeque<>(ops); !open.isEmpty(); ) {
       MemberOp op = open.pop();

@@ -122,7 +122,7 @@ record ResolvedOps(List<MemberOp> ops, GroupState state, Map<Hash, Integer> dept
   }
 
   private boolean isByOpenLink(GroupOp op) {
-    LimitedAdd link = op.prev().size() == 1 ? state.limited().get(op.prev().get(0)) : null;
+    LimitedAdd link = op.prev().size() == 1 ? state.limited().get(op.prev().getFirst()) : null;
     return link != null
         && link.isOpen()
         && link.permits(op)

@@ -135,7 +135,7 @@ public final class SecretCopy implements DeviceStore {
       byte[] salt = in.bytes(SALT_BYTES).view();
       return UserSecret.of(
           OneTimeCipher.open(key(key, salt), header(key, epoch), in.rest().view()));
-    } catch (IllegalArgumentException | MalformedException e) {
+    } catch (IllegalArgumentException | MalformedException _) {
       throw new MalformedException(
           "the key file's copy of the secret for encrypted messages is damaged");
     }

@@ -91,7 +91,7 @@ public final class UserSecret {
     try {
       return SealedControl.of(message)
           .map(sealed -> sealed.open(ownChatKey(), message.chat(), message.author()));
-    } catch (MalformedException e) {
+    } catch (MalformedException _) {
       return Optional.empty();
     }
   }

@@ -61,7 +61,8 @@ record VerifiedGroup(GroupState state, History history, ResolvedOps resolved) {
     history.ops().forEach(op -> named.addAll(op.prev()));
     Predicate<MemberOp> isUnauthorizedJoin =
         op -> {
-          LimitedAdd link = op.prev().size() == 1 ? state.limited().get(op.prev().get(0)) : null;
+          LimitedAdd link =
+              op.prev().size() == 1 ? state.limited().get(op.prev().getFirst()) : null;
           return link != null
               && link.ended()
               && link.key().equals(op.author())

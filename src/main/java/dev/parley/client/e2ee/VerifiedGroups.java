@@ -99,12 +99,12 @@ final class VerifiedGroups {
    * Stores verified ops of one group without resolving it, provided that its create op is known.
    */
   synchronized void add(List<MemberOp> ops) {
-    Hash chat = ops.get(0).chat();
+    Hash chat = ops.getFirst().chat();
     Entry entry = memory.get(chat);
     if (entry == null) {
       History stored = disk.read(chat);
       if (stored.ops().isEmpty()) {
-        if (ops.get(0).type() != OpType.CREATE) {
+        if (ops.getFirst().type() != OpType.CREATE) {
           return;
         }
         stored = stored.with(ops);
@@ -209,7 +209,7 @@ final class VerifiedGroups {
     Entry entry = memory.get(chat);
     try {
       return applying(chat, () -> entry == null ? disk.state(chat) : entry.ops.group().state());
-    } catch (UntrustedResponseException e) {
+    } catch (UntrustedResponseException _) {
       return applying(chat, () -> disk.snapshotState(chat));
     }
   }
@@ -257,6 +257,6 @@ final class VerifiedGroups {
 
   /** Invalidates a cached group, so that the next {@link #find} queries the node. */
   void forget(Hash chat) {
-    memory.computeIfPresent(chat, (key, entry) -> new Entry(entry.ops, 0, entry.isComplete));
+    memory.computeIfPresent(chat, (_, entry) -> new Entry(entry.ops, 0, entry.isComplete));
   }
 }

@@ -147,7 +147,7 @@ final class VerifiedRoster {
       if (Math.abs(client.nowMs() - queriedMs) >= FRESH_MS) {
         update();
       }
-    } catch (RuntimeException e) {
+    } catch (RuntimeException _) {
       // Falls back to the last known roster.
     }
     return known();

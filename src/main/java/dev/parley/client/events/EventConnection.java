@@ -43,7 +43,7 @@ final class EventConnection {
     this.isResumed = isResumed;
     this.reader = new LiveEventReader(requests.address());
     response.exceptionHandler(this::end);
-    response.endHandler(end -> end(new IOException("the node has ended the stream")));
+    response.endHandler(_ -> end(new IOException("the node has ended the stream")));
     response.handler(bytes -> chunk.tryComplete(bytes));
   }
 

@@ -62,7 +62,7 @@ final class EventFilter {
       fresh.add(new CheckpointImpl(reached));
     }
     if (!fresh.isEmpty()) {
-      cursor = fresh.get(fresh.size() - 1).cursor();
+      cursor = fresh.getLast().cursor();
       toldMs = nowMs;
     }
     return fresh;

@@ -73,8 +73,8 @@ final class EventSource {
     if (connection == null) {
       return requests
           .pause(backoff.delayMs())
-          .compose(rested -> requests.nodes().loaded())
-          .compose(loaded -> connect(requests.nodes().all().size()))
+          .compose(_ -> requests.nodes().loaded())
+          .compose(_ -> connect(requests.nodes().all().size()))
           .recover(this::notConnected);
     }
     PollingFallback from = connection;
@@ -153,7 +153,7 @@ final class EventSource {
 
   private List<LiveEvent> accept(List<LiveEvent> events, @Nullable String reached) {
     if (!events.isEmpty() && given != null) {
-      if (isUnknown(events.get(0)) && ++asked < requests.nodes().all().size()) {
+      if (isUnknown(events.getFirst()) && ++asked < requests.nodes().all().size()) {
         disconnect();
         node = nextNode();
         return List.of();

@@ -104,7 +104,7 @@ public final class EventStream<T> implements ReadStream<T> {
 
   private void endWhenClosed() {
     released = Promise.promise();
-    requests.whenClosed(() -> context.runOnContext(turn -> end()), released.future());
+    requests.whenClosed(() -> context.runOnContext(_ -> end()), released.future());
     context.closeWithContext(
         () -> {
           end();
@@ -159,7 +159,7 @@ public final class EventStream<T> implements ReadStream<T> {
     if (context.isCurrent()) {
       apply(change);
     } else {
-      context.runOnContext(turn -> apply(change));
+      context.runOnContext(_ -> apply(change));
     }
     return this;
   }
@@ -208,7 +208,7 @@ public final class EventStream<T> implements ReadStream<T> {
     mapping = true;
     requests
         .pause(event == retried ? backoff.delayMs() : 0)
-        .compose(paused -> mapper.apply(event))
+        .compose(_ -> mapper.apply(event))
         .onComplete(result -> onContext(() -> mapped(event, result)));
   }
 

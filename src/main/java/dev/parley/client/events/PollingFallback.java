@@ -101,7 +101,7 @@ final class PollingFallback {
       return Future.failedFuture(end);
     }
     long earlyMs = MIN_INTERVAL.minusNanos(System.nanoTime() - openedNanos).toMillis();
-    return requests.pause(Math.max(0, earlyMs)).compose(paced -> request());
+    return requests.pause(Math.max(0, earlyMs)).compose(_ -> request());
   }
 
   private Future<Void> request() {
@@ -116,14 +116,14 @@ final class PollingFallback {
     Future<EventConnection> opening =
         EventConnection.open(requests, node, cursor == null ? after : cursor, poll);
     return watched(opening)
-        .onFailure(abandoned -> opening.onSuccess(EventConnection::close))
+        .onFailure(_ -> opening.onSuccess(EventConnection::close))
         .compose(this::opened, this::notOpened);
   }
 
   private Future<Void> opened(EventConnection opened) {
     connection = opened;
     return isClosed
-        ? opened.close().transform(done -> Future.failedFuture(closed()))
+        ? opened.close().transform(_ -> Future.failedFuture(closed()))
         : Future.succeededFuture();
   }
 
@@ -142,7 +142,7 @@ final class PollingFallback {
     if (!isPoll && !isReady) {
       requests
           .pause(HELD.toMillis())
-          .compose(late -> result.future().isComplete() ? Future.succeededFuture() : probe(result));
+          .compose(_ -> result.future().isComplete() ? Future.succeededFuture() : probe(result));
     }
     return result.future();
   }
@@ -150,7 +150,7 @@ final class PollingFallback {
   private Future<?> probe(Promise<?> silent) {
     return requests
         .status(node)
-        .onSuccess(answered -> {
+        .onSuccess(_ -> {
           if (!silent.future().isComplete()) {
             buffered.add(node);
             silent.tryFail(new HeldBack());

@@ -56,13 +56,13 @@ final class StandbyCursorRefresher {
         .onSuccess(stream ->
             firstCursor(stream, MAX_CHUNKS)
                 .onSuccess(cursor -> progress.recordStandby(node, cursor))
-                .onComplete(done -> stream.close()));
+                .onComplete(_ -> stream.close()));
   }
 
   private static Future<String> firstCursor(PollingFallback stream, int chunks) {
     return stream
         .read()
-        .compose(events -> {
+        .compose(_ -> {
           if (stream.cursor() != null) {
             return Future.succeededFuture(stream.cursor());
           }

@@ -48,8 +48,8 @@ final class ChunkStream implements ReadStream<Buffer> {
     if (begins) {
       reader
           .open()
-          .compose(opened -> reader.range(from, to).forEach(this::deliver))
-          .onComplete(done -> end(null), this::end);
+          .compose(_ -> reader.range(from, to).forEach(this::deliver))
+          .onComplete(_ -> end(null), this::end);
     } else {
       wake();
     }
@@ -63,7 +63,7 @@ final class ChunkStream implements ReadStream<Buffer> {
         return Future.failedFuture("the stream is closed");
       } else if (demand == 0) {
         wanted = Promise.promise();
-        return wanted.future().compose(woken -> deliver(chunk));
+        return wanted.future().compose(_ -> deliver(chunk));
       }
       demand -= demand == Long.MAX_VALUE ? 0 : 1;
       target = handler;

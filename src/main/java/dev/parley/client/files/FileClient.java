@@ -197,7 +197,7 @@ public final class FileClient {
 
   private <T> Future<T> download(FileDownload file, Download<T> download) {
     PieceReader reader = new PieceReader(client, file);
-    return transfer(() -> download.from(reader)).andThen(done -> reader.stop());
+    return transfer(() -> download.from(reader)).andThen(_ -> reader.stop());
   }
 
   /**

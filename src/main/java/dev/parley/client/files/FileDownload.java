@@ -16,7 +16,7 @@ public final class FileDownload {
   final Address author;
 
   volatile Duration retryTimeout = TransferRetries.DEFAULT;
-  volatile Consumer<FileProgress> listener = progress -> {};
+  volatile Consumer<FileProgress> listener = _ -> {};
   volatile boolean isCancelled;
 
   /** The verified list of pieces, fetched lazily and cached for further ranges. */

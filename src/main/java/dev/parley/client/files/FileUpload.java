@@ -55,7 +55,7 @@ public final class FileUpload {
   volatile boolean isCancelled;
 
   private volatile Attachment description;
-  private volatile Consumer<FileProgress> listener = progress -> {};
+  private volatile Consumer<FileProgress> listener = _ -> {};
 
   private FileUpload(String name, Slices content, @Nullable Path path, int width, int height) {
     this.content = content;

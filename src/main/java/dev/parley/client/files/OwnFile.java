@@ -30,7 +30,7 @@ final class OwnFile {
   static Optional<FileChannel> open(Path path) throws IOException {
     try {
       return Optional.of(FileChannel.open(path, CREATE_NEW, READ, WRITE));
-    } catch (FileAlreadyExistsException e) {
+    } catch (FileAlreadyExistsException _) {
       return isAt(path) ? reopen(path) : Optional.empty();
     }
   }
@@ -60,7 +60,7 @@ final class OwnFile {
           && (!views.contains("unix")
               || Files.getAttribute(path, "unix:nlink", NOFOLLOW_LINKS).equals(1))
           && (!views.contains("owner") || hasOwnerOfNewFiles(path));
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return false;
     }
   }

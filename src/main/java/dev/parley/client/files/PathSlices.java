@@ -17,7 +17,7 @@ record PathSlices(Path path, long size) implements Slices {
         throw changed(path.getFileName().toString());
       }
       return slice;
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       throw changed(path.getFileName().toString());
     }
   }

@@ -74,7 +74,7 @@ final class PieceReader {
     byte[] slice;
     try {
       slice = cipher.open(index, piece, Slices.length(file.size(), index));
-    } catch (MalformedException e) {
+    } catch (MalformedException _) {
       throw damaged();
     }
     long start = Slices.start(index);

@@ -60,8 +60,7 @@ final class PieceSender {
     return node.state(Slices.count(size))
         .recover(failure ->
             isRefusal(failure, "no_file")
-                ? node.announce(Pieces.sizeFor(size))
-                    .map(written -> State.empty(Slices.count(size)))
+                ? node.announce(Pieces.sizeFor(size)).map(_ -> State.empty(Slices.count(size)))
                 : Future.failedFuture(failure));
   }
 
@@ -74,9 +73,9 @@ final class PieceSender {
     }
     Pipeline<Integer> pieces = new Pipeline<>(missing.stream(), this::send);
     return (state.hasList() ? Future.succeededFuture() : node.putList(sealed.list()))
-        .compose(listed -> pieces.forEach(this::advance))
+        .compose(_ -> pieces.forEach(this::advance))
         .eventually(pieces::settled)
-        .compose(sent -> node.state(Slices.count(size)))
+        .compose(_ -> node.state(Slices.count(size)))
         .map(this::requireComplete);
   }
 

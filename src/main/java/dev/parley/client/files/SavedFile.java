@@ -95,7 +95,7 @@ final class SavedFile {
     }
     try (FileChannel existing = FileChannel.open(path)) {
       return validBytes(existing) == file.size();
-    } catch (AccessDeniedException e) {
+    } catch (AccessDeniedException _) {
       return false;
     }
   }
@@ -105,7 +105,7 @@ final class SavedFile {
     FileChannel opened = openPartial();
     try {
       channel = opened.tryLock() == null ? null : opened;
-    } catch (OverlappingFileLockException e) {
+    } catch (OverlappingFileLockException _) {
       // Another download in this process holds the lock.
     } finally {
       if (channel == null) {
@@ -153,7 +153,7 @@ final class SavedFile {
         rename(name(copy));
         channel.close();
         return name(copy);
-      } catch (FileAlreadyExistsException e) {
+      } catch (FileAlreadyExistsException _) {
         // The name is taken, so the loop tries the next number.
       }
     }

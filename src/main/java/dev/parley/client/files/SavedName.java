@@ -39,7 +39,7 @@ final class SavedName {
     try {
       directory.resolve(name);
       return true;
-    } catch (InvalidPathException e) {
+    } catch (InvalidPathException _) {
       return false;
     }
   }

@@ -41,7 +41,7 @@ final class TransferRetries {
                   return false;
                 })
                 .recover(failure -> pause(failure).map(true)))
-        .map(done -> result.get());
+        .map(_ -> result.get());
   }
 
   /** Resets the backoff and the retry timeout. */

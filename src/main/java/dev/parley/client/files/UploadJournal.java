@@ -63,7 +63,7 @@ final class UploadJournal {
     String source = source(path);
     return entries(it -> it.chat.equals(chat) && it.source.equals(source) && path != null).stream()
         .filter(it -> !it.isAbandoned(nowMs))
-        .reduce((older, newer) -> newer);
+        .reduce((_, newer) -> newer);
   }
 
   List<Entry> entries(Predicate<Entry> wanted) {
@@ -79,7 +79,7 @@ final class UploadJournal {
         }
         all.subList(0, Math.max(0, all.size() - MAX_ENTRIES)).clear();
       });
-    } catch (StorageException e) {
+    } catch (StorageException _) {
       // Ignores the failed write, so that a full disk does not prevent sending. The upload just
       // cannot be resumed after a restart.
     }

@@ -64,7 +64,7 @@ final class Uploader {
       if (isFinal) {
         files.forEach(file -> takeBack(file).ifPresent(it -> withdraw(it.chat(), it.id())));
       }
-    } catch (RuntimeException e) {
+    } catch (RuntimeException _) {
       // The files stay in the journal, and are withdrawn once they are considered abandoned.
     }
   }
@@ -118,7 +118,7 @@ final class Uploader {
           journal.add(requireNonNull(file.sealed), file.path, client.nowMs());
         }
       }
-    } catch (RuntimeException e) {
+    } catch (RuntimeException _) {
       // Ignores a failed cleanup, which must not mask the outcome of the send.
     }
   }

@@ -65,7 +65,7 @@ public record Change(
     return title(titled.title())
         .withTerms(
             Stream.of(Term.TIMER, Term.HISTORY, Term.RESPONSES, Term.LISTED, Term.INVITER)
-                .reduce(titled.terms(), Terms::without, (one, other) -> other));
+                .reduce(titled.terms(), Terms::without, (_, other) -> other));
   }
 
   public Change withTitle(String newTitle) {

@@ -109,7 +109,7 @@ final class EncryptedMode implements GroupMode {
   public Future<Void> awaitTextsOf(Hash chat, Address user) {
     return requests
         .requireOwnTime()
-        .compose(agrees -> store.newestText(chat, user))
+        .compose(_ -> store.newestText(chat, user))
         .compose(hlc ->
             hlc == 0 ? Future.succeededFuture(0L) : requests.aheadOfNodeMs(Hlc.physicalMs(hlc)))
         .compose(aheadMs ->

@@ -217,7 +217,7 @@ public final class GroupClientImpl implements GroupClient {
    */
   public Future<Undo> prepareUndo(Hash chat, Address admin) {
     return mode.awaitTextsOf(chat, admin)
-        .compose(passed -> ops(chat))
+        .compose(_ -> ops(chat))
         .compose(ops -> new UndoPlan(requests, admin, ops).sign());
   }
 

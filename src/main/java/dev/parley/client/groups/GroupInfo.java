@@ -50,7 +50,7 @@ public record GroupInfo(String description, List<Pin> pins) {
       return termOf(op, Term.DESCRIPTION)
           .filter(value -> value.length <= MAX_DESCRIPTION_BYTES)
           .map(value -> Utf8.decode(value, 0, value.length, "description"));
-    } catch (MalformedException e) {
+    } catch (MalformedException _) {
       return Optional.empty();
     }
   }

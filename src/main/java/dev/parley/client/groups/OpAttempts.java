@@ -121,7 +121,7 @@ public final class OpAttempts<T> {
     }
     budget.accept(more.size());
     unseen.addAll(more);
-    return target.verify(more).compose(verified -> attempt());
+    return target.verify(more).compose(_ -> attempt());
   }
 
   /**
@@ -138,11 +138,11 @@ public final class OpAttempts<T> {
     List<MemberOp> chain = new ArrayList<>();
     Future<?> signed = Future.succeededFuture();
     for (int count = all.size(); count > Limits.PREV_OPS; count -= Limits.PREV_OPS - 1) {
-      signed = signed.compose(before -> nameFirst(heads.kind(), left)).map(chain::add);
+      signed = signed.compose(_ -> nameFirst(heads.kind(), left)).map(chain::add);
     }
     return signed
-        .compose(done -> target.storeAll(chain))
-        .map(stored -> {
+        .compose(_ -> target.storeAll(chain))
+        .map(_ -> {
           unseen.retainAll(left);
           return left;
         });

@@ -97,13 +97,13 @@ final class OpRequests {
    * @param undo whether the op is meant to invalidate ops that are not its ancestors
    */
   Future<Receipt> post(MemberOp op, boolean undo) {
-    return mode.checkBeforeSending(op).compose(checked -> postBatch(List.of(op), undo));
+    return mode.checkBeforeSending(op).compose(_ -> postBatch(List.of(op), undo));
   }
 
   /** Sends a chain of ops in order; returns the receipt of the first op. */
   Future<Receipt> postAll(List<MemberOp> ops, int perRequest) {
     return AsyncLoop.map(Chunks.of(ops, perRequest), some -> postBatch(some, false))
-        .map(receipts -> receipts.get(0));
+        .map(receipts -> receipts.getFirst());
   }
 
   private record Posted(Receipt receipt, List<MemberOp> ops) {}
@@ -113,11 +113,11 @@ final class OpRequests {
    * events never arrive.
    */
   private Future<Receipt> postBatch(List<MemberOp> ops, boolean undo) {
-    MemberOp last = ops.get(ops.size() - 1);
+    MemberOp last = ops.getLast();
     return requests
         .post(
             "/groups/" + last.chat() + "/ops",
-            ops.get(0).key(),
+            ops.getFirst().key(),
             author -> {
               JsonArray signed = new JsonArray();
               ops.forEach(
@@ -127,8 +127,8 @@ final class OpRequests {
             },
             json ->
                 new Posted(ResponseReader.opReceipt(json, ops), ResponseReader.stamped(json, ops)))
-        .onSuccess(posted -> ops.forEach(verifier::trust))
-        .onSuccess(first -> newest.put(last.chat(), last.key()))
+        .onSuccess(_ -> ops.forEach(verifier::trust))
+        .onSuccess(_ -> newest.put(last.chat(), last.key()))
         .compose(posted -> mode.keep(posted.ops).map(posted.receipt));
   }
 

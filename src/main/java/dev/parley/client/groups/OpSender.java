@@ -66,7 +66,7 @@ public final class OpSender {
             ? mode.awaitTextsOf(chat, requireNonNull(change.target()))
             : Future.succeededFuture();
     return texts
-        .compose(passed -> ownAdds(chat, change))
+        .compose(_ -> ownAdds(chat, change))
         .compose(own -> OpAttempts.run(new OverHttp(chat, own), change, this::spend, also));
   }
 

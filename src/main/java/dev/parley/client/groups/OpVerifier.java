@@ -63,7 +63,7 @@ final class OpVerifier {
     Walk walk = new Walk(chat, ids);
     return known
         .compose(ops -> requests.compute(() -> walk.visit(ops)))
-        .compose(visited -> walk.downloadMissing())
+        .compose(_ -> walk.downloadMissing())
         .map(ids);
   }
 

@@ -49,7 +49,7 @@ final class UndoPlan {
     this.ops = ops;
     for (MemberOp op : ops) {
       byId.put(op.key(), op);
-      op.prev().forEach(id -> next.computeIfAbsent(id, none -> new ArrayList<>()).add(op.key()));
+      op.prev().forEach(id -> next.computeIfAbsent(id, _ -> new ArrayList<>()).add(op.key()));
     }
   }
 
@@ -62,7 +62,7 @@ final class UndoPlan {
   }
 
   private Future<Undo> sign(GroupState before) {
-    Hash chat = ops.get(0).chat();
+    Hash chat = ops.getFirst().chat();
     ChatKind kind = before.requireGroup().kind();
     List<Hash> prev = newestWithoutAdmin(before.authorized());
     return requests
@@ -123,7 +123,7 @@ final class UndoPlan {
 
   /** Whether a link has signed the op: it references only the add of that link. */
   private boolean isJoin(MemberOp op) {
-    MemberOp add = op.prev().size() == 1 ? byId.get(op.prev().get(0)) : null;
+    MemberOp add = op.prev().size() == 1 ? byId.get(op.prev().getFirst()) : null;
     return add != null
         && add.type() == OpType.ADD
         && add.role().isLimited()

@@ -106,7 +106,7 @@ public final class BlockingHttp implements HttpTransport.Http {
   /** The cheap first request of a command has a shorter timeout, to detect a hanging node early. */
   private Bounds boundsOf(URI node, String path) {
     boolean isProbe =
-        path.equals("/node") && node.equals(nodes.given().get(0)) && nodes.hasSeveral();
+        path.equals("/node") && node.equals(nodes.given().getFirst()) && nodes.hasSeveral();
     Duration whole = Timeouts.perNode(options);
     Duration early = Timeouts.unresponsive(options);
     Duration idle = isProbe && early.compareTo(whole) < 0 ? early : whole;
@@ -116,8 +116,7 @@ public final class BlockingHttp implements HttpTransport.Http {
   /** The JDK reuses a connection only with the same factory. Plain HTTP need not load TLS. */
   private synchronized SSLSocketFactory sockets() {
     if (sockets == null) {
-      sockets =
-          new RoutedSocketFactory(HttpsURLConnection.getDefaultSSLSocketFactory(), socket -> {});
+      sockets = new RoutedSocketFactory(HttpsURLConnection.getDefaultSSLSocketFactory(), _ -> {});
     }
     return sockets;
   }

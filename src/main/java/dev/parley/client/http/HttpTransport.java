@@ -274,7 +274,7 @@ public final class HttpTransport {
   /** Runs a task when the client is closed, in any thread, unless {@code until} completes first. */
   void whenClosed(Runnable task, Future<?> until) {
     closeTasks.add(task);
-    until.onComplete(done -> closeTasks.remove(task));
+    until.onComplete(_ -> closeTasks.remove(task));
     if (closed && closeTasks.remove(task)) {
       task.run();
     }
@@ -322,7 +322,7 @@ public final class HttpTransport {
     JsonObject json;
     try {
       json = (JsonObject) JSON.fromString(new String(answer.body(), StandardCharsets.UTF_8));
-    } catch (DecodeException | ClassCastException e) {
+    } catch (DecodeException | ClassCastException _) {
       if (success) {
         throw new UntrustedResponseException("it is not JSON; " + notNode(node));
       }
@@ -351,7 +351,7 @@ public final class HttpTransport {
       }
       Duration skew = code.equals("stale_timestamp") ? skew(answer.date()) : null;
       return new ApiException(answer.status(), code, detail, errors, skew, problem);
-    } catch (ClassCastException e) {
+    } catch (ClassCastException _) {
       return foreignError(node, answer.status(), "");
     }
   }
@@ -383,7 +383,7 @@ public final class HttpTransport {
     try {
       return Optional.ofNullable(header)
           .map(date -> ZonedDateTime.parse(date, DateTimeFormatter.RFC_1123_DATE_TIME).toInstant());
-    } catch (DateTimeParseException e) {
+    } catch (DateTimeParseException _) {
       return Optional.empty();
     }
   }

@@ -50,7 +50,7 @@ public final class JsonFields {
   public static <E extends Enum<E>> E constant(Class<E> type, String name, String field) {
     try {
       return Enum.valueOf(type, name.toUpperCase(Locale.ROOT));
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw new MalformedException(field, "is unknown");
     }
   }
@@ -58,7 +58,7 @@ public final class JsonFields {
   public static Bytes bytes(JsonObject json, String field) {
     try {
       return Bytes.of(Base64.getDecoder().decode(text(json, field)));
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw new MalformedException(field, "must be base64");
     }
   }

@@ -36,7 +36,7 @@ public final class NodeList {
 
   NodeList(List<URI> given) {
     this.given = given;
-    this.current = given.get(0);
+    this.current = given.getFirst();
   }
 
   /**
@@ -56,7 +56,7 @@ public final class NodeList {
   public void learn(Map<URI, NodeId> nodes) {
     learned = Collections.unmodifiableMap(new LinkedHashMap<>(nodes));
     if (!all().contains(current)) {
-      current = given.get(0);
+      current = given.getFirst();
     }
   }
 
@@ -98,7 +98,7 @@ public final class NodeList {
   /** Returns to a configured node for the next round, after all nodes have failed. */
   void returnToGiven() {
     if (isAtLearnedNode()) {
-      current = given.get(0);
+      current = given.getFirst();
     }
   }
 

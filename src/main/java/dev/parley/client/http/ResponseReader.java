@@ -209,7 +209,7 @@ public final class ResponseReader {
       throw new MalformedException("results", "must be one for each op");
     }
     requireAccepted(json);
-    return receipt(results.get(0), "op_id", sent.get(0));
+    return receipt(results.getFirst(), "op_id", sent.getFirst());
   }
 
   /**

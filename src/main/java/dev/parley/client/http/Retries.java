@@ -77,9 +77,7 @@ public final class Retries {
             isTemporary(failure) && hasTime()
                 ? isPermanent(failure)
                     .compose(hopeless ->
-                        hopeless
-                            ? giveUp(failure)
-                            : pause(failure).compose(paused -> read(request)))
+                        hopeless ? giveUp(failure) : pause(failure).compose(_ -> read(request)))
                 : Future.failedFuture(failure));
   }
 
@@ -103,7 +101,7 @@ public final class Retries {
         .get()
         .recover(failure ->
             (isTemporary(failure) || repeated && isExpired.getAsBoolean()) && hasTime()
-                ? pause(failure).compose(paused -> write(request, isExpired))
+                ? pause(failure).compose(_ -> write(request, isExpired))
                 : Future.failedFuture(failure));
   }
 

@@ -177,7 +177,7 @@ public final class SignedRequests {
 
   /** Probes with a cheap signed read, without backoff, whether a node currently serves the user. */
   public Future<Boolean> isServed() {
-    return atAnyNode(getRequest("/identity/" + address(), json -> true))
+    return atAnyNode(getRequest("/identity/" + address(), _ -> true))
         .otherwise(failure -> failure instanceof ApiException && !Retries.isTemporary(failure));
   }
 
@@ -282,7 +282,7 @@ public final class SignedRequests {
       Function<Signed, R> content,
       @Nullable JsonObject body,
       BiFunction<JsonObject, R, T> parser) {
-    return write(method, path, () -> tsAfter(replacedTs), content, record -> {}, body, parser);
+    return write(method, path, () -> tsAfter(replacedTs), content, _ -> {}, body, parser);
   }
 
   /**
@@ -335,7 +335,7 @@ public final class SignedRequests {
 
   /** Signs a record with the device's own time; see {@link #requireOwnTime}. */
   public <R extends SignedRecord> Future<R> signWithOwnTime(Function<Signed, R> content) {
-    return requireOwnTime().compose(agrees -> sign(options.clock()::millis, content));
+    return requireOwnTime().compose(_ -> sign(options.clock()::millis, content));
   }
 
   private <R extends SignedRecord> Future<R> sign(LongSupplier time, Function<Signed, R> content) {
@@ -481,7 +481,7 @@ public final class SignedRequests {
     // Asks again before it refuses, since a clock may have been set meanwhile.
     Future<?> compared = clocksAgree() ? Future.succeededFuture() : status(nodes.current());
     return compared.compose(
-        done -> clocksAgree() ? Future.succeededFuture() : Future.failedFuture(wrongClock()));
+        _ -> clocksAgree() ? Future.succeededFuture() : Future.failedFuture(wrongClock()));
   }
 
   private boolean clocksAgree() {
@@ -514,7 +514,7 @@ public final class SignedRequests {
   public Future<Long> aheadOfNodeMs(long timeMs) {
     return confirmTime()
         .otherwiseEmpty()
-        .map(done -> transport.confirmedClock().aheadOfNodeMs(timeMs));
+        .map(_ -> transport.confirmedClock().aheadOfNodeMs(timeMs));
   }
 
   /** Whether an HLC timestamp is not in the future, allowing for clock drift. */

@@ -115,7 +115,7 @@ public final class VertxHttp implements HttpTransport.Http {
     return connected
         .compose(send)
         .timeout(timeoutMs, TimeUnit.MILLISECONDS)
-        .onFailure(failure -> connected.onSuccess(HttpClientRequest::reset));
+        .onFailure(_ -> connected.onSuccess(HttpClientRequest::reset));
   }
 
   /** Fails when the bytes stop coming. The idle timeout of Vert.x ends with the headers. */
@@ -124,13 +124,13 @@ public final class VertxHttp implements HttpTransport.Http {
     long timer =
         vertx.setPeriodic(
             idleMs,
-            tick -> {
+            _ -> {
               if (!hasAdvanced.getAndSet(false)) {
                 response.request().reset(0, new TimeoutException("the response has stalled"));
               }
             });
     return collect(response, Pieces.PIECE_BYTES, () -> hasAdvanced.set(true))
-        .onComplete(done -> vertx.cancelTimer(timer));
+        .onComplete(_ -> vertx.cancelTimer(timer));
   }
 
   @Override
@@ -142,7 +142,7 @@ public final class VertxHttp implements HttpTransport.Http {
             send(hangs.watch(node, request), headers, null)
                 .map(HttpClientResponse::pause)
                 .timeout(timeout + held.toMillis(), TimeUnit.MILLISECONDS)
-                .onFailure(failure -> request.reset()));
+                .onFailure(_ -> request.reset()));
   }
 
   private static RequestOptions target(URI node, String method, String path) {
@@ -217,7 +217,7 @@ public final class VertxHttp implements HttpTransport.Http {
         body.appendBuffer(chunk);
       }
     });
-    response.endHandler(end ->
+    response.endHandler(_ ->
         answer.tryComplete(
             new Response(
                 response.statusCode(),
@@ -271,10 +271,10 @@ public final class VertxHttp implements HttpTransport.Http {
     /** Watches a request until its response has ended. Call it on the request's event loop. */
     HttpClientRequest watch(URI node, HttpClientRequest request) {
       open.put(request, node);
-      request.response().compose(HttpClientResponse::end).onComplete(done -> open.remove(request));
+      request.response().compose(HttpClientResponse::end).onComplete(_ -> open.remove(request));
       if (nodes.hasSeveral()) {
-        long timer = vertx.setTimer(halfMs(), late -> check(node));
-        request.response().onComplete(done -> vertx.cancelTimer(timer));
+        long timer = vertx.setTimer(halfMs(), _ -> check(node));
+        request.response().onComplete(_ -> vertx.cancelTimer(timer));
       }
       return request;
     }

@@ -58,7 +58,7 @@ public record Picture(@Nullable Format format, int width, int height) {
   public static Optional<Picture> of(byte[] file) {
     try {
       return Format.of(file).flatMap(format -> read(format, ByteBuffer.wrap(file)));
-    } catch (IndexOutOfBoundsException e) {
+    } catch (IndexOutOfBoundsException _) {
       return Optional.empty(); // The file is truncated.
     }
   }

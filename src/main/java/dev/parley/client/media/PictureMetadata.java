@@ -37,7 +37,7 @@ public final class PictureMetadata {
                 case WEBP -> webp(file);
               })
           .orElse(file);
-    } catch (IndexOutOfBoundsException e) {
+    } catch (IndexOutOfBoundsException _) {
       return file; // The header is truncated, so it is not a picture.
     }
   }
@@ -148,7 +148,7 @@ public final class PictureMetadata {
     int orientation = 1;
     try {
       orientation = orientation(segment);
-    } catch (IndexOutOfBoundsException e) {
+    } catch (IndexOutOfBoundsException _) {
       // The segment is damaged or is not Exif, so the default orientation applies.
     }
     return orientation < 2 || orientation > 8

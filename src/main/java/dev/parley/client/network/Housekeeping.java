@@ -87,7 +87,7 @@ public final class Housekeeping {
         ops.stream()
             .filter(op -> state.limitedOps().contains(op.key()))
             .sorted(Comparator.comparingLong(MemberOp::hlc))
-            .collect(Collectors.groupingBy(join -> join.prev().get(0)));
+            .collect(Collectors.groupingBy(join -> join.prev().getFirst()));
     named =
         ops.stream()
             .filter(op -> state.authorized().contains(op.key()))
@@ -168,7 +168,7 @@ public final class Housekeeping {
         .filter(adds -> adds.stream().allMatch(add -> endedMs(add) <= nowMs - GRACE_MS))
         .map(adds ->
             new Task(
-                Change.remove(adds.get(0).key(), Role.INVITATION),
+                Change.remove(adds.getFirst().key(), Role.INVITATION),
                 adds.stream()
                     .flatMap(add -> joinsOf(add).stream())
                     .map(MemberOp::key)

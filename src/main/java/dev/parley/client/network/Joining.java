@@ -178,7 +178,8 @@ final class Joining {
                 .map(to -> add(to, role, old))
                 .toList();
         return await(
-            newcomer.post("/join", ops.get(0).key(), author -> body(ops, author), Joining::hlc));
+            newcomer.post(
+                "/join", ops.getFirst().key(), author -> body(ops, author), Joining::hlc));
       } catch (ApiException e) {
         // The ops keep their signed time across transport retries, so a long delay makes them
         // stale.
@@ -210,7 +211,7 @@ final class Joining {
     if (results.isEmpty()) {
       throw new MalformedException("results", "must be one for each op");
     }
-    JsonObject last = results.get(results.size() - 1);
+    JsonObject last = results.getLast();
     boolean isKnown = JsonFields.text(last, "status").equals("known");
     return isKnown ? 0 : Hlc.parse(JsonFields.text(last, "hlc"), "hlc");
   }

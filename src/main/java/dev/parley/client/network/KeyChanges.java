@@ -108,7 +108,7 @@ public final class KeyChanges {
       GroupOp leave = GroupOp.of(op);
       if (leave.successor() != null) {
         retirements.merge(op.author(), op.hlc(), Math::min);
-        Set<Address> keys = named.computeIfAbsent(op.author(), old -> new HashSet<>());
+        Set<Address> keys = named.computeIfAbsent(op.author(), _ -> new HashSet<>());
         if (Consent.isInLeave(op.chat(), leave)) {
           keys.add(leave.successor());
         }
@@ -124,16 +124,17 @@ public final class KeyChanges {
     }
     Map<Hash, Set<Address>> joined = new HashMap<>();
     for (MemberOp op : ops) {
-      Address old = state.limitedOps().contains(op.key()) ? replacedBy.get(op.prev().get(0)) : null;
+      Address old =
+          state.limitedOps().contains(op.key()) ? replacedBy.get(op.prev().getFirst()) : null;
       if (old != null && Consent.isInJoin(op.chat(), old, GroupOp.of(op))) {
-        joined.computeIfAbsent(op.prev().get(0), link -> new HashSet<>()).add(op.target());
+        joined.computeIfAbsent(op.prev().getFirst(), _ -> new HashSet<>()).add(op.target());
       }
     }
     for (LimitedAdd link : state.limited().values()) {
       Address old = replacedBy.get(link.id());
       if (old != null) {
         replacements
-            .computeIfAbsent(old, key -> new ArrayList<>())
+            .computeIfAbsent(old, _ -> new ArrayList<>())
             .add(
                 new Replacement(
                     link.id(),
@@ -176,7 +177,7 @@ public final class KeyChanges {
             .map(MemberOp::key)
             .collect(Collectors.toSet());
     return ops.stream()
-        .filter(op -> state.limitedOps().contains(op.key()) && links.contains(op.prev().get(0)))
+        .filter(op -> state.limitedOps().contains(op.key()) && links.contains(op.prev().getFirst()))
         .map(MemberOp::key)
         .collect(Collectors.toSet());
   }
@@ -337,7 +338,7 @@ public final class KeyChanges {
   private @Nullable NewKey next(Address old) {
     return replacements.getOrDefault(old, List.of()).stream()
         .filter(link -> !link.joined().isEmpty())
-        .reduce((older, younger) -> younger)
+        .reduce((_, younger) -> younger)
         .filter(link -> link.joined().size() == 1 && isRetired(old))
         .map(link -> {
           Address key = link.joined().iterator().next();

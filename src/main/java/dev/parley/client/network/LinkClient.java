@@ -47,7 +47,7 @@ public final class LinkClient {
 
   /** Uses the client's key and nodes. A newcomer creates the client for {@link JoinLink#node}. */
   public static LinkClient of(ParleyClientImpl client) {
-    return new LinkClient(client, (joined, link) -> {});
+    return new LinkClient(client, (_, _) -> {});
   }
 
   /**
@@ -78,7 +78,7 @@ public final class LinkClient {
    * LinkRefusedException} if the link does not admit the user.
    */
   public Future<LinkPreview> join(JoinLink link) {
-    return join(link, old -> false);
+    return join(link, _ -> false);
   }
 
   /**
@@ -86,12 +86,12 @@ public final class LinkClient {
    * to succeed that key, and others then show its messages as the user's. Use a new key.
    */
   public Future<LinkPreview> joinAsSuccessor(JoinLink link) {
-    return join(link, old -> true);
+    return join(link, _ -> true);
   }
 
   private Future<LinkPreview> join(JoinLink link, Predicate<Address> succeeds) {
     return procedures.call(() -> {
-      LinkPreview joined = new Joining(client, link).join(Role.MEMBER, group -> true, succeeds);
+      LinkPreview joined = new Joining(client, link).join(Role.MEMBER, _ -> true, succeeds);
       onJoin.accept(joined, link);
       if (joined.group() != null) {
         verifyJoin(joined.group().chat());
@@ -125,8 +125,7 @@ public final class LinkClient {
 
   /** Joins a network as a node. The client's key must be the key in the node's peer id. */
   public Future<LinkPreview> joinAsNode(JoinLink link) {
-    return procedures.call(
-        () -> new Joining(client, link).join(Role.NODE, group -> true, old -> false));
+    return procedures.call(() -> new Joining(client, link).join(Role.NODE, _ -> true, _ -> false));
   }
 
   /**
@@ -183,7 +182,7 @@ public final class LinkClient {
   public Future<List<Link>> list(Hash chat) {
     Comparator<Link> newestFirst = Comparator.comparingLong(Link::created).reversed();
     return procedures.call(
-        () -> lists.links(chat, link -> true).stream().sorted(newestFirst).toList());
+        () -> lists.links(chat, _ -> true).stream().sorted(newestFirst).toList());
   }
 
   /**
@@ -231,6 +230,6 @@ public final class LinkClient {
    * @param chat a group, or {@link Network#id}
    */
   public Future<Void> runHousekeeping(Hash chat) {
-    return procedures.run(() -> new Housekeeping(client, chat, key -> false).run());
+    return procedures.run(() -> new Housekeeping(client, chat, _ -> false).run());
   }
 }

@@ -220,6 +220,6 @@ final class LinkCreator {
     return Stream.concat(client.urls().stream(), published)
         .filter(url -> !LOCAL.matcher(url.getHost()).matches())
         .findFirst()
-        .orElse(client.urls().get(0));
+        .orElse(client.urls().getFirst());
   }
 }

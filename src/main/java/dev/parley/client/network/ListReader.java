@@ -189,7 +189,7 @@ final class ListReader {
       return all(
           after ->
               get("/network/groups" + SignedRequests.page(PAGE, after), ListReader::listedGroups),
-          group -> true);
+          _ -> true);
     } catch (ApiException e) {
       if (e.code().equals("not_found")) {
         return List.of();

@@ -92,7 +92,7 @@ public final class NetworkClient {
         .filter(node -> node.url() != null && node.peerId() != null)
         .filter(node ->
             !node.isThis() || own.isAtLearnedNode() || isOtherName(requireNonNull(node.url()), own))
-        .filter(node -> isHttps(requireNonNull(node.url())) || !isHttps(own.given().get(0)))
+        .filter(node -> isHttps(requireNonNull(node.url())) || !isHttps(own.given().getFirst()))
         .limit(NodeList.MAX_NODES)
         .forEach(node -> usable.put(node.url(), node.peerId()));
     return usable;
@@ -100,7 +100,7 @@ public final class NetworkClient {
 
   /** Whether the client was given another public name of the node, such as its former domain. */
   private static boolean isOtherName(URI url, NodeList own) {
-    return isHttps(own.given().get(0))
+    return isHttps(own.given().getFirst())
         && own.given().stream().noneMatch(given -> url.getHost().equalsIgnoreCase(given.getHost()));
   }
 
@@ -189,8 +189,7 @@ public final class NetworkClient {
   /** Adds a person or a node without a link, or gives a person another role. */
   public Future<Receipt> add(Address address, Role role) {
     // Whoever gets the member role may have been an admin.
-    return send(
-        network -> role == Role.MEMBER ? Change.demote(address) : Change.add(address, role));
+    return send(_ -> role == Role.MEMBER ? Change.demote(address) : Change.add(address, role));
   }
 
   /** Whether the user has joined through an approval link, and still awaits an admin's decision. */
@@ -345,7 +344,7 @@ public final class NetworkClient {
   }
 
   public Future<Receipt> rename(String name) {
-    return send(network -> Change.title(name));
+    return send(_ -> Change.title(name));
   }
 
   /**

@@ -90,7 +90,7 @@ final class Removal {
             .sorted(Comparator.comparing(client.address()::equals))
             .toList();
     List<Address> keys = members.isEmpty() ? List.of(target) : members;
-    Receipt first = remove(keys.get(0));
+    Receipt first = remove(keys.getFirst());
     keys.subList(1, keys.size()).forEach(this::remove);
     return first;
   }
@@ -162,7 +162,7 @@ final class Removal {
     Set<Address> links = new HashSet<>(linksOfNode(roster));
     for (LimitedAdd add : roster.limited().values()) {
       if (add.role() == Role.NODE && add.isOpen()) {
-        addedBy.computeIfAbsent(add.key(), key -> new HashSet<>()).add(add.author());
+        addedBy.computeIfAbsent(add.key(), _ -> new HashSet<>()).add(add.author());
       }
     }
     return addedBy.keySet().stream()
@@ -239,7 +239,8 @@ final class Removal {
       if (keys.isEmpty()) {
         return changes;
       } else if (round == ROUNDS) {
-        throw new RefusedException(CONFLICT, keys.get(0) + " is still in the network: try again");
+        throw new RefusedException(
+            CONFLICT, keys.getFirst() + " is still in the network: try again");
       }
       keys.forEach(this::removeIfMember);
     }
@@ -289,7 +290,8 @@ final class Removal {
           return inviters.contains(add.author())
               || roster.limitedOps().contains(add.key())
                   && !Collections.disjoint(
-                      requireNonNull(roster.limited().get(add.prev().get(0))).makers(), inviters);
+                      requireNonNull(roster.limited().get(add.prev().getFirst())).makers(),
+                      inviters);
         };
     List<Address> guests =
         roster.users().keySet().stream()
@@ -307,7 +309,7 @@ final class Removal {
    * Includes the first add, since a role change replaces a member's origin.
    */
   private static List<Grant> entries(Membership user) {
-    return user.isMember() ? List.of(user.grants().get(0), user.origin()) : user.grants();
+    return user.isMember() ? List.of(user.grants().getFirst(), user.origin()) : user.grants();
   }
 
   /**
@@ -397,7 +399,7 @@ final class Removal {
   private static <T> Optional<T> unlessFlooded(Supplier<T> read) {
     try {
       return Optional.of(read.get());
-    } catch (UntrustedResponseException e) {
+    } catch (UntrustedResponseException _) {
       return Optional.empty();
     } catch (ApiException e) {
       if (e.code().equals("group_frozen")) {

@@ -57,7 +57,7 @@ final class Folder {
             "SELECT id, content FROM documents WHERE id = ?",
             row -> open(row, cache),
             database.cipher.tag(name, key));
-    return found.isEmpty() ? Bytes.EMPTY : found.get(0);
+    return found.isEmpty() ? Bytes.EMPTY : found.getFirst();
   }
 
   private Bytes open(ResultSet row, AtomicReference<Decrypted> cache) throws SQLException {

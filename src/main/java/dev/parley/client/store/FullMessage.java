@@ -31,7 +31,7 @@ public record FullMessage(Posted posted, List<StoredMessage> attempts, List<Post
   }
 
   public Position position() {
-    return attempts.get(0).position();
+    return attempts.getFirst().position();
   }
 
   /** Returns the ids of all attempts, any of which other messages may reference. */
@@ -71,7 +71,7 @@ public record FullMessage(Posted posted, List<StoredMessage> attempts, List<Post
                     .thenComparingLong(one -> one.posted().ts()))
             .orElseThrow()
             .posted();
-    Posted earliest = attempts.get(0).posted();
+    Posted earliest = attempts.getFirst().posted();
     return new FullMessage(
         last.movedTo(isOriginal ? first : earliest.id(), earliest.hlc()), attempts, List.of());
   }

@@ -224,7 +224,7 @@ public final class History {
 
   private void removeEditsAndReactions(FullMessage message) {
     for (Hash id : message.ids()) {
-      rows.changes(message.attempts().get(0).chat(), id, null).stream()
+      rows.changes(message.attempts().getFirst().chat(), id, null).stream()
           .filter(change -> !(change.posted().content() instanceof Content.Delete))
           .forEach(this::remove);
     }
@@ -480,7 +480,7 @@ public final class History {
    * @param chat null for all chats
    */
   public Stream<FullMessage> scan(@Nullable Hash chat, Range range) {
-    return scan(chat, range, row -> true);
+    return scan(chat, range, _ -> true);
   }
 
   /** Scans a range for a search. For speed, it skips unchanged messages that fail a prefilter. */
@@ -527,11 +527,11 @@ public final class History {
           || rows.hasChanges(row.chat(), row.id())
           || row.firstAttempt() != null) {
         tryLoad(row)
-            .filter(one -> one.attempts().get(0).id().equals(row.id()))
+            .filter(one -> one.attempts().getFirst().id().equals(row.id()))
             .ifPresent(into::add);
       }
     }
-    return found.isEmpty() ? null : range.after(found.get(found.size() - 1).position());
+    return found.isEmpty() ? null : range.after(found.getLast().position());
   }
 
   /** The newest messages that set the timer of a dialog. */

@@ -97,7 +97,7 @@ final class MessageTable {
     Posted posted = response.posted();
     String from = "FROM changes WHERE target = ? AND slot IN (?, ?)";
     Object[] values = {
-      cipher.tag(response.chat(), posted.content().targets().get(0)),
+      cipher.tag(response.chat(), posted.content().targets().getFirst()),
       typeSlot(posted),
       otherResponsesSlot(posted)
     };
@@ -335,7 +335,7 @@ final class MessageTable {
         database.query(SELECT + condition, row -> open(row, repairs), values);
     try {
       repairs.forEach(database::change);
-    } catch (StorageException e) {
+    } catch (StorageException _) {
       // Removing damaged rows is best-effort, and the next query tries again.
     }
     return found;
@@ -350,7 +350,7 @@ final class MessageTable {
     long id = row.getLong(2);
     try {
       return StoredMessage.decode(cipher.open(id ^ chat, row.getBytes(5)));
-    } catch (MalformedException e) {
+    } catch (MalformedException _) {
       Position position = Position.ofColumns(row.getLong(3), row.getLong(4));
       repairs.add(() -> removeDamaged(chat, id, position));
       return null;

@@ -43,7 +43,7 @@ public record Position(long hlc, long prefix) implements Comparable<Position> {
           : new Position(
               Hlc.parse(cursor.substring(0, dash), "after"),
               (long) HexFormat.fromHexDigits(cursor, dash + 1, cursor.length()) << Integer.SIZE);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw new MalformedException("after", "must be the next of the previous page, or an hlc");
     }
   }

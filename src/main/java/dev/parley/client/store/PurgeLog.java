@@ -69,8 +69,8 @@ public final class PurgeLog {
 
   private void tryToSave() {
     try {
-      document.update(old -> encode(entries));
-    } catch (StorageException e) {
+      document.update(_ -> encode(entries));
+    } catch (StorageException _) {
       // A full disk must not prevent reading. The undo period then starts again after a restart.
     }
   }
@@ -97,7 +97,7 @@ public final class PurgeLog {
     // Saved last, so that a crash repeats the scheduling.
     due.forEach(purge ->
         entries.put(purge.id(), new Entry(entryOf(purge).receivedAt, sizeOf(purge.scope()), true)));
-    document.update(old -> encode(entries));
+    document.update(_ -> encode(entries));
   }
 
   private Entry entryOf(SignedPurge purge) {

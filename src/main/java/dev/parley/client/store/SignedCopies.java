@@ -60,7 +60,7 @@ public final class SignedCopies {
     try {
       byte[] content = database.cipher.open(row.getLong(1), row.getBytes(2));
       return (Message) RecordCodec.read(Domain.MESSAGES, new CborReader(content));
-    } catch (MalformedException e) {
+    } catch (MalformedException _) {
       return null;
     }
   }

@@ -108,7 +108,7 @@ public final class CatchUp {
   public void step(Position target, int limit) {
     Position before = reached;
     if (needsComparing(target)) {
-      take(sync.api.compare(List.of(question(target))).get(0));
+      take(sync.api.compare(List.of(question(target))).getFirst());
     } else {
       fetch(parts.isEmpty() ? limit : Math.min(limit, countDiffering()));
     }

@@ -91,7 +91,7 @@ public final class DeviceSync {
     this.self = plain.address();
     this.api = new ReplicaApi(plain);
     this.purges = new PurgeLog(storage);
-    this.ingest = new Ingest(client, storage, chat -> facts(chat, user -> false));
+    this.ingest = new Ingest(client, storage, chat -> facts(chat, _ -> false));
     this.reupload = new Reupload(this);
     this.lostJoins = new LostJoins(client, api, storage);
   }
@@ -202,7 +202,7 @@ public final class DeviceSync {
                   ingest.ingestDecrypted(
                       chat,
                       Renewals.textAndEdits(pin, await(client.openAll(chat, some))),
-                      stored -> {}));
+                      _ -> {}));
     }
   }
 
@@ -322,7 +322,7 @@ public final class DeviceSync {
       plain
           .requests()
           .pause(CHECK_AFTER_WRITE_MS)
-          .onComplete(paused -> {
+          .onComplete(_ -> {
             isCheckPlanned.set(false);
             scheduleReupload(0, 0);
           });
@@ -460,7 +460,7 @@ public final class DeviceSync {
     plain
         .requests()
         .pause(backoffMs)
-        .compose(paused -> plain.procedures().spawn(() -> plan != plans.get() || reupload()))
+        .compose(_ -> plain.procedures().spawn(() -> plan != plans.get() || reupload()))
         .onComplete(result -> {
           if (plan == plans.get()
               && !Boolean.TRUE.equals(result.result())

@@ -199,17 +199,14 @@ final class Ingest {
       if (!records.isEmpty()) {
         storage.skipped().runBatch(records, some -> decrypt(chat, some));
       }
-      waiting =
-          storage
-              .history()
-              .needingKeys(chat.chat(self), from, waiting.get(waiting.size() - 1).position());
+      waiting = storage.history().needingKeys(chat.chat(self), from, waiting.getLast().position());
     }
   }
 
   private void decrypt(Recipient chat, List<Message> records) {
     List<ReadMessage> opened = await(client.openAll(chat, records));
     ChatFacts facts = factsOf.apply(chat);
-    storage.write(() -> store(chat, opened, facts, stored -> {}));
+    storage.write(() -> store(chat, opened, facts, _ -> {}));
     shareTimer(chat, opened);
   }
 

@@ -51,7 +51,7 @@ final class LostJoins {
   /** Keeps the link by which the user has joined a group or the network. */
   void remember(LinkPreview joined, JoinLink link) {
     Optional.ofNullable(joined.replaces())
-        .ifPresent(lost -> replacedKey.update(old -> lost.address()));
+        .ifPresent(lost -> replacedKey.update(_ -> lost.address()));
     Stream.of(joined.network(), joined.group())
         .filter(Objects::nonNull)
         .forEach(to -> remember(to, link));
@@ -60,9 +60,9 @@ final class LostJoins {
   private void remember(LinkPreview.Destination to, JoinLink link) {
     links
         .child(to.chat().toHex())
-        .update(old -> Bytes.of(link.url().getBytes(StandardCharsets.UTF_8)));
+        .update(_ -> Bytes.of(link.url().getBytes(StandardCharsets.UTF_8)));
     if (to.kind() == ChatKind.NETWORK) {
-      joinedNetwork.update(old -> to.chat());
+      joinedNetwork.update(_ -> to.chat());
     }
   }
 
@@ -89,7 +89,7 @@ final class LostJoins {
    * removal.
    */
   void forget(Hash chat) {
-    links.child(chat.toHex()).update(old -> Bytes.EMPTY);
+    links.child(chat.toHex()).update(_ -> Bytes.EMPTY);
   }
 
   /**

@@ -25,7 +25,7 @@ public final class ReadReceipts {
 
   /** Returns the position to send again, to a node that is behind the stored one. */
   static long toResend(History history, Hash chat, long position, long nowMs) {
-    long held = before(history.skippedBy(chat, position, hlc -> false), position, nowMs);
+    long held = before(history.skippedBy(chat, position, _ -> false), position, nowMs);
     return before(history.unseen(chat).stream().map(FullMessage::posted), held);
   }
 

@@ -66,7 +66,7 @@ final class ReplicaApi {
       try {
         return Position.of(
             Hlc.parse(JsonFields.text(json, "hlc"), "hlc"), JsonFields.hash(json, "msg_id"));
-      } catch (MalformedException | ClassCastException e) {
+      } catch (MalformedException | ClassCastException _) {
         return null;
       }
     }
@@ -295,6 +295,6 @@ final class ReplicaApi {
                             Collectors.toMap(
                                 result -> JsonFields.hash(result, "id"),
                                 result -> result.getString("code", ""),
-                                (one, other) -> one))));
+                                (one, _) -> one))));
   }
 }

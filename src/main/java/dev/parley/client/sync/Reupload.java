@@ -119,7 +119,7 @@ final class Reupload {
     boolean allAccepted = true;
     for (List<Message> copies = signed.after(chat, null, BATCH);
         !copies.isEmpty();
-        copies = signed.after(chat, copies.get(copies.size() - 1), BATCH)) {
+        copies = signed.after(chat, copies.getLast(), BATCH)) {
       Map<Recipient, List<Message>> byChat =
           copies.stream()
               .filter(copy -> copy.author().equals(self) || isAdminOf(copy.chat()))

@@ -62,8 +62,8 @@ final class DemosServers implements Extension.Servers {
     return vertx
         .executeBlocking(this::openMail)
         .compose(opened -> opened.deploy(vertx, Addresses.of(node)))
-        .compose(kept -> demos.signaling() != null ? serveSignaling() : Future.succeededFuture())
-        .compose(kept -> demos.l2ps() != null ? serveL2ps() : Future.succeededFuture());
+        .compose(_ -> demos.signaling() != null ? serveSignaling() : Future.succeededFuture())
+        .compose(_ -> demos.l2ps() != null ? serveL2ps() : Future.succeededFuture());
   }
 
   @Override
@@ -80,7 +80,7 @@ final class DemosServers implements Extension.Servers {
   @Override
   public Future<Void> close() {
     return Future.join(deployments.stream().map(vertx::undeploy).toList())
-        .transform(ended -> closeMail());
+        .transform(_ -> closeMail());
   }
 
   private Mail openMail() {

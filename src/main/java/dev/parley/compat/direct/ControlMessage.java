@@ -38,7 +38,7 @@ sealed interface ControlMessage {
   static ControlMessage decode(byte[] text) {
     try {
       return Encoding.read(Buffer.buffer(text));
-    } catch (IndexOutOfBoundsException e) {
+    } catch (IndexOutOfBoundsException _) {
       throw new MalformedException("control", "is too short");
     }
   }

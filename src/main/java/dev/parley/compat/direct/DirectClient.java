@@ -41,8 +41,8 @@ public final class DirectClient {
     return vertx
         .executeBlocking(() -> addresses(host))
         .compose(found -> client.tryNext(found.iterator()))
-        .onSuccess(session -> session.closed().onComplete(end -> client.client.close()))
-        .onFailure(failure -> client.client.close());
+        .onSuccess(session -> session.closed().onComplete(_ -> client.client.close()))
+        .onFailure(_ -> client.client.close());
   }
 
   private static List<InetAddress> addresses(String host) {

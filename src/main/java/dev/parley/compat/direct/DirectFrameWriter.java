@@ -35,7 +35,7 @@ final class DirectFrameWriter {
     }
     byte[] frame = box.frame(nonces.nonce(kind, sent++), text);
     queued += frame.length;
-    return socket.write(Buffer.buffer(frame)).onComplete(done -> queued -= frame.length);
+    return socket.write(Buffer.buffer(frame)).onComplete(_ -> queued -= frame.length);
   }
 
   private static DirectException tooLong(int length) {

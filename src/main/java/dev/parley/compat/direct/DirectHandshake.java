@@ -30,7 +30,7 @@ final class DirectHandshake {
     new SecureRandom().nextBytes(secret);
     own = NaclBox.publicKey(secret);
     long timeoutMillis = options.deadlines().keyExchange().toMillis();
-    deadline = vertx.setTimer(timeoutMillis, id -> fail("the other side sent no key in time"));
+    deadline = vertx.setTimer(timeoutMillis, _ -> fail("the other side sent no key in time"));
   }
 
   /** Does the key exchange on a socket; a failure closes it. */
@@ -40,8 +40,8 @@ final class DirectHandshake {
     socket.handler(exchange::arrived);
     socket.exceptionHandler(
         failure -> exchange.fail("the connection broke: " + SocketFailures.describe(failure)));
-    socket.endHandler(end -> exchange.ended());
-    socket.closeHandler(end -> exchange.ended());
+    socket.endHandler(_ -> exchange.ended());
+    socket.closeHandler(_ -> exchange.ended());
     socket.write(Buffer.buffer(exchange.own));
     return exchange.promise.future();
   }

@@ -74,7 +74,7 @@ public final class DirectServer {
     }
     exchanging.add(socket);
     DirectHandshake.on(vertx, socket, true, options)
-        .onComplete(done -> exchanging.remove(socket))
+        .onComplete(_ -> exchanging.remove(socket))
         .onSuccess(this::begin)
         .onFailure(failure ->
             LOG.debug(
@@ -83,7 +83,7 @@ public final class DirectServer {
 
   private void begin(DirectSession session) {
     sessions++;
-    session.closed().onComplete(end -> sessions--);
+    session.closed().onComplete(_ -> sessions--);
     if (sessions >= options.limits().sessions()) {
       exchanging.forEach(NetSocket::close);
     }

@@ -85,11 +85,11 @@ public final class DirectSession {
             new AddressProof(!listener, theirs, own));
     safetyCode = SafetyCode.of(box, own, theirs);
     watchdog = new IdleWatchdog(options.deadlines(), System.nanoTime());
-    watching = vertx.setPeriodic(checkInterval(options.deadlines()), id -> checkTimeouts());
+    watching = vertx.setPeriodic(checkInterval(options.deadlines()), _ -> checkTimeouts());
     socket.handler(this::arrived);
     socket.exceptionHandler(cause -> failure = cause);
-    socket.endHandler(end -> ended());
-    socket.closeHandler(end -> cut());
+    socket.endHandler(_ -> ended());
+    socket.closeHandler(_ -> cut());
   }
 
   /** Sets the event handler and starts reading. */
@@ -153,9 +153,9 @@ public final class DirectSession {
     control(new Goodbye());
     writer.end();
     // Force the close after a timeout, in case the peer has stopped reading.
-    long timeoutTimer = vertx.setTimer(CLOSE_TIMEOUT_MILLIS, id -> shut(DirectEnd.LEFT));
-    closed.future().onComplete(end -> vertx.cancelTimer(timeoutTimer));
-    socket.end().onComplete(end -> finish(DirectEnd.LEFT));
+    long timeoutTimer = vertx.setTimer(CLOSE_TIMEOUT_MILLIS, _ -> shut(DirectEnd.LEFT));
+    closed.future().onComplete(_ -> vertx.cancelTimer(timeoutTimer));
+    socket.end().onComplete(_ -> finish(DirectEnd.LEFT));
     return closed.future().mapEmpty();
   }
 
@@ -164,7 +164,7 @@ public final class DirectSession {
       return attempt(action);
     }
     Promise<T> promise = Promise.promise();
-    context.runOnContext(ready -> attempt(action).onComplete(promise));
+    context.runOnContext(_ -> attempt(action).onComplete(promise));
     return promise.future();
   }
 
@@ -277,7 +277,7 @@ public final class DirectSession {
     ControlMessage control;
     try {
       control = ControlMessage.decode(text);
-    } catch (MalformedException e) {
+    } catch (MalformedException _) {
       damaged(Flaw.MEANINGLESS);
       return;
     }

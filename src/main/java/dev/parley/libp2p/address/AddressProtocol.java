@@ -149,7 +149,7 @@ public enum AddressProtocol {
       if (value.startsWith("u")) {
         return multihash(Base64.getUrlDecoder().decode(value.substring(1)));
       }
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw new MalformedException("a certificate hash is not base64");
     }
     throw new MalformedException("a certificate hash is written in base64url with a 'u' in front");
@@ -186,7 +186,7 @@ public enum AddressProtocol {
       String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(value)).toString();
       name(text);
       return text;
-    } catch (CharacterCodingException e) {
+    } catch (CharacterCodingException _) {
       throw new MalformedException("a name is not UTF-8");
     }
   }

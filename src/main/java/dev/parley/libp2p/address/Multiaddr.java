@@ -83,7 +83,7 @@ public final class Multiaddr {
     }
     try {
       return ofUrl(new URI(text));
-    } catch (URISyntaxException e) {
+    } catch (URISyntaxException _) {
       throw new MalformedException("a node's URL looks like https://chat.example.org");
     }
   }
@@ -185,15 +185,14 @@ public final class Multiaddr {
   /** Returns the peer id of a trailing {@code /p2p/…} component. */
   public @Nullable PeerId peer() {
     List<Part> parts = parts();
-    Part last = parts.get(parts.size() - 1);
+    Part last = parts.getLast();
     return last.protocol() == AddressProtocol.P2P ? PeerId.parse(last.value()) : null;
   }
 
   /** Returns the address without a trailing {@code /p2p/…} component. */
   public Multiaddr withoutPeer() {
     List<Part> parts = parts();
-    boolean named =
-        parts.size() > 1 && parts.get(parts.size() - 1).protocol() == AddressProtocol.P2P;
+    boolean named = parts.size() > 1 && parts.getLast().protocol() == AddressProtocol.P2P;
     return named ? new Multiaddr(parts.subList(0, parts.size() - 1)) : this;
   }
 
@@ -219,7 +218,7 @@ public final class Multiaddr {
 
   /** Returns the IP address or DNS name of the first component. */
   public @Nullable String host() {
-    Part first = parts().get(0);
+    Part first = parts().getFirst();
     return first.protocol().isHost() ? first.value() : null;
   }
 

@@ -66,7 +66,7 @@ final class Authenticity {
     try {
       message.authored(PeerId.of(parts.from()));
       return parts.sequence().length == SEQUENCE_LENGTH;
-    } catch (MalformedException e) {
+    } catch (MalformedException _) {
       return false;
     }
   }
@@ -93,7 +93,7 @@ final class Authenticity {
       boolean right =
           publisher.verify(message.preimage(PREFIX), requireNonNull(message.parts().signature()));
       return right ? Validation.ACCEPT : Validation.REJECT;
-    } catch (MalformedException e) {
+    } catch (MalformedException _) {
       return Validation.REJECT;
     }
   }

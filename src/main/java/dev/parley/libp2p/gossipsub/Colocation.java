@@ -59,7 +59,7 @@ final class Colocation {
 
   void leave(@Nullable String group) {
     if (group != null) {
-      peers.computeIfPresent(group, (key, count) -> count == 1 ? null : count - 1);
+      peers.computeIfPresent(group, (_, count) -> count == 1 ? null : count - 1);
     }
   }
 

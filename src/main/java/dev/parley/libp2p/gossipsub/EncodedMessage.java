@@ -36,7 +36,7 @@ final class EncodedMessage implements PubSubMessage {
   private int signatureFrom;
   private @Nullable PeerId from;
   private @Nullable MessageId id;
-  private Predicate<PeerId> alreadySent = peer -> false;
+  private Predicate<PeerId> alreadySent = _ -> false;
 
   /** The reference count of outboxes that hold this message, for {@link OutboxBudget}. */
   int outboxes;

@@ -76,7 +76,7 @@ final class HostStreams implements PeerListener, RouterHost {
 
   private PeerStreams with(Connection connection) {
     return streams.computeIfAbsent(
-        connection.remotePeer(), peer -> new PeerStreams(host, router, partialRpcs, connection));
+        connection.remotePeer(), _ -> new PeerStreams(host, router, partialRpcs, connection));
   }
 
   @Override

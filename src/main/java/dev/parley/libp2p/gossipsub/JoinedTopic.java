@@ -29,7 +29,7 @@ final class JoinedTopic implements Topic {
   private final Set<Peer> beside = new LinkedHashSet<>(0);
   private final Mesh mesh;
   private final Fanout fanout;
-  private Handler<PubSubMessage> handler = message -> {};
+  private Handler<PubSubMessage> handler = _ -> {};
   private @Nullable Function<PubSubMessage, Future<Validation>> validator;
   private boolean left;
 

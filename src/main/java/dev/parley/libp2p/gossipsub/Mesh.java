@@ -67,7 +67,7 @@ final class Mesh {
    * pending.
    */
   boolean withhold(Peer peer, MessageId id) {
-    List<MessageId> ids = withheld.computeIfAbsent(peer, first -> new ArrayList<>());
+    List<MessageId> ids = withheld.computeIfAbsent(peer, _ -> new ArrayList<>());
     return ids.size() < RpcReader.MAX_IDS && ids.add(id);
   }
 
@@ -80,7 +80,7 @@ final class Mesh {
 
   /** Grafts the initial mesh peers when the topic is joined. */
   void open() {
-    graftSome(options.degree(), peer -> true);
+    graftSome(options.degree(), _ -> true);
   }
 
   /** Called when the topic is left: prunes all peers, with a backoff. */
@@ -169,7 +169,7 @@ final class Mesh {
     backoffs.expire(now() - slack());
     pruneLowScores();
     if (peers.size() < options.low()) {
-      graftSome(options.degree() - peers.size(), peer -> true);
+      graftSome(options.degree() - peers.size(), _ -> true);
     }
     if (peers.size() > MeshOptions.HIGH) {
       dropSurplus();

@@ -104,7 +104,7 @@ final class MeshCheck {
       if (message.dataLength() < maxLength) {
         for (Peer peer : message.joinedTopic().mesh().peers()) {
           if (isDue(peer.check, now)) {
-            due.computeIfAbsent(peer, key -> new ArrayList<>()).add(message.messageId());
+            due.computeIfAbsent(peer, _ -> new ArrayList<>()).add(message.messageId());
           }
         }
       }

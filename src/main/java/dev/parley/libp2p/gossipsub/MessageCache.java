@@ -91,8 +91,7 @@ final class MessageCache {
         left--) {
       EncodedMessage message = latest.next();
       room -= message.field().length;
-      ids.computeIfAbsent(message.joinedTopic(), topic -> new ArrayList<>())
-          .add(message.messageId());
+      ids.computeIfAbsent(message.joinedTopic(), _ -> new ArrayList<>()).add(message.messageId());
     }
     return ids;
   }

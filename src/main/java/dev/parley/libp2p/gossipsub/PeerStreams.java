@@ -117,11 +117,11 @@ final class PeerStreams implements PeerLink {
     spokenOn = stream.connection();
     openedAt = host.loop().now();
     stream.exceptionHandler(failure -> LOG.debug("the stream to {} failed", id, failure));
-    stream.closeHandler(cause -> lost(stream));
-    stream.drainHandler(drained -> router.drained(peer));
+    stream.closeHandler(_ -> lost(stream));
+    stream.drainHandler(_ -> router.drained(peer));
     // Discard input: the outbound pubsub stream is one-way.
-    stream.handler(ignored -> {});
-    stream.endHandler(end -> ended(stream));
+    stream.handler(_ -> {});
+    stream.endHandler(_ -> ended(stream));
     router.opened(peer, Protocol.of(stream.protocol()));
   }
 
@@ -203,7 +203,7 @@ final class PeerStreams implements PeerLink {
     framed.dropHandler(() -> router.rpcDropped(peer));
     framed.skipLonger(GossipLimits.LARGEST_RPC, length -> router.tooLong(peer, length));
     stream.exceptionHandler(failure -> LOG.debug("the stream from {} failed", id, failure));
-    stream.closeHandler(cause -> {
+    stream.closeHandler(_ -> {
       inbound.remove(connection, framed);
       framed.reset();
     });

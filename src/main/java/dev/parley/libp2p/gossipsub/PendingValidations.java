@@ -99,7 +99,7 @@ final class PendingValidations {
         || isCrowded()) {
       pause(peer);
     }
-    judgement.onComplete(done -> {
+    judgement.onComplete(_ -> {
       if (loop.isHere()) {
         settle(entry, result(judgement));
       } else {

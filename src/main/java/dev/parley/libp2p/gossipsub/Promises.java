@@ -26,7 +26,7 @@ final class Promises {
     if (count >= MAX_PROMISES) {
       return;
     }
-    List<Promise> promises = byId.computeIfAbsent(id, key -> new ArrayList<>(1));
+    List<Promise> promises = byId.computeIfAbsent(id, _ -> new ArrayList<>(1));
     if (promises.stream().noneMatch(promise -> promise.peer == peer)) {
       promises.add(new Promise(peer, now + timeoutMillis));
       count++;

@@ -18,7 +18,7 @@ public record ScoreOptions(
     double colocationWeight,
     List<IpNetwork> colocationAllowed) {
 
-  public static final ScoreOptions DEFAULT = new ScoreOptions(peer -> 0, -5, List.of());
+  public static final ScoreOptions DEFAULT = new ScoreOptions(_ -> 0, -5, List.of());
 
   public ScoreOptions {
     colocationAllowed = List.copyOf(colocationAllowed);

@@ -99,7 +99,7 @@ final class ConnectionGater {
   void leave(Multiaddr remote) {
     IpNetwork ip = IpNetwork.of(remote);
     if (ip != null) {
-      held.computeIfPresent(ip.ofOneCustomer(), (same, links) -> links == 1 ? null : links - 1);
+      held.computeIfPresent(ip.ofOneCustomer(), (_, links) -> links == 1 ? null : links - 1);
     }
   }
 

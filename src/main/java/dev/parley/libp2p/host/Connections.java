@@ -66,8 +66,7 @@ final class Connections {
 
   void add(PeerConnection connection) {
     PeerId remote = connection.remotePeer();
-    Peer peer =
-        peers.computeIfAbsent(remote, unknown -> new Peer(new StreamCounts(), new ArrayList<>()));
+    Peer peer = peers.computeIfAbsent(remote, _ -> new Peer(new StreamCounts(), new ArrayList<>()));
     connection.countIn(peer.counts);
     peer.connections.add(connection);
     count++;
@@ -147,7 +146,7 @@ final class Connections {
     if (open.isEmpty()) {
       return null;
     }
-    PeerConnection newest = open.get(open.size() - 1);
+    PeerConnection newest = open.getLast();
     for (int i = open.size() - 1; i >= 0; i--) {
       PeerConnection older = open.get(i);
       boolean atOnce = newest.openedAt() - older.openedAt() <= SIMULTANEOUS_MILLIS;
@@ -163,13 +162,13 @@ final class Connections {
   }
 
   void protect(PeerId peer, String tag) {
-    protectedBy.computeIfAbsent(peer, unknown -> new LinkedHashSet<>()).add(tag);
+    protectedBy.computeIfAbsent(peer, _ -> new LinkedHashSet<>()).add(tag);
   }
 
   void unprotect(PeerId peer, String tag) {
     protectedBy.computeIfPresent(
         peer,
-        (same, tags) -> {
+        (_, tags) -> {
           tags.remove(tag);
           return tags.isEmpty() ? null : tags;
         });

@@ -126,7 +126,7 @@ final class Dial {
     upgrading.add(link);
     return attempts
         .upgrade(link, expected, deadline - loop.now())
-        .onComplete(done -> upgrading.remove(link));
+        .onComplete(_ -> upgrading.remove(link));
   }
 
   private void reached(Multiaddr address, Upgraded upgraded) {

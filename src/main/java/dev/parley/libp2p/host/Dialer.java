@@ -220,7 +220,7 @@ final class Dialer implements Dial.Attempts {
     CountedLink counted = new CountedLink(link, context.counters());
     return upgrader
         .upgrade(counted, true, expected, timeoutMillis)
-        .onFailure(failure -> gater.leave(remote));
+        .onFailure(_ -> gater.leave(remote));
   }
 
   @Override

@@ -92,10 +92,10 @@ final class Guests {
       makeRoom(MAX_STRANGERS, this::isStranger);
     }
     guests.add(guest);
-    guest.admitted().onComplete(done -> guests.remove(guest));
+    guest.admitted().onComplete(_ -> guests.remove(guest));
     connection.restrictTo(guest);
     admissionPolicy.arrived(guest);
-    connection.start((closed, cause) -> {
+    connection.start((closed, _) -> {
       gater.leave(closed.remoteAddress());
       guest.closed();
     });
@@ -112,7 +112,7 @@ final class Guests {
     List<GuestConnection> ofKind = guests.stream().filter(kind).toList();
     if (ofKind.size() >= limit) {
       context.counters().refused(Refusal.CONNECTIONS);
-      ofKind.get(0).close(Reason.LIMIT, "too many guests");
+      ofKind.getFirst().close(Reason.LIMIT, "too many guests");
     }
   }
 

@@ -75,8 +75,7 @@ final class InboundConnections {
     Promise<Void> promise = Promise.promise();
     Future.join(starting)
         .onComplete(
-            all -> promise.complete(),
-            failure -> close().onComplete(done -> promise.fail(failure)));
+            _ -> promise.complete(), failure -> close().onComplete(_ -> promise.fail(failure)));
     return promise.future();
   }
 

@@ -195,7 +195,7 @@ final class PeerConnection implements Connection {
       return Future.failedFuture(refused);
     }
     if (protocols.size() == 1) {
-      String only = protocols.get(0);
+      String only = protocols.getFirst();
       return started(duplex, only, slot, () -> Multistream.proposeLazily(duplex, only));
     }
     return Multistream.propose(duplex, protocols, context.loop(), NEGOTIATION_MILLIS)

@@ -116,13 +116,13 @@ public final class PeerHost implements Host, Connections.Watcher {
     PeerHost host = new PeerHost(loop, transport, security, options);
     return Future.<Host>succeededFuture(host)
         .compose(prepare::apply)
-        .compose(prepared -> host.inbound.listen(options.listen()))
+        .compose(_ -> host.inbound.listen(options.listen()))
         .compose(
-            listening -> {
+            _ -> {
               host.findAddresses();
               return Future.succeededFuture(host);
             },
-            failure -> host.close().transform(ended -> Future.failedFuture(failure)));
+            failure -> host.close().transform(_ -> Future.failedFuture(failure)));
   }
 
   private void findAddresses() {
@@ -389,10 +389,10 @@ public final class PeerHost implements Host, Connections.Watcher {
       identify.close();
       ping.close();
       dialer.close();
-      guests.close(guest -> true, "the host closes");
+      guests.close(_ -> true, "the host closes");
       Loop.Timer timeoutTimer = loop.schedule(GOODBYE_MILLIS, closed::tryComplete);
       Future.join(inbound.close(), connections.closeAll("the host closes"))
-          .onComplete(done -> {
+          .onComplete(_ -> {
             timeoutTimer.cancel();
             closed.tryComplete();
           });

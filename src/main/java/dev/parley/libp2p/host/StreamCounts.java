@@ -22,6 +22,6 @@ final class StreamCounts {
 
   void release(String protocol, boolean initiator) {
     (initiator ? outbound : inbound)
-        .computeIfPresent(protocol, (same, open) -> open == 1 ? null : open - 1);
+        .computeIfPresent(protocol, (_, open) -> open == 1 ? null : open - 1);
   }
 }

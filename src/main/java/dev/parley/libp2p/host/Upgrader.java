@@ -67,8 +67,8 @@ final class Upgrader {
                     promise,
                     new Libp2pException(Reason.TIMEOUT, "the handshake took too long")));
     Future.succeededFuture()
-        .compose(start -> agree(link, security.protocol(), initiator, timeoutMillis))
-        .compose(agreed -> security.secure(link, initiator, expected))
+        .compose(_ -> agree(link, security.protocol(), initiator, timeoutMillis))
+        .compose(_ -> security.secure(link, initiator, expected))
         .compose(this::admit)
         .compose(secured -> muxed(secured, initiator, timeoutMillis))
         .onComplete(

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 final class WatchedDuplex implements ForwardingDuplex {
 
   private final Duplex duplex;
-  private Consumer<@Nullable Throwable> closeHandler = cause -> {};
+  private Consumer<@Nullable Throwable> closeHandler = _ -> {};
   private boolean gone;
 
   WatchedDuplex(Duplex duplex, Runnable onGone) {

@@ -169,7 +169,7 @@ public final class Identify {
   private Future<Void> send(Stream stream, byte[] message) {
     Promise<Void> over = Promise.promise();
     Loop.Timer timeout = loop.schedule(TIMEOUT_MILLIS, stream::reset);
-    stream.exceptionHandler(failure -> {});
+    stream.exceptionHandler(_ -> {});
     stream.closeHandler(cause -> {
       timeout.cancel();
       if (cause == null) {
@@ -178,7 +178,7 @@ public final class Identify {
         over.tryFail(cause);
       }
     });
-    stream.handler(unasked -> stream.reset());
+    stream.handler(_ -> stream.reset());
     new FramedStream(stream, FramedStream.Prefix.VARINT, IdentifyMessage.MAX_FRAME)
         .write(Buffer.buffer(message));
     stream.end();
@@ -250,7 +250,7 @@ public final class Identify {
     peer.connection
         .open(List.of(PUSH_PROTOCOL))
         .compose(stream -> send(stream, own.to(peer.connection.remoteAddress())))
-        .onComplete(over -> pushEnded(peer), failure -> pushFailed(peer, failure));
+        .onComplete(_ -> pushEnded(peer), failure -> pushFailed(peer, failure));
   }
 
   private void pushEnded(IdentifyExchange peer) {

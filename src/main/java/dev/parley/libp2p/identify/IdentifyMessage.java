@@ -107,7 +107,7 @@ final class IdentifyMessage {
       if (name.chars().noneMatch(Character::isISOControl)) {
         protocols.add(name);
       }
-    } catch (CharacterCodingException e) {
+    } catch (CharacterCodingException _) {
       // Skip a protocol id that is not UTF-8, since this host could not negotiate it.
     }
   }

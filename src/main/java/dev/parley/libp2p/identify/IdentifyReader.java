@@ -32,7 +32,7 @@ final class IdentifyReader {
         new FramedStream(stream, FramedStream.Prefix.VARINT, IdentifyMessage.MAX_FRAME);
     stream.exceptionHandler(reader::failed);
     stream.closeHandler(reader::closed);
-    stream.endHandler(end -> reader.ended(framed.isInsideMessage()));
+    stream.endHandler(_ -> reader.ended(framed.isInsideMessage()));
     framed.failureHandler(reader::failed);
     framed.handler(reader::frame);
     return reader.read.future();

@@ -80,7 +80,7 @@ final class LocalPeerInfo {
     IdentifyMessage built = message(told, spoken);
     while (built.encoded().length > MAX_LENGTH) {
       List<?> shortened = told.size() > 1 ? told : spoken;
-      shortened.remove(shortened.size() - 1);
+      shortened.removeLast();
       built = message(told, spoken);
     }
     return built;

@@ -57,7 +57,7 @@ public final class ObservedAddresses {
     if (seen == null || !seen.isTcp() || Reach.of(seen) != Reach.ANYWHERE) {
       return;
     }
-    AddressProtocol family = seen.parts().get(0).protocol();
+    AddressProtocol family = seen.parts().getFirst().protocol();
     if (family != AddressProtocol.IP4 && family != AddressProtocol.IP6) {
       return;
     }
@@ -109,7 +109,7 @@ public final class ObservedAddresses {
     Map<String, Set<IpGroup>> groups = new LinkedHashMap<>();
     for (Observation observation : observations.values()) {
       if (observation.family() == family) {
-        groups.computeIfAbsent(observation.ip(), ip -> new LinkedHashSet<>()).add(observation.by());
+        groups.computeIfAbsent(observation.ip(), _ -> new LinkedHashSet<>()).add(observation.by());
       }
     }
     int votes = groups.values().stream().mapToInt(Set::size).sum();
@@ -128,7 +128,7 @@ public final class ObservedAddresses {
     for (Observation observation : observations.values()) {
       if (observation.ip().equals(ip) && observation.port() != 0) {
         groups
-            .computeIfAbsent(observation.port(), port -> new LinkedHashSet<>())
+            .computeIfAbsent(observation.port(), _ -> new LinkedHashSet<>())
             .add(observation.by());
       }
     }
@@ -146,7 +146,7 @@ public final class ObservedAddresses {
   private static int listeningPort(AddressProtocol family, List<Multiaddr> listening) {
     for (Multiaddr address : listening) {
       if (address.isTcp()
-          && address.parts().get(0).protocol() == family
+          && address.parts().getFirst().protocol() == family
           && !Reach.isLoopback(address)) {
         return address.port();
       }

@@ -33,10 +33,10 @@ final class PingResponder {
     this.askedAt = loop.now();
     this.secondStart = askedAt;
     this.idle = loop.every(IDLE_MILLIS / 2, this::resetIfIdle);
-    stream.exceptionHandler(failure -> {});
-    stream.closeHandler(cause -> idle.cancel());
-    stream.endHandler(end -> stream.end());
-    stream.drainHandler(drained -> resumeReading());
+    stream.exceptionHandler(_ -> {});
+    stream.closeHandler(_ -> idle.cancel());
+    stream.endHandler(_ -> stream.end());
+    stream.drainHandler(_ -> resumeReading());
     stream.handler(this::asked);
   }
 

@@ -121,9 +121,9 @@ final class Pinger {
       return;
     }
     stream = opened;
-    opened.exceptionHandler(failure -> {});
+    opened.exceptionHandler(_ -> {});
     opened.closeHandler(cause -> closed(opened, cause));
-    opened.endHandler(end -> opened.end());
+    opened.endHandler(_ -> opened.end());
     opened.handler(echo -> echoed(opened, echo.getBytes()));
     ask(question);
   }

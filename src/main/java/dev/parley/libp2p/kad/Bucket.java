@@ -87,7 +87,7 @@ final class Bucket {
 
   /** Returns the least recently seen contact. */
   TableEntry oldest() {
-    return contacts.get(0);
+    return contacts.getFirst();
   }
 
   /** Adds a replacement candidate. If its subnet already has enough, it replaces one of these. */
@@ -97,7 +97,7 @@ final class Bucket {
       removeFirstSpareOf(requireNonNull(spare.subnet));
     }
     if (spares.size() >= MAX_SPARES) {
-      spares.remove(0);
+      spares.removeFirst();
     }
     spares.add(spare);
   }

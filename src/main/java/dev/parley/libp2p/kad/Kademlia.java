@@ -152,7 +152,7 @@ public final class Kademlia {
     Multiaddr reachedAt = contact == null || contact.isSuspect() ? null : contact.reachedAt();
     return client
         .ask(peer, reachedAt, name)
-        .onSuccess(answer -> admission.answered(peer.peer()))
+        .onSuccess(_ -> admission.answered(peer.peer()))
         .onFailure(cause -> failed(peer.peer(), cause));
   }
 

@@ -83,7 +83,7 @@ final class KademliaClient {
   private Future<Connection> connect(PeerId peer, @Nullable Multiaddr reachedAt) {
     return reachedAt == null
         ? host.connect(peer)
-        : host.connect(reachedAt.withPeer(peer)).recover(failure -> host.connect(peer));
+        : host.connect(reachedAt.withPeer(peer)).recover(_ -> host.connect(peer));
   }
 
   void close() {
@@ -120,7 +120,7 @@ final class KademliaClient {
               .handler(this::received)
               .failureHandler(this::fail);
       stream.exceptionHandler(this::fail);
-      stream.endHandler(end -> fail(ended()));
+      stream.endHandler(_ -> fail(ended()));
       stream.closeHandler(cause -> {
         frames.reset();
         streamClosed(cause);

@@ -143,7 +143,7 @@ record KademliaMessage(Type type, byte[] key, List<Peer> closer) {
     }
     try {
       return new Peer(PeerId.of(id), List.copyOf(addresses), connected);
-    } catch (MalformedException e) {
+    } catch (MalformedException _) {
       return null;
     }
   }
@@ -155,7 +155,7 @@ record KademliaMessage(Type type, byte[] key, List<Peer> closer) {
       if (!addresses.contains(address)) {
         addresses.add(address);
       }
-    } catch (MalformedException e) {
+    } catch (MalformedException _) {
       // Skip this address; the peer's others may be usable.
     }
   }

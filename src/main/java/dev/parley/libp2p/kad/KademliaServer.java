@@ -74,13 +74,13 @@ final class KademliaServer {
     Conversation(Stream stream) {
       this.stream = stream;
       idle = loop.schedule(IDLE_MILLIS, this::checkIdle);
-      stream.exceptionHandler(failure -> {});
+      stream.exceptionHandler(_ -> {});
       frames =
           new FramedStream(stream, FramedStream.Prefix.VARINT, MAX_REQUEST).within(partialRequests);
-      stream.closeHandler(cause -> closed());
-      stream.drainHandler(room -> resume());
-      stream.endHandler(end -> ended());
-      frames.failureHandler(failure -> counters.refusedRequests++);
+      stream.closeHandler(_ -> closed());
+      stream.drainHandler(_ -> resume());
+      stream.endHandler(_ -> ended());
+      frames.failureHandler(_ -> counters.refusedRequests++);
       frames.handler(this::received);
     }
 
@@ -105,7 +105,7 @@ final class KademliaServer {
         counters.answers++;
         counters.sentBytes += answer.length;
         frames.write(Buffer.buffer(answer));
-      } catch (MalformedException e) {
+      } catch (MalformedException _) {
         refuse();
         return;
       }

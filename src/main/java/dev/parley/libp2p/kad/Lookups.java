@@ -75,7 +75,7 @@ final class Lookups {
     }
     byte[] name = peer.bytes();
     Lookup lookup = lookup(name, () -> host.connection(peer) != null);
-    return run(lookup, name).compose(found -> found(peer, lookup.candidate(KademliaKey.of(name))));
+    return run(lookup, name).compose(_ -> found(peer, lookup.candidate(KademliaKey.of(name))));
   }
 
   private Future<PeerAddresses> found(PeerId peer, @Nullable Candidate candidate) {

@@ -106,7 +106,7 @@ final class Responder {
   private static @Nullable PeerId peer(byte[] name) {
     try {
       return PeerId.of(name);
-    } catch (MalformedException e) {
+    } catch (MalformedException _) {
       return null;
     }
   }

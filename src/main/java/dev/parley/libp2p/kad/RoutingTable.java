@@ -123,7 +123,7 @@ final class RoutingTable {
     }
     buckets[self.sharedPrefix(contact.key)].remove(contact);
     if (contact.subnet != null) {
-      perSubnet.computeIfPresent(contact.subnet, (where, n) -> n == 1 ? null : n - 1);
+      perSubnet.computeIfPresent(contact.subnet, (_, n) -> n == 1 ? null : n - 1);
     }
   }
 

@@ -181,7 +181,7 @@ final class TableAdmission {
   private void checkLastSpare(Bucket bucket) {
     List<TableEntry> spares = bucket.spares();
     if (!spares.isEmpty()) {
-      TableEntry spare = spares.get(spares.size() - 1);
+      TableEntry spare = spares.getLast();
       check(spare.peer, spare.addresses());
     }
   }
@@ -215,7 +215,7 @@ final class TableAdmission {
       PeerAddresses next = waiting.remove();
       query
           .ask(next, host.peerId().bytes())
-          .onComplete(outcome -> host.loop().execute(() -> checked(next.peer())));
+          .onComplete(_ -> host.loop().execute(() -> checked(next.peer())));
     }
   }
 

@@ -138,8 +138,8 @@ final class TableMaintenance {
     checkContacts();
     bootstrapDialer.retryOneSeed();
     lookUp(host.peerId().bytes())
-        .compose(found -> refreshBuckets(0))
-        .onComplete(outcome -> {
+        .compose(_ -> refreshBuckets(0))
+        .onComplete(_ -> {
           refreshing = null;
           refreshed(wasAlone);
           done.complete();
@@ -181,7 +181,7 @@ final class TableMaintenance {
     boolean isFresh = age < options.refreshMillis() / 2 && inside;
     return isFresh
         ? refreshBuckets(index + 1)
-        : lookUp(nameIn(index)).compose(found -> refreshBuckets(index + 1));
+        : lookUp(nameIn(index)).compose(_ -> refreshBuckets(index + 1));
   }
 
   /**
@@ -191,7 +191,7 @@ final class TableMaintenance {
   private int bucketsToRefresh() {
     List<TableEntry> nearest = table.closest(self, Kademlia.K, contact -> !contact.isSuspect());
     boolean isSmall = nearest.size() < Kademlia.K;
-    return isSmall ? 1 : 1 + self.sharedPrefix(nearest.get(nearest.size() - 1).key);
+    return isSmall ? 1 : 1 + self.sharedPrefix(nearest.getLast().key);
   }
 
   /** Runs a lookup whose only purpose is to populate the routing table. */

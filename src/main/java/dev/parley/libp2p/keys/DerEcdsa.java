@@ -20,7 +20,7 @@ final class DerEcdsa {
   byte[] publicKey(byte[] secret) {
     try {
       return curve.publicKey(secret);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw new MalformedException("a private key is a number from 1 to the order of the curve");
     }
   }

@@ -42,7 +42,7 @@ public final class HostKeyFile {
     try {
       create(file, fresh);
       return fresh;
-    } catch (FileAlreadyExistsException e) {
+    } catch (FileAlreadyExistsException _) {
       return load(file);
     }
   }

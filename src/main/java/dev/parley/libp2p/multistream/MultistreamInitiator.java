@@ -20,7 +20,7 @@ final class MultistreamInitiator implements Negotiation.Side {
   /** Sends the header together with the first proposal, which saves a round trip. */
   void begin(Negotiation negotiation) {
     negotiation.say(MultistreamMessage.HEADER);
-    negotiation.say(protocols.get(0));
+    negotiation.say(protocols.getFirst());
   }
 
   @Override

@@ -56,7 +56,7 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter implements RawCo
   private @Nullable Consumer<ByteBuf> reader;
   private @Nullable Runnable endHandler;
   private Runnable drainHandler = () -> {};
-  private Consumer<@Nullable Throwable> closeHandler = cause -> {};
+  private Consumer<@Nullable Throwable> closeHandler = _ -> {};
   private ByteBuf unread = Unpooled.EMPTY_BUFFER;
   private boolean paused;
   private boolean offering;
@@ -177,7 +177,7 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter implements RawCo
       return;
     }
     outputEnded = true;
-    sendEnd().addListener(sent -> closeIfBothEnded());
+    sendEnd().addListener(_ -> closeIfBothEnded());
   }
 
   @Override
@@ -190,10 +190,10 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter implements RawCo
     dropUnread();
     var linger =
         channel.eventLoop().schedule(() -> channel.close(), LINGER_MILLIS, TimeUnit.MILLISECONDS);
-    channel.closeFuture().addListener(done -> linger.cancel(false));
+    channel.closeFuture().addListener(_ -> linger.cancel(false));
     ChannelFuture last =
         cause == null && !outputEnded ? sendEnd() : channel.writeAndFlush(Unpooled.EMPTY_BUFFER);
-    last.addListener(sent -> cut());
+    last.addListener(_ -> cut());
   }
 
   /** Closes the socket, by a TCP reset after a failure. */
@@ -341,7 +341,7 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter implements RawCo
 
   private void notifyClosed() {
     Consumer<@Nullable Throwable> told = closeHandler;
-    closeHandler = again -> {};
+    closeHandler = _ -> {};
     told.accept(cause);
   }
 
@@ -351,6 +351,6 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter implements RawCo
   }
 
   private void later(Runnable task) {
-    context.runOnContext(ignored -> task.run());
+    context.runOnContext(_ -> task.run());
   }
 }

@@ -59,7 +59,7 @@ final class ClientHandshaker extends WebSocketClientHandshaker13 {
     full.headers().set(answer.headers());
     try {
       verify(full);
-    } catch (WebSocketHandshakeException e) {
+    } catch (WebSocketHandshakeException _) {
       // Discard the exception, whose message quotes the server and would allow log injection.
       return false;
     }

@@ -34,7 +34,7 @@ final class SocketNames {
 
   /** The socket addresses of a multiaddress, in the order in which to try them. */
   static Future<List<InetSocketAddress>> sockets(Multiaddr address, NettyContext context) {
-    AddressProtocol kind = address.parts().get(0).protocol();
+    AddressProtocol kind = address.parts().getFirst().protocol();
     if (kind == AddressProtocol.IP4 || kind == AddressProtocol.IP6) {
       return Future.succeededFuture(List.of(socket(address)));
     }
@@ -42,7 +42,7 @@ final class SocketNames {
         switch (kind) {
           case DNS4 -> Inet4Address.class::isInstance;
           case DNS6 -> Inet6Address.class::isInstance;
-          default -> any -> true;
+          default -> _ -> true;
         };
     return context
         .resolveAll(requireNonNull(address.host()))
@@ -126,7 +126,7 @@ final class SocketNames {
         Enumeration<InetAddress> ips = each.isUp() ? each.getInetAddresses() : none();
         ips.asIterator().forEachRemaining(found::add);
       }
-    } catch (SocketException e) {
+    } catch (SocketException _) {
       found.add(InetAddress.getLoopbackAddress());
     }
     // Drops multicast addresses, and link-local ones, which are unusable without an interface name.

@@ -32,7 +32,7 @@ final class TcpLink extends ChannelLink {
   @Override
   ChannelFuture sendEnd() {
     ChannelPromise ended = channel.newPromise();
-    channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(sent -> channel.shutdownOutput(ended));
+    channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(_ -> channel.shutdownOutput(ended));
     return ended;
   }
 

@@ -73,7 +73,7 @@ final class TcpListener implements Transport.Listener {
     // Completes in a scheduled task, which runs after the select at which NIO frees the port.
     channel
         .close()
-        .addListener(done -> channel.eventLoop().schedule(complete, 1, TimeUnit.MILLISECONDS));
+        .addListener(_ -> channel.eventLoop().schedule(complete, 1, TimeUnit.MILLISECONDS));
     return promise.future();
   }
 }

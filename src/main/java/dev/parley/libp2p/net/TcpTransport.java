@@ -137,7 +137,7 @@ public final class TcpTransport implements Transport {
       return Future.failedFuture(unsupported(address));
     }
     return SocketNames.sockets(address, context)
-        .compose(found -> bind(found.get(0), accepted))
+        .compose(found -> bind(found.getFirst(), accepted))
         .recover(failure -> Future.failedFuture(refused(address, failure)));
   }
 

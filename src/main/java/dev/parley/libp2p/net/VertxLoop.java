@@ -32,7 +32,7 @@ public final class VertxLoop implements Loop {
 
   @Override
   public void execute(Runnable task) {
-    context.runOnContext(ignored -> task.run());
+    context.runOnContext(_ -> task.run());
   }
 
   @Override

@@ -70,8 +70,7 @@ public final class WebSocketListener implements Transport.Listener {
   public void accept(Future<Channel> detached, InetSocketAddress remote, String key) {
     unanswered.incrementAndGet();
     detached.onComplete(
-        channel -> register(new Upgrade(channel, remote, key)),
-        gone -> unanswered.decrementAndGet());
+        channel -> register(new Upgrade(channel, remote, key)), _ -> unanswered.decrementAndGet());
   }
 
   private void register(Upgrade upgrade) {
@@ -137,7 +136,7 @@ public final class WebSocketListener implements Transport.Listener {
   public void resume() {
     paused = false;
     // Resume in a later turn, since the host may be freeing this slot for another connection.
-    context.runOnContext(turn -> answerWaiting());
+    context.runOnContext(_ -> answerWaiting());
   }
 
   @Override

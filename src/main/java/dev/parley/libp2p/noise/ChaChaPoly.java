@@ -71,7 +71,7 @@ final class ChaChaPoly {
       SecretKey key = key(new byte[KEY_LENGTH], 0);
       ofBoringSsl(requireNonNull(NativeProvider.INSTANCE)).seal(key, 1, new byte[1], sealed, 0, 1);
       return HexFormat.of().formatHex(sealed).equals(CHECK);
-    } catch (RuntimeException | LinkageError e) {
+    } catch (RuntimeException | LinkageError _) {
       return false;
     }
   }
@@ -104,7 +104,7 @@ final class ChaChaPoly {
         opening.updateAAD(associated);
       }
       opening.doFinal(bytes, from, count, bytes, from);
-    } catch (GeneralSecurityException e) {
+    } catch (GeneralSecurityException _) {
       throw new MalformedException("an encrypted message was changed or has the wrong key");
     }
   }

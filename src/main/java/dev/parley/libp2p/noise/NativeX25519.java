@@ -50,7 +50,7 @@ final class NativeX25519 implements X25519 {
     try {
       Pair ones = new NativeX25519(requireNonNull(NativeProvider.INSTANCE)).pair(filled(1));
       return HexFormat.of().formatHex(ones.agree(filled(2))).equals(CHECK);
-    } catch (RuntimeException | LinkageError e) {
+    } catch (RuntimeException | LinkageError _) {
       return false;
     }
   }
@@ -85,7 +85,7 @@ final class NativeX25519 implements X25519 {
       agreement.init(secret);
       agreement.doPhase(other, true);
       return agreement.generateSecret();
-    } catch (InvalidKeyException e) {
+    } catch (InvalidKeyException _) {
       throw new MalformedException("the key is a low-order point");
     }
   }

@@ -16,7 +16,7 @@ import java.net.UnknownHostException;
 public record IpGroup(String key) {
 
   public static IpGroup of(Multiaddr address) {
-    AddressProtocol kind = address.parts().get(0).protocol();
+    AddressProtocol kind = address.parts().getFirst().protocol();
     String host = address.host();
     if (kind != AddressProtocol.IP4 && kind != AddressProtocol.IP6) {
       return new IpGroup(host == null ? address.toString() : host);

@@ -141,7 +141,7 @@ public final class PeersFile {
       return usable
           ? new Entry(requireNonNull(address.peer()), address.withoutPeer(), lastSeen, proven)
           : null;
-    } catch (DateTimeParseException | ArithmeticException | MalformedException e) {
+    } catch (DateTimeParseException | ArithmeticException | MalformedException _) {
       return null;
     }
   }

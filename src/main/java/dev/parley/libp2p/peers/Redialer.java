@@ -85,14 +85,14 @@ public final class Redialer {
     }
     Loop.Timer late = host.loop().schedule(WEB_SOCKET_DELAY_MILLIS, () -> connectAny(webSocket));
     return connectAny(tcp)
-        .onComplete(done -> late.cancel())
+        .onComplete(_ -> late.cancel())
         .recover(first ->
             connectAny(webSocket).recover(second -> Future.failedFuture(both(first, second))));
   }
 
   private Future<Connection> connectAny(Collection<Multiaddr> addresses) {
     List<Future<Connection>> dials = addresses.stream().map(host::connect).toList();
-    return Future.any(dials).transform(done -> mostTelling(dials));
+    return Future.any(dials).transform(_ -> mostTelling(dials));
   }
 
   private static Future<Connection> mostTelling(List<Future<Connection>> dials) {
@@ -100,7 +100,7 @@ public final class Redialer {
         .filter(Future::succeeded)
         .findFirst()
         .or(() -> dials.stream().filter(dial -> isConclusive(dial.cause())).findFirst())
-        .orElse(dials.get(0));
+        .orElse(dials.getFirst());
   }
 
   private static Throwable both(Throwable tcp, Throwable webSocket) {

@@ -157,7 +157,7 @@ public final class RememberedPeers implements PeerListener {
     Map<IpGroup, List<PeerId>> networks = new LinkedHashMap<>();
     for (Entry entry : lastSeenFirst) {
       networks
-          .computeIfAbsent(IpGroup.of(entry.address()), group -> new ArrayList<>(1))
+          .computeIfAbsent(IpGroup.of(entry.address()), _ -> new ArrayList<>(1))
           .add(entry.peer());
     }
     List<PeerId> peers = new ArrayList<>(lastSeenFirst.size());

@@ -40,9 +40,9 @@ public final class FramedStream {
   private final Stream stream;
   private final Prefix prefix;
   private final int maxLength;
-  private Handler<Buffer> handler = frame -> {};
-  private Handler<Throwable> failed = failure -> {};
-  private Handler<Long> skipped = length -> {};
+  private Handler<Buffer> handler = _ -> {};
+  private Handler<Throwable> failed = _ -> {};
+  private Handler<Long> skipped = _ -> {};
   private int maxSkipped;
   private @Nullable Handler<Void> endHandler;
   private @Nullable MessageBudget shared;
@@ -117,7 +117,7 @@ public final class FramedStream {
   /** Sets the handler for a half-close by the peer at a message boundary. */
   public FramedStream endHandler(Handler<Void> handler) {
     this.endHandler = handler;
-    stream.endHandler(end -> {
+    stream.endHandler(_ -> {
       ended = true;
       deliver();
     });

@@ -44,7 +44,7 @@ final class RequestCall {
     framed.failureHandler(
         failure -> failed(new Libp2pException(Reason.VIOLATION, failure.getMessage())));
     framed.endHandler(
-        end -> failed(new Libp2pException(Reason.RESET, "the other side ended without an answer")));
+        _ -> failed(new Libp2pException(Reason.RESET, "the other side ended without an answer")));
     framed.write(question);
     stream.end();
     framed.handler(this::answered);

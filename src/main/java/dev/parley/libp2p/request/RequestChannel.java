@@ -60,7 +60,7 @@ public final class RequestChannel {
     }
     frames = new FramedStream(stream, Prefix.INT32, maxAnswerBytes);
     stream.closeHandler(cause -> abort(cause == null ? ended() : cause));
-    frames.failureHandler(this::abort).endHandler(end -> abort(ended()));
+    frames.failureHandler(this::abort).endHandler(_ -> abort(ended()));
     frames.handler(this::received);
     List.copyOf(pending).forEach(early -> frames.write(Buffers.wrap(early.request())));
   }

@@ -56,8 +56,8 @@ final class RequestServer {
     lastProgress = loop.now();
     timer = loop.schedule(options.timeoutMillis(), this::check);
     stream.closeHandler(this::closed);
-    stream.drainHandler(room -> progress());
-    framed.endHandler(end -> {
+    stream.drainHandler(_ -> progress());
+    framed.endHandler(_ -> {
       ended = true;
       progress();
     });
@@ -126,7 +126,7 @@ final class RequestServer {
         return;
       }
       int counted = counted(next.result());
-      framed.write(next.result()).onComplete(sent -> hold(-counted));
+      framed.write(next.result()).onComplete(_ -> hold(-counted));
     }
     if (ended && pending.isEmpty()) {
       stream.end();

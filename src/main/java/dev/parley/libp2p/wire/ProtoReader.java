@@ -97,7 +97,7 @@ public final class ProtoReader {
     position += length;
     try {
       return StandardCharsets.UTF_8.newDecoder().decode(utf8).toString();
-    } catch (CharacterCodingException e) {
+    } catch (CharacterCodingException _) {
       throw new MalformedException("a protobuf text is not UTF-8");
     }
   }

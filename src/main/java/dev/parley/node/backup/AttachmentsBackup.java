@@ -140,7 +140,7 @@ final class AttachmentsBackup {
       Files.delete(copy);
       return found;
     }
-    FileCheck readBack = FileCheck.of(copy, ref, bytes -> {});
+    FileCheck readBack = FileCheck.of(copy, ref, _ -> {});
     if (!readBack.hasList() || !readBack.sound().equals(found.sound())) {
       throw new BackupException("the copy " + copy + " differs from what was written");
     }

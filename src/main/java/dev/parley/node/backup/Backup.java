@@ -66,7 +66,7 @@ public record Backup(Path folder, int number) {
   public Optional<Manifest> manifestIfSound() {
     try {
       return Optional.of(Manifest.read(folder));
-    } catch (IOException | MalformedException e) {
+    } catch (IOException | MalformedException _) {
       return Optional.empty();
     }
   }

@@ -29,7 +29,7 @@ public record BackupDirectory(Path path) {
 
   /** The newest backup whose manifest can be read. */
   Optional<Backup> newestReadable() {
-    return newest(any -> true);
+    return newest(_ -> true);
   }
 
   Optional<Backup> newest(Predicate<Manifest> wanted) {

@@ -46,7 +46,7 @@ final class Directories {
   static void sync(Path directory) {
     try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
       channel.force(true);
-    } catch (IOException e) {
+    } catch (IOException _) {
       // Windows and some network file systems cannot sync a directory.
     }
   }

@@ -77,7 +77,7 @@ public record Manifest(
       return fromJson(new JsonObject(new String(json, StandardCharsets.UTF_8)));
     } catch (MalformedException e) {
       throw e;
-    } catch (RuntimeException e) {
+    } catch (RuntimeException _) {
       throw new MalformedException(NAME + " is not the description of a backup");
     }
   }

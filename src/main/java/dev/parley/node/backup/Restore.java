@@ -136,7 +136,7 @@ public final class Restore {
     Owner.named("0:0", data).give(data.toRealPath());
     try {
       Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("rwx------"));
-    } catch (FileSystemException | UnsupportedOperationException e) {
+    } catch (FileSystemException | UnsupportedOperationException _) {
       // This file system has no permissions.
     }
     if (Files.exists(unfinished, LinkOption.NOFOLLOW_LINKS)

@@ -51,7 +51,7 @@ public final class ReaderClient {
   }
 
   public Future<@Nullable ListedGroup> listedGroup(Query.ListedGroupOf query) {
-    return ask(query).map(page -> page.groups().isEmpty() ? null : page.groups().get(0));
+    return ask(query).map(page -> page.groups().isEmpty() ? null : page.groups().getFirst());
   }
 
   public Future<RosterSummary> roster() {
@@ -92,7 +92,7 @@ public final class ReaderClient {
   }
 
   public Future<@Nullable SignedRecord> record(Domain domain, Hash key) {
-    return records(domain, List.of(key)).map(found -> found.isEmpty() ? null : found.get(0));
+    return records(domain, List.of(key)).map(found -> found.isEmpty() ? null : found.getFirst());
   }
 
   /** All records with these keys that the store has. The caller limits their number. */
@@ -136,6 +136,6 @@ public final class ReaderClient {
         .eventBus()
         .<R>request(address, query, timeout)
         .map(Message::body)
-        .onComplete(answer -> inFlight--);
+        .onComplete(_ -> inFlight--);
   }
 }

@@ -29,7 +29,7 @@ public final class RosterWatch {
     this.reader = new ReaderClient(vertx, addresses, 1_000);
     this.onChange = onChange;
     consumer = vertx.eventBus().consumer(addresses.roster(), message -> take(message.body()));
-    timer = vertx.isClustered() ? vertx.setPeriodic(ASK_EVERY_MS, tick -> refresh()) : -1;
+    timer = vertx.isClustered() ? vertx.setPeriodic(ASK_EVERY_MS, _ -> refresh()) : -1;
   }
 
   /** Reloads the roster from the store. Call it once at startup. */

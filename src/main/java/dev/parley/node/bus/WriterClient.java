@@ -73,7 +73,7 @@ public final class WriterClient {
     }
     Batch batch = new Batch(context, untilDurable);
     open.add(batch);
-    context.runOnContext(turn -> batch.send());
+    context.runOnContext(_ -> batch.send());
     return batch;
   }
 
@@ -87,14 +87,14 @@ public final class WriterClient {
         .eventBus()
         .<Outcomes>request(address, new Submission(records, Source.DEVICE, false, caller), timeout)
         .map(answer -> answer.body().outcomes())
-        .andThen(answered -> inFlight -= records.size());
+        .andThen(_ -> inFlight -= records.size());
   }
 
   /** Completes when the records whose outcomes have arrived so far are durable. */
   public Future<Void> sync() {
     if (nextSync == null) {
       nextSync = Promise.promise();
-      vertx.getOrCreateContext().runOnContext(turn -> sendSync());
+      vertx.getOrCreateContext().runOnContext(_ -> sendSync());
     }
     return nextSync.future();
   }

@@ -159,7 +159,7 @@ final class AcmeClient {
     for (Way way : challenges.ways()) {
       beforeOrder.run();
       Order order = order(login, replaced);
-      Rejection rejection = prove(order.getAuthorizations().get(0), way);
+      Rejection rejection = prove(order.getAuthorizations().getFirst(), way);
       if (rejection == null) {
         return order;
       }
@@ -223,7 +223,7 @@ final class AcmeClient {
     String address =
         challenge.getJSON().get("validationRecord").asArray().stream()
             .map(entry -> entry.asObject().get("addressUsed").map(JSON.Value::asString).orElse(""))
-            .reduce("", (earlier, later) -> later);
+            .reduce("", (_, later) -> later);
     Optional<Problem> error = challenge.getError();
     return new Rejection(
         error.map(one -> AcmeUtils.stripErrorPrefix(one.getType().toString())).orElse(""),

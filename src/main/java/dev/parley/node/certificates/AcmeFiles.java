@@ -76,7 +76,7 @@ final class AcmeFiles {
       for (Path file : files.filter(one -> !needed.contains(one)).toList()) {
         Files.delete(file);
       }
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       // The node has had no other domain.
     } catch (IOException e) {
       LOG.warn("cannot clean up {}: {}", directory.resolve(FORMER), FailureText.of(e));
@@ -89,7 +89,7 @@ final class AcmeFiles {
       other.read(requireNonNull(options.domain()));
       Files.createDirectories(certificateFile.getParent());
       Files.move(other.certificateFile, certificateFile, StandardCopyOption.ATOMIC_MOVE);
-    } catch (NoSuchFileException | MalformedException e) {
+    } catch (NoSuchFileException | MalformedException _) {
       // No certificate is stored for this domain.
     } catch (IOException e) {
       throw CertificateFailure.ofFile("move", other.certificateFile, e);
@@ -118,9 +118,9 @@ final class AcmeFiles {
       return new KeyPair(
           KeyFactory.getInstance("EC").generatePublic(new X509EncodedKeySpec(publicKey.bytes())),
           Pem.privateKey(text));
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return newAccountKey();
-    } catch (MalformedException | GeneralSecurityException e) {
+    } catch (MalformedException | GeneralSecurityException _) {
       LOG.warn("{} is damaged, so the node makes a new account at the authority", accountFile);
       return newAccountKey();
     } catch (IOException e) {
@@ -140,7 +140,7 @@ final class AcmeFiles {
   @Nullable Stored certificate() throws CertificateFailure {
     try {
       return read(requireNonNull(options.domain()));
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return null;
     } catch (MalformedException e) {
       LOG.warn(
@@ -181,7 +181,7 @@ final class AcmeFiles {
     try {
       JsonObject json = new JsonObject(Files.readString(attemptsFile));
       return subject().equals(json.getString("for")) ? OrderSchedule.of(json) : new OrderSchedule();
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return new OrderSchedule();
     } catch (IOException | RuntimeException e) {
       LOG.warn(

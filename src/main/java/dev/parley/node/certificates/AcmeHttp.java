@@ -138,9 +138,9 @@ final class AcmeHttp extends GenericAcmeProvider {
       return response;
     } catch (ExecutionException e) {
       throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       throw new SocketTimeoutException("request timed out");
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException();
     } finally {
@@ -175,7 +175,7 @@ final class AcmeHttp extends GenericAcmeProvider {
     for (int i = 1; connection.getHeaderField(i) != null; i++) {
       String name = connection.getHeaderFieldKey(i);
       if (name != null) {
-        headers.computeIfAbsent(name, first -> new ArrayList<>()).add(connection.getHeaderField(i));
+        headers.computeIfAbsent(name, _ -> new ArrayList<>()).add(connection.getHeaderField(i));
       }
     }
     try (InputStream in =
@@ -185,10 +185,7 @@ final class AcmeHttp extends GenericAcmeProvider {
         throw new IOException("its response is too large");
       }
       return new Response(
-          request,
-          status,
-          HttpHeaders.of(headers, (name, value) -> true),
-          new ByteArrayInputStream(body));
+          request, status, HttpHeaders.of(headers, (_, _) -> true), new ByteArrayInputStream(body));
     }
   }
 
@@ -226,7 +223,7 @@ final class AcmeHttp extends GenericAcmeProvider {
     try {
       Instant until = DateTimeFormatter.RFC_1123_DATE_TIME.parse(header, Instant::from);
       return Duration.between(clock.instant(), until);
-    } catch (DateTimeParseException e) {
+    } catch (DateTimeParseException _) {
       return Duration.ZERO;
     }
   }

@@ -51,7 +51,7 @@ final class CertificateChecks {
       Signature check = Signature.getInstance(signature.getAlgorithm());
       check.initVerify(certified.certificate().getPublicKey());
       return check.verify(signed);
-    } catch (GeneralSecurityException e) {
+    } catch (GeneralSecurityException _) {
       return false;
     }
   }
@@ -65,7 +65,7 @@ final class CertificateChecks {
               .filter(name -> DNS_OR_IP.contains(name.get(0)))
               .map(name -> name.get(1).toString().toLowerCase(Locale.ROOT))
               .toList();
-    } catch (CertificateParsingException e) {
+    } catch (CertificateParsingException _) {
       throw new MalformedException("the names in the certificate are damaged");
     }
   }

@@ -80,7 +80,7 @@ public final class CertificateVerticle extends VerticleBase {
         .compose(port -> worker.executeBlocking(() -> load(redirect, port)))
         .onSuccess(loaded -> {
           source = loaded;
-          timer = vertx.setPeriodic(1, TICK_MS, id -> tick());
+          timer = vertx.setPeriodic(1, TICK_MS, _ -> tick());
         });
   }
 
@@ -137,7 +137,7 @@ public final class CertificateVerticle extends VerticleBase {
     try {
       requireNonNull(source).update();
       confirmUrl();
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       LOG.debug("the node stops, and leaves the order unfinished");
     }
     return null;

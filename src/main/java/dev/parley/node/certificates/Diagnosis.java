@@ -52,7 +52,7 @@ final class Diagnosis {
   static List<InetAddress> addressesOfThisMachine() {
     try {
       return NetworkInterface.networkInterfaces().flatMap(NetworkInterface::inetAddresses).toList();
-    } catch (SocketException e) {
+    } catch (SocketException _) {
       return List.of();
     }
   }

@@ -41,7 +41,7 @@ final class Pem {
     byte[] bytes() {
       try {
         return Base64.getDecoder().decode(body.replaceAll("\\s", ""));
-      } catch (IllegalArgumentException e) {
+      } catch (IllegalArgumentException _) {
         throw new MalformedException("its " + label + " is damaged");
       }
     }
@@ -100,7 +100,7 @@ final class Pem {
       return (X509Certificate)
           CertificateFactory.getInstance("X.509")
               .generateCertificate(new ByteArrayInputStream(block.bytes()));
-    } catch (CertificateException e) {
+    } catch (CertificateException _) {
       throw new MalformedException("its CERTIFICATE is damaged");
     }
   }
@@ -122,7 +122,7 @@ final class Pem {
           key.getPrivateKeyAlgorithm().getAlgorithm().equals(X9ObjectIdentifiers.id_ecPublicKey);
       return KeyFactory.getInstance(isEc ? "EC" : "RSA")
           .generatePrivate(new PKCS8EncodedKeySpec(key.getEncoded()));
-    } catch (IOException | GeneralSecurityException | RuntimeException e) {
+    } catch (IOException | GeneralSecurityException | RuntimeException _) {
       // The ASN.1 parser reports bad input with many kinds of unchecked exceptions.
       throw new MalformedException("its key is damaged, or is neither an RSA nor an EC key");
     }

@@ -60,7 +60,7 @@ final class RedirectServer {
                     .setHttp2ClearTextEnabled(false)
                     .setTracingPolicy(TracingPolicy.IGNORE))
             .connectionHandler(this::admit)
-            .exceptionHandler(ignored -> {})
+            .exceptionHandler(_ -> {})
             .requestHandler(this::answer);
     return ExclusiveAddress.listen(vertx, server, host, port).map(HttpServer::actualPort);
   }
@@ -80,9 +80,9 @@ final class RedirectServer {
       oldest.close();
     }
     connections.add(connection);
-    long timer = vertx.setTimer(CONNECTION_MS, id -> connection.close());
-    connection.exceptionHandler(ignored -> {});
-    connection.closeHandler(closed -> {
+    long timer = vertx.setTimer(CONNECTION_MS, _ -> connection.close());
+    connection.exceptionHandler(_ -> {});
+    connection.closeHandler(_ -> {
       vertx.cancelTimer(timer);
       connections.remove(connection);
     });

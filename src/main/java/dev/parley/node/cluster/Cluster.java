@@ -62,7 +62,7 @@ public final class Cluster {
         .with(new VertxOptions(options).setEventBusOptions(bus(cluster)))
         .withClusterManager(new RejoiningClusterManager(caches))
         .buildClustered()
-        .onFailure(failure -> caches.stop());
+        .onFailure(_ -> caches.stop());
   }
 
   /** Checks the port in advance, because the libraries' bind error would not name the setting. */

@@ -49,7 +49,7 @@ final class MemberDiscovery extends TCPPING {
       return Stream.of(InetAddress.getAllByName(host.host()))
           .limit(MAX_ADDRESSES_PER_NAME)
           .map(address -> new IpAddress(address, host.port()));
-    } catch (UnknownHostException e) {
+    } catch (UnknownHostException _) {
       // An unresolved name is normal while the first members start.
       LOG.debug("{} has no address", host.host());
       return Stream.empty();

@@ -62,7 +62,7 @@ final class RejoiningClusterManager extends InfinispanClusterManager {
   public void join(Completable<Void> promise) {
     super.join((joined, failure) -> {
       if (failure == null) {
-        timer = vertx.setPeriodic(CHECK_EVERY_MS, tick -> check());
+        timer = vertx.setPeriodic(CHECK_EVERY_MS, _ -> check());
       }
       promise.complete(joined, failure);
     });
@@ -135,7 +135,7 @@ final class RejoiningClusterManager extends InfinispanClusterManager {
         (written, failure) -> {
           retryIfFailed(written, failure);
           if (!own.contains(row)) {
-            super.removeRegistration(row.address(), row.listener(), (removed, ignored) -> {});
+            super.removeRegistration(row.address(), row.listener(), (_, _) -> {});
           }
         });
   }

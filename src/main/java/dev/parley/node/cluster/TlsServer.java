@@ -178,7 +178,7 @@ final class TlsServer extends TcpServer {
   private void write(Connection connection, byte[] data, int offset, int length) {
     try {
       connection.send(data, offset, length);
-    } catch (Exception e) {
+    } catch (Exception _) {
       closeConnection(connection);
     }
   }

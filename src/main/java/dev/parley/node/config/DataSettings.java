@@ -98,7 +98,7 @@ public final class DataSettings {
 
   /** Returns the first invalid setting, which would abort a node's startup. */
   public @Nullable InvalidSettingException mistake() {
-    return mistakes.isEmpty() ? null : mistakes.get(0);
+    return mistakes.isEmpty() ? null : mistakes.getFirst();
   }
 
   public Path data() {

@@ -68,7 +68,7 @@ public final class Exposure {
 
   private static @Nullable String byPeers(NetworkOptions network) {
     if (!network.listenBeyondLoopback().isEmpty()) {
-      return "p2p.listen has " + network.listenBeyondLoopback().get(0);
+      return "p2p.listen has " + network.listenBeyondLoopback().getFirst();
     }
     if (!network.announce().stream().allMatch(Reach::isLoopback)) {
       return "p2p.announce is set";
@@ -100,7 +100,7 @@ public final class Exposure {
       probe.connect(ANYWHERE);
       InetAddress own = probe.getLocalAddress();
       return own.isAnyLocalAddress() ? "127.0.0.1" : own.getHostAddress();
-    } catch (SocketException e) {
+    } catch (SocketException _) {
       return "127.0.0.1";
     }
   }

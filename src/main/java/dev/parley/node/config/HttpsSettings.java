@@ -81,7 +81,7 @@ public final class HttpsSettings {
     try {
       String name = IDN.toASCII(text).toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
       return name.length() <= NAME_LENGTH && NAME.matcher(name).matches() ? name : null;
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return null;
     }
   }
@@ -158,7 +158,7 @@ public final class HttpsSettings {
       if ("https".equals(url.getScheme()) && url.getHost() != null) {
         return url;
       }
-    } catch (URISyntaxException e) {
+    } catch (URISyntaxException _) {
       // Falls through to the validation error.
     }
     throw settings.wrong("https.acme_url", "must be an address that begins with https://");

@@ -58,7 +58,7 @@ final class MembershipSettings {
       if (isBaseUrl(url)) {
         return url;
       }
-    } catch (URISyntaxException e) {
+    } catch (URISyntaxException _) {
       // Falls through to the validation error.
     }
     throw settings.wrong("http.url", "must be an address such as https://chat.example.org");

@@ -352,7 +352,7 @@ public record NodeConfig(
     List<String> listed = settings.list("http.other_nodes", List.of());
     try {
       return listed.stream().map(OtherNode::parse).toList();
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw settings.wrong(
           "http.other_nodes",
           "must be URLs with a peer id, such as https://b.example.org#16Uiu2HAm…");

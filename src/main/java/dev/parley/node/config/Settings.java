@@ -90,7 +90,7 @@ public final class Settings {
       if (value >= min && value <= max) {
         return compared(name, value, otherwise);
       }
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       // Reported below, like a number out of range.
     }
     throw wrong(name, String.format(Locale.ROOT, "must be a whole number from %d to %d", min, max));
@@ -119,7 +119,7 @@ public final class Settings {
       if (!value.isZero() && value.compareTo(max) <= 0) {
         return compared(name, value, otherwise);
       }
-    } catch (MalformedException e) {
+    } catch (MalformedException _) {
       // Reported below, like a time out of range.
     }
     throw wrong(
@@ -137,7 +137,7 @@ public final class Settings {
       if (!text.isBlank()) {
         return compared(name, Path.of(text), otherwise);
       }
-    } catch (InvalidPathException e) {
+    } catch (InvalidPathException _) {
       if (!text.chars().allMatch(c -> c < 128)) {
         throw wrong(name, "cannot be used in this locale: set LANG=C.UTF-8");
       }

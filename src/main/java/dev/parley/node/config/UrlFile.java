@@ -71,7 +71,7 @@ public final class UrlFile {
     try {
       return Optional.of(new URI(Files.readString(data.resolve(NAME)).strip()))
           .filter(url -> url.getHost() != null);
-    } catch (IOException | URISyntaxException e) {
+    } catch (IOException | URISyntaxException _) {
       return Optional.empty();
     }
   }

@@ -50,7 +50,7 @@ public final class ExportReader {
       format = header.number("format");
       network = header.has("network") ? header.parsed("network", Hash::parse) : null;
       hash(line);
-    } catch (MalformedException e) {
+    } catch (MalformedException _) {
       throw new MalformedException("the input does not begin with the header of `parley export`");
     }
     if (format != ExportWriter.FORMAT) {

@@ -138,7 +138,7 @@ public final class FileGarbageCollector {
   private static boolean hasOtherSize(Path file, LiveFile live) throws IOException {
     try (StoredFile stored = StoredFile.open(file, false)) {
       return stored != null && stored.size() != live.size();
-    } catch (StoredFile.Damaged e) {
+    } catch (StoredFile.Damaged _) {
       // The next access deletes the corrupt file and triggers a new download.
       return false;
     }

@@ -87,7 +87,7 @@ public final class FileInspection {
   /** Verifies one file. An I/O error does not abort the other files. */
   private FileCheck check(FileRef ref) {
     try {
-      return FileCheck.of(directory.file(ref), ref, bytes -> {});
+      return FileCheck.of(directory.file(ref), ref, _ -> {});
     } catch (IOException e) {
       return new FileCheck(0, new BitSet(), new BitSet(), "it cannot be read: " + e);
     }
@@ -120,7 +120,7 @@ public final class FileInspection {
 
   private @Nullable String drop(FileRef ref) throws IOException {
     Path path = directory.file(ref);
-    FileCheck found = FileCheck.of(path, ref, bytes -> {});
+    FileCheck found = FileCheck.of(path, ref, _ -> {});
     if (found.defect() != null) {
       Files.delete(path);
     } else if (!found.damaged().isEmpty()) {

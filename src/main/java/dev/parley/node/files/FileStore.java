@@ -49,7 +49,7 @@ public final class FileStore {
   private final LongAdder writtenBytes = new LongAdder();
   private final LongAdder readBytes = new LongAdder();
   private final LongAdder damaged = new LongAdder();
-  private volatile Consumer<FileWanted> dropped = wanted -> {};
+  private volatile Consumer<FileWanted> dropped = _ -> {};
 
   public FileStore(
       FileDirectory directory, Liveness liveness, Durability durability, FreeSpace space) {

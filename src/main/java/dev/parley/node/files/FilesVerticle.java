@@ -102,7 +102,7 @@ public final class FilesVerticle extends VerticleBase {
                 .<FilesChanged>consumer(
                     addresses.filesChanged(), event -> collector.changed(event.body()))
                 .completion())
-        .onSuccess(listening -> collector.start(vertx));
+        .onSuccess(_ -> collector.start(vertx));
   }
 
   @Override
@@ -147,7 +147,7 @@ public final class FilesVerticle extends VerticleBase {
               .future()
               .compose(arrived -> arrived ? read(file, index) : Future.succeededFuture(found));
         })
-        .onComplete(answered -> arrival.tryComplete(false));
+        .onComplete(_ -> arrival.tryComplete(false));
   }
 
   private void want(FileWanted wanted) {
@@ -166,7 +166,7 @@ public final class FilesVerticle extends VerticleBase {
     queuedBytes += bytes;
     return workers
         .executeBlocking(work, false)
-        .andThen(done -> {
+        .andThen(_ -> {
           queuedBytes -= bytes;
           if (--queued == 0 && stopping) {
             drained.tryComplete();
@@ -182,9 +182,9 @@ public final class FilesVerticle extends VerticleBase {
     syncIsDue = true;
     vertx.setTimer(
         syncMs,
-        timer -> {
+        _ -> {
           if (!stopping) {
-            syncing = sync().andThen(done -> syncIsDue = false).andThen(done -> scheduleSync());
+            syncing = sync().andThen(_ -> syncIsDue = false).andThen(_ -> scheduleSync());
           }
         });
   }

@@ -77,7 +77,7 @@ public interface FreeSpace {
             Files.createTempFile(directory, "probe", null), StandardOpenOption.DELETE_ON_CLOSE)) {
       probe.write(new byte[Pieces.PIECE_BYTES]);
       return true;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }

@@ -46,11 +46,11 @@ final class FsyncQueue {
   }
 
   void created(FileRef ref) {
-    files.computeIfAbsent(ref, first -> new Unsynced()).isNew = true;
+    files.computeIfAbsent(ref, _ -> new Unsynced()).isNew = true;
   }
 
   void written(FileRef ref, int index) {
-    files.computeIfAbsent(ref, first -> new Unsynced()).pieces.set(index);
+    files.computeIfAbsent(ref, _ -> new Unsynced()).pieces.set(index);
   }
 
   /** Whether this run has written or checked a piece that is not synced. */
@@ -173,7 +173,7 @@ final class FsyncQueue {
         List.of(folder, folder.getParent(), requireNonNull(folder.getParent()).getParent())) {
       try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
         channel.force(true);
-      } catch (IOException e) {
+      } catch (IOException _) {
         // Windows and some network file systems cannot sync a directory.
       }
     }

@@ -63,7 +63,7 @@ final class GarbageCollectionSchedule {
 
   void start(Vertx vertx) {
     ticks = Alarm.of(vertx, this::tick);
-    vertx.setPeriodic(PERIOD_MS, timer -> countIsDue = true);
+    vertx.setPeriodic(PERIOD_MS, _ -> countIsDue = true);
     tick();
   }
 
@@ -112,7 +112,7 @@ final class GarbageCollectionSchedule {
     isBusy = true;
     nextShard = to;
     task = worker.executeBlocking(() -> run(refs, from, to, count), false);
-    task.onComplete(done -> {
+    task.onComplete(_ -> {
       isBusy = false;
       if (from < to && to == FileDirectory.SHARDS) {
         long now = System.nanoTime();

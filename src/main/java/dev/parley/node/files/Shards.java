@@ -42,7 +42,7 @@ final class Shards {
   private static long piecesIn(Path path) throws IOException {
     try (StoredFile stored = StoredFile.open(path, false)) {
       return stored == null ? -1 : stored.bytesOf(stored.marked());
-    } catch (StoredFile.Damaged e) {
+    } catch (StoredFile.Damaged _) {
       return 0;
     }
   }

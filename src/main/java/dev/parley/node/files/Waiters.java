@@ -38,11 +38,11 @@ final class Waiters {
       return arrived;
     }
     Place place = new Place(ref, index);
-    waiting.computeIfAbsent(place, first -> new ArrayList<>()).add(arrived);
+    waiting.computeIfAbsent(place, _ -> new ArrayList<>()).add(arrived);
     count++;
-    long timer = vertx.setTimer(waitMs, late -> arrived.tryComplete(false));
+    long timer = vertx.setTimer(waitMs, _ -> arrived.tryComplete(false));
     Future<Boolean> done = arrived.future();
-    done.onComplete(result -> {
+    done.onComplete(_ -> {
       vertx.cancelTimer(timer);
       count--;
       List<Promise<Boolean>> others = waiting.get(place);

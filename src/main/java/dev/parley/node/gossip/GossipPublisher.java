@@ -132,7 +132,7 @@ final class GossipPublisher {
   private void publish(Domain domain, byte[] message, int records) {
     requireNonNull(topics.get(DomainGossip.of(domain).topic()))
         .publish(Buffer.buffer(message))
-        .onSuccess(peers -> {
+        .onSuccess(_ -> {
           counters.published++;
           counters.announced += records;
         })

@@ -129,7 +129,7 @@ final class MeshQueries {
     query.timeout = loop.schedule(TIMEOUT_MILLIS, () -> complete(id));
     requireNonNull(commands)
         .publish(Buffer.buffer(GossipCodec.encode(new GossipMessage.Query(id, domain, keys))))
-        .onFailure(failure -> complete(id));
+        .onFailure(_ -> complete(id));
     return query.promise.future();
   }
 

@@ -44,7 +44,7 @@ final class PeerAudiences {
   private static final RequestOptions REQUEST =
       RequestOptions.DEFAULT.withMaxLength(MAX_PEERS * Long.BYTES).withMaxPending(1);
 
-  private static final Predicate<PeerId> NOBODY = peer -> false;
+  private static final Predicate<PeerId> NOBODY = _ -> false;
 
   /** The cached audience of one neighbour. */
   private static final class Audience {
@@ -64,7 +64,7 @@ final class PeerAudiences {
     this.host = host;
     this.topic = topic;
     Requests.serve(
-        host, PROTOCOL, new StreamLimits(2, 2), REQUEST, any -> Future.succeededFuture(answer()));
+        host, PROTOCOL, new StreamLimits(2, 2), REQUEST, _ -> Future.succeededFuture(answer()));
   }
 
   /** The audience of a neighbour that has just sent its own records, as far as it is known. */

@@ -47,7 +47,7 @@ public final class SignalGossip {
   private final TokenBucket own;
   private final TokenBuckets<PeerId> neighbours =
       new TokenBuckets<>(MAX_PER_SECOND, MAX_PER_SECOND, REMEMBERED_NEIGHBOURS);
-  private Consumer<Signal> handler = signal -> {};
+  private Consumer<Signal> handler = _ -> {};
   private long published;
   private long accepted;
   private long ignored;
@@ -69,7 +69,7 @@ public final class SignalGossip {
   /** Publishes a client's typing signal, unless that would exceed the neighbours' rate limit. */
   void publish(Signal signal) {
     if (gate.tryPass(signal) && own.tryTake(loop.now())) {
-      topic.publish(Buffer.buffer(encode(signal))).onSuccess(peers -> published++);
+      topic.publish(Buffer.buffer(encode(signal))).onSuccess(_ -> published++);
     } else {
       ignored++;
     }
@@ -86,7 +86,7 @@ public final class SignalGossip {
     Signal signal;
     try {
       signal = decode(message.data().getBytes());
-    } catch (MalformedException e) {
+    } catch (MalformedException _) {
       return Future.succeededFuture(Validation.REJECT);
     }
     if (signal == null || !signal.isFresh(verifier.nowMs()) || !gate.isOpenFor(signal)) {

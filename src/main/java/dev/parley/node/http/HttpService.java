@@ -61,12 +61,12 @@ public final class HttpService {
 
   /** The port of the API; -1 if the node has no server of its own. */
   public int port() {
-    return verticles.isEmpty() ? -1 : verticles.get(0).port();
+    return verticles.isEmpty() ? -1 : verticles.getFirst().port();
   }
 
   /** The port with TLS; -1 if there is none. */
   public int httpsPort() {
-    return verticles.isEmpty() ? -1 : verticles.get(0).httpsPort();
+    return verticles.isEmpty() ? -1 : verticles.getFirst().httpsPort();
   }
 
   /** The port of the metrics; -1 if they are not served. */
@@ -78,7 +78,7 @@ public final class HttpService {
   public Future<Void> close() {
     factory.close();
     garbageCollections.close();
-    return mounted.close().compose(closed -> Future.join(undeployAll())).mapEmpty();
+    return mounted.close().compose(_ -> Future.join(undeployAll())).mapEmpty();
   }
 
   @SuppressWarnings("ModifySourceCollectionInStream") // The list is copied on write.
@@ -88,12 +88,12 @@ public final class HttpService {
 
   private Future<HttpService> open() {
     return Future.succeededFuture()
-        .compose(begun -> listen())
-        .compose(deployed ->
-            Future.join(factory.backgroundVerticles().stream().map(this::deploy).toList()))
-        .compose(deployed -> openOperations())
+        .compose(_ -> listen())
+        .compose(
+            _ -> Future.join(factory.backgroundVerticles().stream().map(this::deploy).toList()))
+        .compose(_ -> openOperations())
         .map(this)
-        .recover(failure -> close().transform(closed -> Future.failedFuture(failure)));
+        .recover(failure -> close().transform(_ -> Future.failedFuture(failure)));
   }
 
   private Future<Void> listen() {
@@ -105,8 +105,8 @@ public final class HttpService {
         addressIf(options.https().isOn(), options.https().host(), options.https().port());
     DeploymentOptions instances = new DeploymentOptions().setInstances(options.instances());
     return Future.all(plain, secure)
-        .compose(resolved ->
-            vertx.deployVerticle(() -> verticle(plain.result(), secure.result()), instances))
+        .compose(
+            _ -> vertx.deployVerticle(() -> verticle(plain.result(), secure.result()), instances))
         .onSuccess(deployments::add)
         .mapEmpty();
   }

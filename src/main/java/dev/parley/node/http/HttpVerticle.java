@@ -83,8 +83,8 @@ final class HttpVerticle extends VerticleBase {
         EndpointRouter.forServer(vertx, pipeline.endpoints(), pipeline::handle);
     return streams
         .start()
-        .compose(started -> listen(pipeline, router))
-        .compose(listening -> listenWithTls(pipeline, router));
+        .compose(_ -> listen(pipeline, router))
+        .compose(_ -> listenWithTls(pipeline, router));
   }
 
   /**
@@ -121,7 +121,7 @@ final class HttpVerticle extends VerticleBase {
         factory.tls().secure(ConnectionSettings.serverOptions(options.limits()));
     secureServer = create(secure, pipeline, options.https().isStrict() ? strict : router);
     return bind(secureServer, options.https().host(), secureOn)
-        .andThen(bound -> factory.setHttpsPort(httpsPort()));
+        .andThen(_ -> factory.setHttpsPort(httpsPort()));
   }
 
   private Future<HttpServer> bind(HttpServer unbound, String host, SocketAddress address) {

@@ -56,7 +56,7 @@ final class MountedApi {
     if (!request.isEnded()) {
       request.pause();
     }
-    context.runOnContext(turn -> serve(context, routed));
+    context.runOnContext(_ -> serve(context, routed));
   }
 
   private void serve(NettyContext context, RoutedRequest routed) {
@@ -67,8 +67,7 @@ final class MountedApi {
       request.resume();
     }
     if (!closed) {
-      Instance instance =
-          instances.computeIfAbsent(context.context(), first -> new Instance(context));
+      Instance instance = instances.computeIfAbsent(context.context(), _ -> new Instance(context));
       if (!closed) {
         instance.pipeline.handle(routed);
         return;
@@ -103,7 +102,7 @@ final class MountedApi {
     }
 
     Future<Void> close() {
-      context.runOnContext(turn -> {
+      context.runOnContext(_ -> {
         if (instances.remove(context.context(), this)) {
           streams.stop();
           stopped.complete();

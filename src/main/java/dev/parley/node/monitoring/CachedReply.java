@@ -44,7 +44,7 @@ public final class CachedReply<T extends @Nullable Object> {
               .get()
               .timeout(TIMEOUT_MS, TimeUnit.MILLISECONDS)
               .map(this::remember)
-              .otherwise(failure -> known);
+              .otherwise(_ -> known);
     }
     return asked;
   }

@@ -139,7 +139,7 @@ public final class HealthMonitor {
     if (worst() == Level.NOTE) {
       first = isAtRisk() ? "Running, but with " + risksInWords() + ". " : "Healthy. ";
     }
-    String problem = problems.isEmpty() ? "" : problems().get(0).code().title() + ". ";
+    String problem = problems.isEmpty() ? "" : problems().getFirst().code().title() + ". ";
     long free = now.condition().freeBytes();
     String space = free == 0 ? "" : " " + Sizes.text(free) + " free.";
     String others = now.networkAnswers() ? " " + peersInWords() : "";

@@ -21,7 +21,7 @@ public final class LoopDelay {
   /** Measures the caller's event loop until its verticle is undeployed. */
   public static void measure(Vertx vertx, int instance, MeterRegistry registry) {
     LoopDelay delay = register(instance, registry);
-    vertx.setPeriodic(PERIOD_MS, timer -> delay.fired());
+    vertx.setPeriodic(PERIOD_MS, _ -> delay.fired());
   }
 
   public static LoopDelay register(int instance, MeterRegistry registry) {

@@ -163,7 +163,7 @@ public final class RecoveryReadiness {
     if (replicas.size() > NODES_NAMED) {
       text += " And " + HumanFormat.count(replicas.size() - NODES_NAMED, "more node") + ".";
     }
-    Replica worst = replicas.get(0);
+    Replica worst = replicas.getFirst();
     String step =
         switch (worst.risk()) {
           case OK -> null;

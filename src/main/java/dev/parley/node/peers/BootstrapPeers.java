@@ -178,7 +178,7 @@ final class BootstrapPeers implements PeerListener {
     for (Target target : unidentified) {
       if (target.failure != null) {
         errors.put(
-            requireNonNull(WebSocketAddress.of(target.addresses.get(0))).url(),
+            requireNonNull(WebSocketAddress.of(target.addresses.getFirst())).url(),
             FailureText.of(target.failure));
       }
     }
@@ -220,7 +220,7 @@ final class BootstrapPeers implements PeerListener {
   }
 
   private static boolean isName(Multiaddr address) {
-    AddressProtocol kind = address.parts().get(0).protocol();
+    AddressProtocol kind = address.parts().getFirst().protocol();
     return kind != AddressProtocol.IP4 && kind != AddressProtocol.IP6;
   }
 
@@ -343,7 +343,7 @@ final class BootstrapPeers implements PeerListener {
   }
 
   private void identify(Target target) {
-    Multiaddr address = target.addresses.get(0);
+    Multiaddr address = target.addresses.getFirst();
     target
         .dialer
         .dial(List.of(address))
@@ -398,7 +398,7 @@ final class BootstrapPeers implements PeerListener {
     target
         .dialer
         .dial(target.addresses)
-        .onComplete(connection -> target.failure = null, failure -> failed(peer, target, failure));
+        .onComplete(_ -> target.failure = null, failure -> failed(peer, target, failure));
   }
 
   private void failed(PeerId peer, Target target, Throwable failure) {

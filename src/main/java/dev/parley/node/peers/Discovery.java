@@ -184,7 +184,7 @@ final class Discovery implements PeerListener {
     Loop.Timer timeout = host.loop().schedule(MAX_WRITE_MILLIS, done::tryComplete);
     requireNonNull(remembered)
         .close()
-        .onComplete(written -> {
+        .onComplete(_ -> {
           timeout.cancel();
           done.tryComplete();
         });

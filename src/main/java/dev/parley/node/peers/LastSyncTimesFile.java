@@ -45,7 +45,7 @@ final class LastSyncTimesFile {
               Collectors.toMap(
                   words -> PeerId.parse(words[0]),
                   words -> Instant.parse(words[1]).toEpochMilli()));
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return Map.of();
     } catch (IOException | RuntimeException e) {
       LOG.warn("cannot read {}: {}", file, e.getMessage());

@@ -122,9 +122,9 @@ public final class P2pVerticle extends VerticleBase {
             Runtime.getRuntime().availableProcessors());
     return vertx
         .executeBlocking(this::readFiles)
-        .compose(read -> Libp2p.hostAfter(vertx, hostOptions(), this::prepare))
+        .compose(_ -> Libp2p.hostAfter(vertx, hostOptions(), this::prepare))
         .compose(this::started)
-        .onFailure(failure -> workers.close());
+        .onFailure(_ -> workers.close());
   }
 
   private @Nullable Void readFiles() {
@@ -155,7 +155,7 @@ public final class P2pVerticle extends VerticleBase {
     }
     if (options.http().pool().secret() != null) {
       pool = new PoolLink(vertx, starting, options.http().pool());
-      url.onComplete(listening -> starting.loop().execute(requireNonNull(pool)::start));
+      url.onComplete(_ -> starting.loop().execute(requireNonNull(pool)::start));
     }
     if (membership.isPrivate()) {
       privatePeers =
@@ -179,7 +179,7 @@ public final class P2pVerticle extends VerticleBase {
             verifier,
             network.syncInterval().toMillis(),
             isSibling,
-            privatePeers == null ? peer -> Future.succeededFuture() : privatePeers::compareRoster);
+            privatePeers == null ? _ -> Future.succeededFuture() : privatePeers::compareRoster);
     GossipVerticle gossip =
         new GossipVerticle(
             starting,
@@ -189,8 +189,8 @@ public final class P2pVerticle extends VerticleBase {
             peer -> sync.sync().score(peer));
     return vertx
         .deployVerticle(sync)
-        .compose(deployed -> vertx.deployVerticle(gossip))
-        .map(deployed -> peers = new Peers(starting, gossip.gossip(), sync.sync(), verifier));
+        .compose(_ -> vertx.deployVerticle(gossip))
+        .map(_ -> peers = new Peers(starting, gossip.gossip(), sync.sync(), verifier));
   }
 
   private Predicate<PeerId> listedSiblings() {
@@ -252,11 +252,11 @@ public final class P2pVerticle extends VerticleBase {
       return Future.succeededFuture();
     }
     roster = new RosterWatch(vertx, addresses, privatePeers::rosterChanged);
-    vertx.setPeriodic(SAVE_EQUAL_TIMES_MS, tick -> saveEqualTimes());
+    vertx.setPeriodic(SAVE_EQUAL_TIMES_MS, _ -> saveEqualTimes());
     return vertx
         .executeBlocking(equalTimes::read)
         .onSuccess(peers.contacts()::remember)
-        .compose(read -> requireNonNull(privatePeers).start());
+        .compose(_ -> requireNonNull(privatePeers).start());
   }
 
   private Future<Void> saveEqualTimes() {
@@ -274,7 +274,7 @@ public final class P2pVerticle extends VerticleBase {
     return Future.all(
             followRoster(),
             vertx.deployVerticle(new TransferVerticle(transfer, host.loop(), addresses)))
-        .compose(deployed -> answerQueries());
+        .compose(_ -> answerQueries());
   }
 
   private Future<?> answerQueries() {
@@ -373,6 +373,6 @@ public final class P2pVerticle extends VerticleBase {
         .close()
         .eventually(host::close)
         .eventually(() -> saved)
-        .onComplete(closed -> workers.close());
+        .onComplete(_ -> workers.close());
   }
 }

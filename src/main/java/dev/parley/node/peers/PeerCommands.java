@@ -195,8 +195,8 @@ final class PeerCommands {
           next.save(file);
           return peer.toString();
         })
-        .onComplete(done -> saving = false)
-        .onSuccess(saved -> {
+        .onComplete(_ -> saving = false)
+        .onSuccess(_ -> {
           peers = next;
           apply.run();
         })

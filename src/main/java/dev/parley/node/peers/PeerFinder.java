@@ -88,7 +88,7 @@ final class PeerFinder {
   }
 
   private static boolean isInDialledNetwork(PeerAddresses peer, ConnectionSummary now) {
-    return now.dialledGroups().contains(IpGroup.of(peer.addresses().get(0)));
+    return now.dialledGroups().contains(IpGroup.of(peer.addresses().getFirst()));
   }
 
   private void search() {
@@ -99,7 +99,7 @@ final class PeerFinder {
     byte[] id = new byte[ID_LENGTH];
     host.loop().random().nextBytes(id);
     int knownBefore = kademlia.tableSize();
-    kademlia.closest(id).onComplete(found -> searched(kademlia.tableSize() > knownBefore));
+    kademlia.closest(id).onComplete(_ -> searched(kademlia.tableSize() > knownBefore));
   }
 
   private void searched(boolean foundNew) {

@@ -142,7 +142,7 @@ public final class PoolLink implements Pool, PeerListener {
     }
     Requests.request(host.loop(), connection, PROOF_PROTOCOL, ownProof(connection), PROOFS)
         .onSuccess(answer -> greeted(connection, answer))
-        .onFailure(failure -> asked.remove(connection));
+        .onFailure(_ -> asked.remove(connection));
   }
 
   private void greeted(Connection connection, Buffer answer) {
@@ -246,7 +246,7 @@ public final class PoolLink implements Pool, PeerListener {
     Promise<List<JsonObject>> answers = Promise.promise();
     host.loop()
         .execute(
-            () -> askAll(bytes).onSuccess(all -> caller.runOnContext(on -> answers.complete(all))));
+            () -> askAll(bytes).onSuccess(all -> caller.runOnContext(_ -> answers.complete(all))));
     return answers.future();
   }
 
@@ -254,7 +254,7 @@ public final class PoolLink implements Pool, PeerListener {
     List<Future<JsonObject>> answers =
         recipients().values().stream().map(member -> member.ask(request)).toList();
     return Future.all(answers)
-        .map(all -> answers.stream().map(Future::result).filter(Objects::nonNull).toList());
+        .map(_ -> answers.stream().map(Future::result).filter(Objects::nonNull).toList());
   }
 
   /**

@@ -43,7 +43,7 @@ public record WebSocketPeers(Host host, WebSocketListener listener, WebSocketAcc
                   .filter(one -> !one.isInitiator() && one.remoteAddress().isWebSocket())
                   .map(one -> one.close("the node stops"))
                   .toList();
-          Future.join(closing).onComplete(done -> closed.complete());
+          Future.join(closing).onComplete(_ -> closed.complete());
         });
     return closed.future();
   }

@@ -73,7 +73,7 @@ public final class Readiness {
       boolean drains = !options.drain().isZero();
       drained =
           drains && state.compareAndSet(State.READY, State.DRAINING)
-              ? vertx.timer(options.drain().toMillis()).compose(waited -> close(vertx))
+              ? vertx.timer(options.drain().toMillis()).compose(_ -> close(vertx))
               : Future.succeededFuture();
     }
     return drained;

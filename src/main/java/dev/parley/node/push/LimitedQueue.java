@@ -51,7 +51,7 @@ final class LimitedQueue<T> {
       Future.succeededFuture()
           .compose(_ -> task.apply(subject))
           .onFailure(this::log)
-          .onComplete(done -> {
+          .onComplete(_ -> {
             running--;
             next();
           });

@@ -32,10 +32,10 @@ final class NetworkShares {
   private long lastNumber;
 
   Place add(ClientNetwork network, Subscription subscription) {
-    Provider provider = providers.computeIfAbsent(network.provider(), first -> new Provider());
+    Provider provider = providers.computeIfAbsent(network.provider(), _ -> new Provider());
     provider
         .sites
-        .computeIfAbsent(network.site(), first -> new TreeMap<>())
+        .computeIfAbsent(network.site(), _ -> new TreeMap<>())
         .put(++lastNumber, subscription);
     provider.size++;
     return new Place(network, lastNumber);

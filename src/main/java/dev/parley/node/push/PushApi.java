@@ -138,6 +138,6 @@ public final class PushApi {
    * reach another node.
    */
   private void answerShared(AuthenticatedCall call, JsonWriter json) {
-    call.then(shared.share(call.user()), told -> call.answer(200, json));
+    call.then(shared.share(call.user()), _ -> call.answer(200, json));
   }
 }

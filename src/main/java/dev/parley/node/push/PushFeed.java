@@ -122,7 +122,7 @@ final class PushFeed {
     long number = stream.number;
     return feed.read(number, stream.user, stream.cursor, Integer.MAX_VALUE)
         .onSuccess(page -> take(stream, number, page))
-        .onFailure(failure -> failed.add(stream));
+        .onFailure(_ -> failed.add(stream));
   }
 
   private void take(Stream stream, long number, EventPage page) {

@@ -70,7 +70,7 @@ final class PushLimits {
     Source source = Source.of(user, notification);
     if (!tryTake(source, nowMs)) {
       deferred
-          .computeIfAbsent(user, absent -> new BoundedMap<>(RecentNotifications.MAX))
+          .computeIfAbsent(user, _ -> new BoundedMap<>(RecentNotifications.MAX))
           .put(source, true);
       return false;
     }
@@ -96,8 +96,7 @@ final class PushLimits {
   private boolean tryTake(Source source, long nowMs) {
     Rate rate = source.rate();
     return sources
-        .computeIfAbsent(
-            source, absent -> new TokenBucket(1, rate.burst * rate.intervalSeconds, nowMs))
+        .computeIfAbsent(source, _ -> new TokenBucket(1, rate.burst * rate.intervalSeconds, nowMs))
         .tryTake(rate.intervalSeconds, nowMs);
   }
 

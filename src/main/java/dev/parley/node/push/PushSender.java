@@ -129,7 +129,7 @@ final class PushSender {
 
   private void schedule(Subscription to, long delayMs, int attempts) {
     if (!scheduled.containsKey(to)) {
-      scheduled.put(to, new Scheduled(vertx.setTimer(delayMs, timer -> resume(to)), attempts));
+      scheduled.put(to, new Scheduled(vertx.setTimer(delayMs, _ -> resume(to)), attempts));
     }
   }
 
@@ -199,9 +199,7 @@ final class PushSender {
    * Tries the first address, then the last: Java lists IPv4 first, and the host may be IPv6-only.
    */
   private Future<HttpClientRequest> connect(List<RequestOptions> requests) {
-    return client
-        .request(requests.get(0))
-        .recover(failure -> client.request(requests.get(requests.size() - 1)));
+    return client.request(requests.getFirst()).recover(_ -> client.request(requests.getLast()));
   }
 
   /** Creates a request for each checked address. Blocks on the DNS lookup. */
@@ -249,7 +247,7 @@ final class PushSender {
         .send()
         .compose(PushSender::outcomeOf)
         .timeout(TIMEOUT_MS, TimeUnit.MILLISECONDS)
-        .onFailure(late -> request.reset());
+        .onFailure(_ -> request.reset());
   }
 
   /** Reads a response, of whose body only the start is kept. */
@@ -262,8 +260,7 @@ final class PushSender {
         seconds.matches("[0-9]{1,6}") ? TimeUnit.SECONDS.toMillis(Long.parseLong(seconds)) : 0;
     return response
         .end()
-        .map(
-            ended -> start.toString(StandardCharsets.ISO_8859_1).replaceAll("[^!-~]+", " ").strip())
+        .map(_ -> start.toString(StandardCharsets.ISO_8859_1).replaceAll("[^!-~]+", " ").strip())
         .map(reason -> new PushOutcome(response.statusCode(), reason, retryAfterMs));
   }
 }

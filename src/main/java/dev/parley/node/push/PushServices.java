@@ -63,7 +63,7 @@ final class PushServices {
     }
     try {
       return new URI(endpoint);
-    } catch (URISyntaxException e) {
+    } catch (URISyntaxException _) {
       throw new MalformedException(FIELD, "must be an https URL");
     }
   }

@@ -125,10 +125,10 @@ public final class PushVerticle extends VerticleBase {
     feed = new PushFeed(new EventsClient(vertx, addresses), this::arrived);
     ticks = Alarm.of(vertx, this::tick);
     ticks.within(TICK_MS);
-    vertx.setPeriodic(EventQuery.CHECK_MS, timer -> feed.check());
-    vertx.setPeriodic(SAVE_MS, timer -> expire().eventually(this::save));
+    vertx.setPeriodic(EventQuery.CHECK_MS, _ -> feed.check());
+    vertx.setPeriodic(SAVE_MS, _ -> expire().eventually(this::save));
     // Follow a new subscriber immediately, or a message before the next tick would trigger no push.
-    push.subscriptions().onNewUser(user -> context.runOnContext(now -> feed.add(user)));
+    push.subscriptions().onNewUser(user -> context.runOnContext(_ -> feed.add(user)));
     return feed.start();
   }
 

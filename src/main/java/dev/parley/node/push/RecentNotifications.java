@@ -25,7 +25,7 @@ final class RecentNotifications {
     Notification old =
         all.stream().filter(one -> replaces(notification, one)).findAny().orElse(null);
     all.remove(old);
-    all.add(0, old != null && old.hlc() > notification.hlc() ? old : notification);
+    all.addFirst(old != null && old.hlc() > notification.hlc() ? old : notification);
     if (all.size() > MAX) {
       all.remove(oldestOfBusiestAuthor());
     }

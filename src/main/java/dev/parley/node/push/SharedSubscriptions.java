@@ -61,7 +61,7 @@ public final class SharedSubscriptions {
         chars += state.encode().length();
       }
       if (chars > BATCH_CHARS) {
-        return send(batch).compose(sent -> shareAll());
+        return send(batch).compose(_ -> shareAll());
       }
     }
     return batch.isEmpty() ? Future.succeededFuture() : send(batch);

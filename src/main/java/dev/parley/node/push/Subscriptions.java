@@ -110,7 +110,7 @@ public final class Subscriptions implements Subscribers {
   /** The users that {@link SharedSubscriptions} has yet to send, and whether each was edited. */
   private final Map<Address, Boolean> unshared = new BoundedMap<>(2 * MAX);
 
-  private Consumer<Address> newUserHandler = user -> {};
+  private Consumer<Address> newUserHandler = _ -> {};
   private long day;
   private int size;
   private int allMutes;
@@ -202,7 +202,7 @@ public final class Subscriptions implements Subscribers {
     if (!owners.containsKey(added.user())) {
       newUserHandler.accept(added.user());
     }
-    Owner owner = owners.computeIfAbsent(added.user(), first -> new Owner());
+    Owner owner = owners.computeIfAbsent(added.user(), _ -> new Owner());
     if (!owner.browsers.containsKey(added.id())) {
       owner.browsers.put(added.id(), new Browser(added, shares.add(network, added), boundTo));
       size++;
@@ -451,7 +451,7 @@ public final class Subscriptions implements Subscribers {
         put(saved, entry.key(), new ClientNetwork(parts[2], parts[3]), renewedMs);
         readMutes(entry.line());
       }
-    } catch (MalformedException | IllegalArgumentException e) {
+    } catch (MalformedException | IllegalArgumentException _) {
       // Drop the line. The user subscribes again at the next visit.
       changed = true;
     }
@@ -465,7 +465,7 @@ public final class Subscriptions implements Subscribers {
       if (owner != null) {
         setMutes(owner, Mutes.decode(parts[5]));
       }
-    } catch (MalformedException | IllegalArgumentException e) {
+    } catch (MalformedException | IllegalArgumentException _) {
       // Drop the mutes, and keep the subscriptions.
       changed = true;
     }

@@ -43,7 +43,7 @@ public final class TestPushes {
     }
     PushSender sender = target.sender();
     CompletableFuture<PushOutcome> outcome = new CompletableFuture<>();
-    target.context().runOnContext(now -> sender.sendOnce(to).onSuccess(outcome::complete));
+    target.context().runOnContext(_ -> sender.sendOnce(to).onSuccess(outcome::complete));
     return Future.fromCompletionStage(outcome, Vertx.currentContext());
   }
 }

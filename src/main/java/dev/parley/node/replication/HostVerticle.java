@@ -45,12 +45,12 @@ public abstract class HostVerticle extends VerticleBase {
   @Override
   public final Future<?> stop() {
     return onLoop(() -> Future.join(consumers.stream().map(MessageConsumer::unregister).toList()))
-        .transform(unregistered -> onLoop(this::stopOnLoop));
+        .transform(_ -> onLoop(this::stopOnLoop));
   }
 
   private Future<Void> onLoop(Supplier<Future<?>> step) {
     Promise<Void> turn = Promise.promise();
-    Future<Void> done = turn.future().compose(onLoop -> step.get()).mapEmpty();
+    Future<Void> done = turn.future().compose(_ -> step.get()).mapEmpty();
     loop.execute(turn::complete);
     return done;
   }

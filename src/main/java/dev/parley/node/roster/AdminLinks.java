@@ -84,8 +84,8 @@ final class AdminLinks {
           }
           // Appoint after revoking, since a join may have raced with the revocation.
           return revokeFirst(root)
-              .compose(revoked -> appointAll(root))
-              .compose(done -> file.awaitsAdmin() ? create(root, url) : Future.succeededFuture());
+              .compose(_ -> appointAll(root))
+              .compose(_ -> file.awaitsAdmin() ? create(root, url) : Future.succeededFuture());
         });
   }
 
@@ -122,9 +122,9 @@ final class AdminLinks {
             joins.isEmpty()
                 ? endFirst(root)
                 : reader
-                    .record(Domain.MEMBERS, joins.get(0))
+                    .record(Domain.MEMBERS, joins.getFirst())
                     .compose(join -> appoint(root, ((MemberOp) join).target()))
-                    .compose(appointed -> appointAll(root)));
+                    .compose(_ -> appointAll(root)));
   }
 
   private Future<Void> revokeFirst(OpWriter root) {
@@ -137,7 +137,7 @@ final class AdminLinks {
         .compose(first ->
             first == null || first.state() == Invitation.State.REVOKED || first.used() > 0
                 ? Future.succeededFuture()
-                : root.revoke(first.address(), joins -> {}));
+                : root.revoke(first.address(), _ -> {}));
   }
 
   private Future<Void> create(OpWriter root, URI url) {
@@ -148,8 +148,7 @@ final class AdminLinks {
 
   private Future<?> appoint(OpWriter root, Address newcomer) {
     return root.add(newcomer, Role.ADMIN, Terms.NONE)
-        .onSuccess(
-            added -> LOG.info("{} has joined by a link for admins, and is one now", newcomer));
+        .onSuccess(_ -> LOG.info("{} has joined by a link for admins, and is one now", newcomer));
   }
 
   /** Retires the first admin's invite link once the network has an admin. */
@@ -162,9 +161,7 @@ final class AdminLinks {
         .compose(adds ->
             adds.isEmpty()
                 ? Future.succeededFuture()
-                : revokeFirst(root)
-                    .compose(revoked -> save(file.done()))
-                    .compose(saved -> publish(null)));
+                : revokeFirst(root).compose(_ -> save(file.done())).compose(_ -> publish(null)));
   }
 
   private Future<Void> publish(@Nullable JoinLink current) {
@@ -198,6 +195,6 @@ final class AdminLinks {
           changed.write(node.data());
           return null;
         })
-        .onSuccess(written -> file = changed);
+        .onSuccess(_ -> file = changed);
   }
 }

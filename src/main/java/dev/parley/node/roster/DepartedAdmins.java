@@ -53,7 +53,7 @@ final class DepartedAdmins {
         .compose(adds -> confirmed.containsAll(adds) ? Future.succeededFuture() : end(adds))
         .onFailure(
             e -> LOG.warn("cannot revoke the authority of a former admin: {}", e.getMessage()))
-        .onComplete(done -> {
+        .onComplete(_ -> {
           isRunning = false;
           if (runsAgain) {
             check();
@@ -67,8 +67,8 @@ final class DepartedAdmins {
             root == null
                 ? Future.succeededFuture()
                 : renewPoster(root)
-                    .transform(tried -> root.make(Change.configure(Terms.NONE)))
-                    .onSuccess(done -> confirmed = adds));
+                    .transform(_ -> root.make(Change.configure(Terms.NONE)))
+                    .onSuccess(_ -> confirmed = adds));
   }
 
   /**

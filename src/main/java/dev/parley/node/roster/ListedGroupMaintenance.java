@@ -170,7 +170,7 @@ final class ListedGroupMaintenance {
     try {
       strangers.spend(1, node.clock().millis());
       return true;
-    } catch (ManyJoinsException e) {
+    } catch (ManyJoinsException _) {
       return false;
     }
   }

@@ -38,9 +38,9 @@ public final class MembershipClient {
    */
   public Future<NodeMembership> await(MembershipOptions options, AccessPolicy exposure) {
     return ask()
-        .recover(silent -> {
+        .recover(_ -> {
           LOG.info("waiting for the process with the role store, which decides the access mode");
-          return askUntil(any -> true);
+          return askUntil(_ -> true);
         })
         .map(membership -> {
           exposure.requireFit(options, membership.access());
@@ -60,14 +60,14 @@ public final class MembershipClient {
         node.vertx()
             .setPeriodic(
                 ASK_EVERY_MS,
-                tick ->
+                _ ->
                     ask()
                         .onSuccess(answer -> {
                           if (wanted.test(answer)) {
                             found.tryComplete(answer);
                           }
                         }));
-    return found.future().andThen(done -> node.vertx().cancelTimer(timer));
+    return found.future().andThen(_ -> node.vertx().cancelTimer(timer));
   }
 
   private Future<NodeMembership> ask() {
@@ -83,7 +83,7 @@ public final class MembershipClient {
         .eventBus()
         .request(joins(node), null)
         .<Void>mapEmpty()
-        .recover(failure ->
+        .recover(_ ->
             Future.failedFuture(
                 Refusal.UNAVAILABLE.toException("the node could not finish the join")));
   }

@@ -57,9 +57,9 @@ public final class MembershipVerticle extends VerticleBase {
       revokeLater(new EndedLinks(node, file.membership().network()));
     }
     return storeFounding()
-        .onSuccess(stored -> appointAdmins())
-        .compose(stored -> listen())
-        .compose(listening -> maintenance == null ? Future.succeededFuture() : maintenance.start());
+        .onSuccess(_ -> appointAdmins())
+        .compose(_ -> listen())
+        .compose(_ -> maintenance == null ? Future.succeededFuture() : maintenance.start());
   }
 
   @Override
@@ -116,12 +116,12 @@ public final class MembershipVerticle extends VerticleBase {
   private void revokeLater(EndedLinks links) {
     vertx.setTimer(
         EndedLinks.INTERVAL.toMillis(),
-        tick ->
+        _ ->
             links
                 .revoke()
                 .onFailure(e -> LOG.warn("cannot revoke the links that ended: {}", e.getMessage()))
-                .onComplete(done -> departedAdmins.check())
-                .onComplete(done -> revokeLater(links)));
+                .onComplete(_ -> departedAdmins.check())
+                .onComplete(_ -> revokeLater(links)));
   }
 
   /**
@@ -151,7 +151,7 @@ public final class MembershipVerticle extends VerticleBase {
   }
 
   private <T> Future<T> onContext(Supplier<Future<T>> work) {
-    return Future.future(done -> context.runOnContext(turn -> work.get().onComplete(done)));
+    return Future.future(done -> context.runOnContext(_ -> work.get().onComplete(done)));
   }
 
   /**

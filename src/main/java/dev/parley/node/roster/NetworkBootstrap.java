@@ -58,7 +58,9 @@ public final class NetworkBootstrap {
       List<MemberOp> group = new ListedGroupOps(node).create(key, draft, null, nowMs);
       ops.add(
           after(
-              add, author, Change.configure(Terms.NONE.with(Term.EVERYONE, group.get(0).chat()))));
+              add,
+              author,
+              Change.configure(Terms.NONE.with(Term.EVERYONE, group.getFirst().chat()))));
       ops.addAll(group);
     }
     return new NetworkFile(

@@ -80,7 +80,7 @@ public record NetworkFile(
     try {
       return fromJson(
           new JsonObject(new String(SecretFile.read(file, MAX_BYTES), StandardCharsets.UTF_8)));
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return of(NodeMembership.LOCAL, Stage.DONE);
     } catch (IOException e) {
       throw new CannotStartException(

@@ -89,8 +89,8 @@ final class NodeJoin {
             links
                 .joinAsNode(link)
                 .recover(failure -> undoIfRefused(failure, before))
-                .compose(joined -> save(asking.done())))
-        .onSuccess(joined -> LOG.info("joined the private network at {}", link.node()));
+                .compose(_ -> save(asking.done())))
+        .onSuccess(_ -> LOG.info("joined the private network at {}", link.node()));
   }
 
   private NetworkFile asking(LinkPreview preview, NodeInfo host) {
@@ -143,7 +143,7 @@ final class NodeJoin {
   private static Stream<Multiaddr> parse(String text) {
     try {
       return Stream.of(Multiaddr.parseOrUrl(text).withoutPeer());
-    } catch (MalformedException e) {
+    } catch (MalformedException _) {
       return Stream.empty();
     }
   }
@@ -160,7 +160,7 @@ final class NodeJoin {
         failure instanceof LinkRefusedException
             || failure instanceof ApiException answer && answer.status() < 500;
     Future<?> undone = refused ? save(before) : Future.succeededFuture();
-    return undone.compose(saved -> Future.failedFuture(failure));
+    return undone.compose(_ -> Future.failedFuture(failure));
   }
 
   private Future<NetworkFile> save(NetworkFile file) {

@@ -116,7 +116,7 @@ final class OpWriter implements OpAttempts.Target<Void> {
 
   /** Signs an op whose parents are the current heads. */
   Future<Void> make(Change change) {
-    return OpAttempts.run(this, change, joins -> {});
+    return OpAttempts.run(this, change, _ -> {});
   }
 
   /** Signs an op with a single parent. */
@@ -145,7 +145,7 @@ final class OpWriter implements OpAttempts.Target<Void> {
         .ask(new Query.Invitations(address(), chat, PAGE, after))
         .compose(page -> {
           Future<Void> done = AsyncLoop.forEach(page.invitations(), step);
-          return page.next() == null ? done : done.compose(all -> forLinksAfter(page.next(), step));
+          return page.next() == null ? done : done.compose(_ -> forLinksAfter(page.next(), step));
         });
   }
 
@@ -173,7 +173,7 @@ final class OpWriter implements OpAttempts.Target<Void> {
         .submit(op, true)
         .compose(outcome -> {
           if (outcome.refusal() == Refusal.GROUP_BUSY && attempts > 1) {
-            return node.vertx().timer(RETRY_MS).compose(over -> store(op, source, attempts - 1));
+            return node.vertx().timer(RETRY_MS).compose(_ -> store(op, source, attempts - 1));
           }
           return outcome.refusal() == null
               ? Future.succeededFuture()

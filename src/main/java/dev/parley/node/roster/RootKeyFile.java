@@ -37,7 +37,7 @@ public final class RootKeyFile {
         LOG.warn("{} is open to other users of this machine; chmod 600 would close it", file);
       }
       return root;
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return null;
     }
   }

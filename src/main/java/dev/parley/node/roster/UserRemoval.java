@@ -67,14 +67,14 @@ final class UserRemoval {
 
   private Future<Void> remove(Address user, int rounds) {
     return readOps()
-        .compose(read -> readLockOuts(null))
-        .compose(read ->
+        .compose(_ -> readLockOuts(null))
+        .compose(_ ->
             resolved != null
                 ? Future.succeededFuture(resolved)
                 : node.vertx().executeBlocking(() -> keysOf(user)))
         .compose(keys -> {
           resolved = keys;
-          return revokeLinks(keys.links()).compose(revoked -> listed(keys.own()));
+          return revokeLinks(keys.links()).compose(_ -> listed(keys.own()));
         })
         .compose(listed -> {
           if (listed.isEmpty()) {
@@ -86,7 +86,7 @@ final class UserRemoval {
                 listed.getFirst() + " is still in the network: try again");
           }
           return AsyncLoop.forEach(listed, key -> root.make(Change.remove(key, Role.MEMBER)))
-              .compose(removed -> remove(user, rounds - 1));
+              .compose(_ -> remove(user, rounds - 1));
         });
   }
 
@@ -115,7 +115,7 @@ final class UserRemoval {
             links.contains(link.address())
                 && link.state() == Invitation.State.LIVE
                 && !link.needsApproval(),
-        link -> root.revoke(link.address(), joins -> {}));
+        link -> root.revoke(link.address(), _ -> {}));
   }
 
   /**

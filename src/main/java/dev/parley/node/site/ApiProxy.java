@@ -105,15 +105,15 @@ final class ApiProxy {
     http.request(target)
         .compose(call -> send(call, request))
         .onSuccess(answer -> exchange.run(() -> answer(exchange, answer)))
-        .onFailure(away -> exchange.run(() -> refuse(exchange, "the node does not respond")));
+        .onFailure(_ -> exchange.run(() -> refuse(exchange, "the node does not respond")));
   }
 
   private static Future<HttpClientResponse> send(
       HttpClientRequest call, HttpServerRequest request) {
     // If the web client disconnects, cancel the call, even if it is an event stream.
-    request.response().closeHandler(gone -> call.reset());
+    request.response().closeHandler(_ -> call.reset());
     if (request.response().closed()) {
-      return call.reset().compose(done -> Future.failedFuture("the client has disconnected"));
+      return call.reset().compose(_ -> Future.failedFuture("the client has disconnected"));
     }
     for (String name : SENT) {
       String value = request.getHeader(name);

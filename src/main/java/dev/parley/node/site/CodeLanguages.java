@@ -54,7 +54,7 @@ final class CodeLanguages {
           example.stream()
               .filter(block -> key(block).equals(key))
               .findFirst()
-              .orElse(example.get(0));
+              .orElse(example.getFirst());
       choices.merge(shown, key, (some, more) -> some + ' ' + more);
     }
   }

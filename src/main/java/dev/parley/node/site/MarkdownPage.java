@@ -98,7 +98,7 @@ final class MarkdownPage {
             .escapeHtml(true)
             .sanitizeUrls(true)
             .nodeRendererFactory(CodeRenderer::new)
-            .attributeProviderFactory(context ->
+            .attributeProviderFactory(_ ->
                 (node, tag, attributes) -> {
                   if (anchors.containsKey(node)) {
                     attributes.put("id", anchors.get(node));
@@ -110,7 +110,7 @@ final class MarkdownPage {
     return new Article(
         name,
         chapter,
-        sections.get(0).title(),
+        sections.getFirst().title(),
         html.render(document),
         languages.all(),
         sections,

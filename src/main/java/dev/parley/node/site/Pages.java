@@ -55,8 +55,7 @@ public final class Pages {
   /** A copy whose web client knows that the user's own machine serves it, and not its node. */
   public Pages selfHosted() {
     Map<String, Page> marked = new HashMap<>(pages);
-    marked.computeIfPresent(
-        "/", (path, page) -> page.replacing("<html ", "<html data-self-hosted "));
+    marked.computeIfPresent("/", (_, page) -> page.replacing("<html ", "<html data-self-hosted "));
     return new Pages(pageCode, Map.copyOf(marked));
   }
 
@@ -115,7 +114,7 @@ public final class Pages {
     }
     Context context = vertx.getOrCreateContext();
     Promise<T> here = Promise.promise();
-    known.onComplete(done -> context.runOnContext(turn -> here.handle(done)));
+    known.onComplete(done -> context.runOnContext(_ -> here.handle(done)));
     return here.future();
   }
 

@@ -48,7 +48,7 @@ public final class WebClientVerticle extends VerticleBase {
   private final MissingStoreLog missingStore = new MissingStoreLog();
   private final URI node;
   private final HttpOptions options;
-  private final Cors cors = new Cors(List.of(), origin -> false, request -> true);
+  private final Cors cors = new Cors(List.of(), _ -> false, _ -> true);
   private final HttpMetrics metrics;
   private final Map<Endpoint, Consumer<HttpCall>> pages = new EnumMap<>(Endpoint.class);
   private OriginCheck originCheck;
@@ -69,7 +69,7 @@ public final class WebClientVerticle extends VerticleBase {
   @Override
   public Future<?> start() {
     String pageCode = UUID.randomUUID().toString();
-    originCheck = new OriginCheck(request -> true, cors, pageCode);
+    originCheck = new OriginCheck(_ -> true, cors, pageCode);
     responses = new ResponseWriter(vertx, cors, options.limits(), InstantSource.system());
     api = new ApiProxy(vertx, node, CONNECTIONS);
     OpenConnections connections = new OpenConnections(CONNECTIONS, CONNECTIONS, metrics);

@@ -24,7 +24,7 @@ record AnnouncementPart(
     if (!options.roles().isEmpty()) {
       AccessNotice.of(store.membership()).writeTo(LOG);
     }
-    return announceUrl().onSuccess(announced -> http.becomeReady());
+    return announceUrl().onSuccess(_ -> http.becomeReady());
   }
 
   private Future<Void> announceUrl() {
@@ -36,8 +36,7 @@ record AnnouncementPart(
     int port = options.roles().contains(NodeRole.HTTP) ? http.port() : options.http().port();
     return vertx
         .executeBlocking(() -> Exposure.url(options, port, http.httpsPort()))
-        .onSuccess(
-            found -> http.urlWorks().onSuccess(works -> p2p.announce(isKnown ? found : null)))
+        .onSuccess(found -> http.urlWorks().onSuccess(_ -> p2p.announce(isKnown ? found : null)))
         .compose(store::setPublicUrl);
   }
 }

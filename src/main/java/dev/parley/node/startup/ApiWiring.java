@@ -322,7 +322,7 @@ public final class ApiWiring implements ApiFactory {
         .addTo(handlers.anonymous());
     new MonitoringApi(vertx, node, scraper, reader, network, this::serves)
         .addToPublicPort(handlers, access.isPrivate(), options.showPeers());
-    Cors cors = new Cors(options.corsOrigins(), this::isOriginOfNode, request -> isLocal);
+    Cors cors = new Cors(options.corsOrigins(), this::isOriginOfNode, _ -> isLocal);
     OriginCheck originCheck = OriginCheck.ofApi(isLocal, cors, pageCode);
     AccessControl accessControl =
         new ReadYourWrites(
@@ -358,10 +358,10 @@ public final class ApiWiring implements ApiFactory {
     Handlers handlers = new Handlers();
     new MonitoringApi(vertx, node, scraper, reader, network, this::serves)
         .addTo(handlers.anonymous());
-    Cors cors = new Cors(options.corsOrigins(), origin -> false, request -> options.isLocal());
+    Cors cors = new Cors(options.corsOrigins(), _ -> false, _ -> options.isLocal());
     // The monitoring server is not behind the API's proxy, so it has its own origin check.
-    OriginCheck originCheck = new OriginCheck(request -> !options.exposesMetrics(), cors, pageCode);
-    return pipeline(cors, originCheck, (call, handler) -> handler.run(), handlers);
+    OriginCheck originCheck = new OriginCheck(_ -> !options.exposesMetrics(), cors, pageCode);
+    return pipeline(cors, originCheck, (_, handler) -> handler.run(), handlers);
   }
 
   /** Adds the endpoints that read and write records. */
@@ -426,7 +426,7 @@ public final class ApiWiring implements ApiFactory {
   /** Only members' clocks count. Other networks have no members: anybody can make up keys there. */
   private ObjLongConsumer<Address> clockSkews() {
     if (!access.isPrivate()) {
-      return (user, skewMs) -> {};
+      return (_, _) -> {};
     }
     ReaderClient reader = new ReaderClient(vertx, addresses, MAX_MONITORING_QUERIES);
     return (user, skewMs) ->

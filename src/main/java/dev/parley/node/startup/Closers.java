@@ -52,7 +52,7 @@ public final class Closers {
 
   private Future<?> closeNext() {
     return Future.succeededFuture()
-        .compose(next -> stack.pop().get())
+        .compose(_ -> stack.pop().get())
         .onFailure(Closers::log)
         .otherwiseEmpty();
   }

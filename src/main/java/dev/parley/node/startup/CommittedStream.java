@@ -96,9 +96,9 @@ final class CommittedStream<T> implements ReadStream<T> {
     commits = vertx.eventBus().consumer(addresses.committed());
     // Vert.x unregisters the consumer when the reader's verticle is undeployed.
     commits.endHandler(closed::tryComplete);
-    commits.handler(commit -> context.runOnContext(turn -> wake()));
-    closed().onComplete(result -> commits.unregister());
-    closed().onComplete(ended -> notifyEnd(), this::notifyFailure);
+    commits.handler(_ -> context.runOnContext(_ -> wake()));
+    closed().onComplete(_ -> commits.unregister());
+    closed().onComplete(_ -> notifyEnd(), this::notifyFailure);
   }
 
   @Override
@@ -165,19 +165,19 @@ final class CommittedStream<T> implements ReadStream<T> {
       closed.tryComplete();
       return Future.succeededFuture();
     }
-    context.runOnContext(turn -> {
+    context.runOnContext(_ -> {
       finishing = true;
       wake();
     });
     long timeout =
         vertx.setTimer(
             FINISH_MILLIS,
-            timer ->
+            _ ->
                 closed.tryFail(
                     new MissedMessagesException("the node closed before all messages were read")));
     return Future.fromCompletionStage(
             closed().otherwiseEmpty().toCompletionStage(), vertx.getOrCreateContext())
-        .onComplete(done -> vertx.cancelTimer(timeout));
+        .onComplete(_ -> vertx.cancelTimer(timeout));
   }
 
   private void wake() {
@@ -186,7 +186,7 @@ final class CommittedStream<T> implements ReadStream<T> {
   }
 
   private void scheduleDrain() {
-    context.runOnContext(turn -> drain());
+    context.runOnContext(_ -> drain());
   }
 
   private void drain() {
@@ -230,7 +230,7 @@ final class CommittedStream<T> implements ReadStream<T> {
                 .<Query.Arrivals.Page>request(addresses.reader(), new Query.Arrivals(after)))
         .map(Message::body)
         .compose(read -> deferHidden(read).map(read))
-        .onComplete(read -> context.runOnContext(turn -> pageRead(read)));
+        .onComplete(read -> context.runOnContext(_ -> pageRead(read)));
   }
 
   /**
@@ -314,6 +314,6 @@ final class CommittedStream<T> implements ReadStream<T> {
     Handler<Throwable> target =
         Objects.requireNonNullElse(
             exceptionHandler.getAndSet(null), NettyContext.of(context)::reportException);
-    context.runOnContext(turn -> target.handle(failure));
+    context.runOnContext(_ -> target.handle(failure));
   }
 }

@@ -41,7 +41,7 @@ public final class CommittedStreamsPart implements NodePart {
 
   private <T> ReadStream<T> track(CommittedStream<T> stream) {
     streams.add(stream);
-    stream.closed().onComplete(closed -> streams.remove(stream));
+    stream.closed().onComplete(_ -> streams.remove(stream));
     return stream;
   }
 }

@@ -80,7 +80,7 @@ public final class HttpPart implements NodePart {
   @Override
   public Future<?> start(Closers closers) {
     if (!options.roles().contains(NodeRole.HTTP)) {
-      return vertx.executeBlocking(this::writeUrl).compose(written -> answerWarnings());
+      return vertx.executeBlocking(this::writeUrl).compose(_ -> answerWarnings());
     }
     return vertx
         .executeBlocking(this::readFormerUrls)
@@ -97,8 +97,8 @@ public final class HttpPart implements NodePart {
           closers.add(p2p::closeWebSockets);
           return vertx.executeBlocking(this::writeUrl);
         })
-        .compose(written -> keepCertificates(closers))
-        .compose(kept -> answerWarnings());
+        .compose(_ -> keepCertificates(closers))
+        .compose(_ -> answerWarnings());
   }
 
   private void logCapacity() {
@@ -147,7 +147,7 @@ public final class HttpPart implements NodePart {
   /** Tells a load balancer that the node is ready, as soon as it has caught up with its peers. */
   void becomeReady() {
     if (service != null && requireNonNull(api).readiness().isCatchingUp()) {
-      p2p.caughtUp().onSuccess(done -> requireNonNull(api).readiness().caughtUp());
+      p2p.caughtUp().onSuccess(_ -> requireNonNull(api).readiness().caughtUp());
     }
   }
 

@@ -74,7 +74,7 @@ public final class MetricsSection implements GeneratedSection {
             .filter(label -> !label.group(1).equals("le"))
             .forEach(label ->
                 labels
-                    .computeIfAbsent(label.group(1), name -> new LinkedHashSet<>())
+                    .computeIfAbsent(label.group(1), _ -> new LinkedHashSet<>())
                     .add(label.group(2)));
       }
     }

@@ -19,7 +19,7 @@ public final class NodeVerticle extends VerticleBase {
   @Override
   public Future<?> start() {
     return AsyncLoop.forEach(parts, part -> part.start(closers))
-        .recover(failure -> closers.close().transform(closed -> Future.failedFuture(failure)));
+        .recover(failure -> closers.close().transform(_ -> Future.failedFuture(failure)));
   }
 
   @Override

@@ -110,16 +110,16 @@ public final class StorePart implements NodePart {
     MembershipSetup setup = new MembershipSetup(key.node(), options.membership(), options.store());
     Addresses addresses = key.node().addresses();
     return requireNoOtherStore()
-        .compose(alone -> setup.run(Exposure.exposure(options), key.signingKey()))
+        .compose(_ -> setup.run(Exposure.exposure(options), key.signingKey()))
         .compose(file -> {
           membership = file.membership();
           founder = new MembershipVerticle(key.node(), file, key.signingKey());
           return vertx.executeBlocking(() -> open(setup, closers));
         })
-        .compose(opened -> openedStore().deploy(vertx, addresses))
-        .compose(deployed -> closers.deploy(vertx, files(addresses)))
-        .map(deployed -> scheduleBackups(closers))
-        .compose(scheduled -> closers.deploy(vertx, requireNonNull(founder)));
+        .compose(_ -> openedStore().deploy(vertx, addresses))
+        .compose(_ -> closers.deploy(vertx, files(addresses)))
+        .map(_ -> scheduleBackups(closers))
+        .compose(_ -> closers.deploy(vertx, requireNonNull(founder)));
   }
 
   /** Fails if another store has the same key: each would get only half of the records. */
@@ -171,7 +171,7 @@ public final class StorePart implements NodePart {
               openedStore().health().warnings(),
               () -> membership.isPrivate() && openedStore().roster().current().nodes().isEmpty());
       if (membership.isPrivate()) {
-        openedStore().roster().onChange(roster -> backups.rosterChanged());
+        openedStore().roster().onChange(_ -> backups.rosterChanged());
         // The roster may also have changed just before the last shutdown.
         backups.rosterChanged();
       }

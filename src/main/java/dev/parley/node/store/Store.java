@@ -214,17 +214,17 @@ public final class Store implements AutoCloseable {
     return vertx
         .deployVerticle(writer, Workers.options(addresses.writer(), 1))
         .onSuccess(deployments::add)
-        .compose(id ->
+        .compose(_ ->
             vertx.deployVerticle(
                 () -> new ReaderVerticle(addresses, reads, sync),
                 Workers.options(addresses.reader(), options.readers())))
         .onSuccess(deployments::add)
-        .compose(id ->
+        .compose(_ ->
             vertx.deployVerticle(
                 new EventVerticle(addresses, database, clock),
                 Workers.options(addresses.events(), 1)))
         .onSuccess(deployments::add)
-        .compose(id ->
+        .compose(_ ->
             vertx.deployVerticle(
                 new IntegrityVerticle(
                     database, addresses, clock.nowMs(), IntegrityVerticle.FIRST_ROUND_MS),
@@ -245,7 +245,7 @@ public final class Store implements AutoCloseable {
   /** Undeploys the verticles, after the writer has finished accepted records. */
   public Future<Void> undeploy(Vertx vertx) {
     Future<Void> silent = clocks == null ? Future.succeededFuture() : clocks.unregister();
-    return silent.compose(done -> undeploy(vertx, deployments));
+    return silent.compose(_ -> undeploy(vertx, deployments));
   }
 
   /** Undeploys in reverse order. */

@@ -44,7 +44,7 @@ final class ChunkedStore implements RequestWindow.Source {
   static Future<Stored> store(
       Replica replica, Domain domain, List<byte[]> records, Consumer<Stored> listener) {
     ChunkedStore chunks = new ChunkedStore(replica, domain, records, listener);
-    return RequestWindow.run(MAX_IN_FLIGHT, chunks).map(done -> chunks.stored);
+    return RequestWindow.run(MAX_IN_FLIGHT, chunks).map(_ -> chunks.stored);
   }
 
   @Override

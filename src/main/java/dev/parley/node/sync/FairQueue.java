@@ -38,7 +38,7 @@ final class FairQueue {
   <T> Future<T> run(PeerId peer, Object owner, Supplier<Future<T>> task) {
     Promise<T> promise = Promise.promise();
     waiting
-        .computeIfAbsent(peer, unknown -> new ArrayDeque<>())
+        .computeIfAbsent(peer, _ -> new ArrayDeque<>())
         .add(new Task(owner, () -> start(task).onComplete(done -> ended(promise, done))));
     startNext();
     return promise.future();

@@ -57,7 +57,7 @@ final class FirstSync {
     long startedAt = loop.now();
     activeAt = startedAt;
     Loop.Timer timer = loop.every(TICK_MILLIS, () -> check(startedAt, isFetching));
-    return done.future().onComplete(ended -> timer.cancel());
+    return done.future().onComplete(_ -> timer.cancel());
   }
 
   private void check(long startedAt, BooleanSupplier isFetching) {

@@ -44,7 +44,7 @@ record PeerReplica(
     }
     Promise<Void> paid = Promise.promise();
     loop.schedule(debt, paid::complete);
-    return paid.future().compose(done -> replica.store(domain, records, peer, true));
+    return paid.future().compose(_ -> replica.store(domain, records, peer, true));
   }
 
   @Override

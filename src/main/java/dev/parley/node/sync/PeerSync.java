@@ -93,7 +93,7 @@ final class PeerSync {
     boolean waiting = report.surplus() > 0 && !fetches;
     if (fetches && report.surplus() > 0) {
       // The peer is still pulling this domain, and will come to the others.
-      domains.replaceAll((domain, last) -> last.resetStalledSessions());
+      domains.replaceAll((_, last) -> last.resetStalledSessions());
     }
     domains.put(
         report.domain(),

@@ -57,7 +57,7 @@ final class PushPhase implements RequestWindow.Source {
         new PushPhase(
             context,
             List.of(range),
-            rest -> new SyncQuery.Scan(context.domain(), rest.get(0), MAX_BYTES)));
+            rest -> new SyncQuery.Scan(context.domain(), rest.getFirst(), MAX_BYTES)));
   }
 
   @Override

@@ -82,12 +82,12 @@ final class RangeStream {
     Range requested = rest;
     if (answer.more()) {
       // Only the last record is decoded here; a worker checks the others.
-      rest = rest.after(position(records.get(records.size() - 1)));
+      rest = rest.after(position(records.getLast()));
     }
     received += records.size();
     ended = !answer.more() || rest.isEmpty() || received > announced + MAX_GROWTH;
     Future<Void> checked = context.workers().run(() -> check(requested, records));
-    return storing.run(() -> checked.compose(done -> store(records)));
+    return storing.run(() -> checked.compose(_ -> store(records)));
   }
 
   private @Nullable Void check(Range requested, List<byte[]> records) {

@@ -79,9 +79,9 @@ final class RangeSync {
     Future<SyncResponse.Digests> all = channel.ask(new SyncRequest.Digests(domain, List.of(kept)));
     return hello
         .compose(greeted -> begin(cutoffMs, kept, greeted, all))
-        .compose(compared ->
-            AsyncLoop.whileTrue(() -> !tasks.isEmpty() && !stats.isOverdue(), this::runNext))
-        .compose(done -> finish());
+        .compose(
+            _ -> AsyncLoop.whileTrue(() -> !tasks.isEmpty() && !stats.isOverdue(), this::runNext))
+        .compose(_ -> finish());
   }
 
   private Future<Void> begin(
@@ -94,8 +94,8 @@ final class RangeSync {
     Range range = span.in(domain).intersect(kept);
     List<RangeTask> all = List.of(RangeTask.compare(range, false));
     return compare(all, theirs)
-        .compose(done -> withoutExpiredFiles(range))
-        .onSuccess(done -> stats.equal(tasks.isEmpty()))
+        .compose(_ -> withoutExpiredFiles(range))
+        .onSuccess(_ -> stats.equal(tasks.isEmpty()))
         .recover(failure -> retry(all, failure));
   }
 
@@ -129,16 +129,16 @@ final class RangeSync {
 
   private Future<Void> runNext() {
     List<RangeTask> taken = tasks.take();
-    List<RangeTask> batch = taken.get(0).action() == Action.SPLIT ? parts(taken) : taken;
+    List<RangeTask> batch = taken.getFirst().action() == Action.SPLIT ? parts(taken) : taken;
     return run(batch).recover(failure -> retry(batch, failure));
   }
 
   private Future<Void> run(List<RangeTask> batch) {
-    return switch (batch.get(0).action()) {
+    return switch (batch.getFirst().action()) {
       case COMPARE, SPLIT -> compare(ascending(batch));
       case SKETCH -> sketch(batch);
       case STREAM -> stream(batch);
-      case OFFER -> offer(batch.get(0));
+      case OFFER -> offer(batch.getFirst());
     };
   }
 
@@ -198,11 +198,11 @@ final class RangeSync {
   private Future<Void> stream(List<RangeTask> batch) {
     List<RangeStream> streams = batch.stream().map(task -> new RangeStream(context, task)).toList();
     return RequestWindow.run(SyncContext.MAX_IN_FLIGHT, RangeStream.all(streams, stats::isOverdue))
-        .onSuccess(done -> streams.forEach(stream -> stream.rest().ifPresent(tasks::add)));
+        .onSuccess(_ -> streams.forEach(stream -> stream.rest().ifPresent(tasks::add)));
   }
 
   private Future<Void> offer(RangeTask task) {
-    return PushPhase.ofRange(context, task.range()).onSuccess(done -> stats.differs(0, task.own()));
+    return PushPhase.ofRange(context, task.range()).onSuccess(_ -> stats.differs(0, task.own()));
   }
 
   /**
@@ -213,7 +213,7 @@ final class RangeSync {
     if (!(failure instanceof Unavailable)) {
       return Future.failedFuture(failure);
     }
-    if (++retries > MAX_RETRIES || failed.size() == 1 && isSmallest(failed.get(0))) {
+    if (++retries > MAX_RETRIES || failed.size() == 1 && isSmallest(failed.getFirst())) {
       stats.failed(failure);
     } else if (failed.size() == 1) {
       parts(failed).forEach(tasks::add);

@@ -34,7 +34,7 @@ public final class SiblingPositions {
   /** The position, and the milliseconds of the newest HLC timestamp up to it. */
   private static final Pattern ANSWER = Pattern.compile("([0-9]{1,18}-[0-9a-f]{8}) ([0-9]{1,18})");
 
-  private static final LongConsumer NOTHING = edgeMs -> {};
+  private static final LongConsumer NOTHING = _ -> {};
 
   private final Host host;
   private final Predicate<PeerId> isSibling;
@@ -59,7 +59,7 @@ public final class SiblingPositions {
 
   private void serve(Stream stream) {
     if (isSibling.test(stream.connection().remotePeer())) {
-      Requests.answer(stream, host.loop(), REQUEST, budget, empty -> ownPosition());
+      Requests.answer(stream, host.loop(), REQUEST, budget, _ -> ownPosition());
     } else {
       stream.reset();
     }

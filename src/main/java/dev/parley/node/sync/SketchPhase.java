@@ -56,7 +56,7 @@ final class SketchPhase {
           peeler = new PeelingDecoder(new Sketch(own.shortKeys()));
           return symbols.compose(answer -> peel(answer, first));
         })
-        .compose(done -> exchange());
+        .compose(_ -> exchange());
   }
 
   private Future<SyncResponse.Sketch> ask(int from, int count) {
@@ -89,8 +89,8 @@ final class SketchPhase {
     long[] surplus = peeler.surplus();
     peeler = null;
     return RequestWindow.run(SyncContext.MAX_IN_FLIGHT, new FetchPhase(context, ranges, missing))
-        .compose(done -> PushPhase.ofKeys(context, ranges, surplus))
+        .compose(_ -> PushPhase.ofKeys(context, ranges, surplus))
         // A range that fails is compared again, and must not be counted twice.
-        .onSuccess(done -> context.stats().differs(missing.length, surplus.length));
+        .onSuccess(_ -> context.stats().differs(missing.length, surplus.length));
   }
 }

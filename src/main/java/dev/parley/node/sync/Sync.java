@@ -71,9 +71,8 @@ public final class Sync implements PeerListener {
   /** The peer whose session starts when the running bulk transfer ends. */
   private @Nullable PeerSync deferred;
 
-  private Function<PeerId, Future<Void>> preparation = peer -> Future.succeededFuture();
-  private Function<PeerId, Future<LongConsumer>> positions =
-      peer -> Future.succeededFuture(completeBeforeMs -> {});
+  private Function<PeerId, Future<Void>> preparation = _ -> Future.succeededFuture();
+  private Function<PeerId, Future<LongConsumer>> positions = _ -> Future.succeededFuture(_ -> {});
   private boolean active;
 
   /**
@@ -271,7 +270,7 @@ public final class Sync implements PeerListener {
     Future<LongConsumer> position =
         Future.succeededFuture(peer.peer())
             .compose(preparation)
-            .compose(prepared -> positions.apply(peer.peer()));
+            .compose(_ -> positions.apply(peer.peer()));
     session
         .run(protocol, position.mapEmpty())
         .onComplete(done -> {

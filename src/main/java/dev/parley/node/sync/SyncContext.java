@@ -54,7 +54,7 @@ record SyncContext(
 
   /** The parts of some ranges that come after the last of some records. */
   List<Range> after(List<Range> ranges, List<byte[]> records) {
-    BigInteger last = RecordPosition.of(domain, records.get(records.size() - 1)).number();
+    BigInteger last = RecordPosition.of(domain, records.getLast()).number();
     return ranges.stream().map(range -> range.after(last)).filter(rest -> !rest.isEmpty()).toList();
   }
 }

@@ -66,7 +66,7 @@ final class SyncProtocol {
   private final WorkerPool workers;
   private final SyncServer.Shared shared;
   private final Map<PeerId, PeerQueue> queues = new HashMap<>();
-  private Predicate<PeerId> unlimited = peer -> false;
+  private Predicate<PeerId> unlimited = _ -> false;
 
   /** The streams of one peer. */
   private static final class PeerQueue {
@@ -98,9 +98,9 @@ final class SyncProtocol {
 
   private void accept(Stream stream) {
     PeerId peer = stream.connection().remotePeer();
-    PeerQueue queue = queues.computeIfAbsent(peer, first -> new PeerQueue());
+    PeerQueue queue = queues.computeIfAbsent(peer, _ -> new PeerQueue());
     queue.waiting.add(stream);
-    stream.closeHandler(closed -> queue.waiting.remove(stream));
+    stream.closeHandler(_ -> queue.waiting.remove(stream));
     serveNext(peer, queue);
   }
 
@@ -108,7 +108,7 @@ final class SyncProtocol {
     while (queue.served < SERVED && !queue.waiting.isEmpty()) {
       queue.served++;
       serve(queue.waiting.poll(), peer)
-          .onComplete(closed -> {
+          .onComplete(_ -> {
             queue.served--;
             serveNext(peer, queue);
           });
@@ -127,7 +127,7 @@ final class SyncProtocol {
             ANSWERING,
             budget,
             request -> server.answer(FramedStream.bytes(request)).map(Buffers::wrap))
-        .onComplete(closed -> server.close());
+        .onComplete(_ -> server.close());
   }
 
   private PeerReplica replicaFor(PeerId peer, boolean isPush) {

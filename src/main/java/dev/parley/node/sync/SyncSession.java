@@ -106,9 +106,9 @@ final class SyncSession implements SessionStats.Listener {
         .forEach(domains::add);
     Loop.Timer timeout = loop.schedule(MAX_MILLIS, () -> abort("it took too long"));
     prepared
-        .compose(ready -> compareNext(protocol))
-        .onComplete(done -> result.tryComplete(), result::tryFail);
-    return result.future().onComplete(done -> timeout.cancel());
+        .compose(_ -> compareNext(protocol))
+        .onComplete(_ -> result.tryComplete(), result::tryFail);
+    return result.future().onComplete(_ -> timeout.cancel());
   }
 
   private Future<Void> compareNext(SyncProtocol protocol) {
@@ -119,7 +119,7 @@ final class SyncSession implements SessionStats.Listener {
     Domain domain = domains.poll();
     return open(protocol)
         .compose(opened -> compare(protocol, opened, domain))
-        .compose(done -> compareNext(protocol));
+        .compose(_ -> compareNext(protocol));
   }
 
   private Future<StreamChannel> open(SyncProtocol protocol) {

@@ -26,7 +26,7 @@ final class SyncWarning {
       failing.stream()
           .filter(peer -> Unavailable.isLocal(peer.lastingFailure(domain)))
           .findFirst()
-          .or(() -> failing.stream().filter(peer -> failing.size() == peers.size()).findFirst())
+          .or(() -> failing.stream().filter(_ -> failing.size() == peers.size()).findFirst())
           .ifPresent(peer -> details.add(detail(domain, peer)));
     }
     return details.isEmpty()

@@ -14,7 +14,7 @@ final class TwoInFlight {
 
   /** Queues a task. If it fails, later tasks fail too. */
   <T> Future<T> run(Supplier<Future<T>> task) {
-    Future<T> next = beforeLast.compose(done -> task.get());
+    Future<T> next = beforeLast.compose(_ -> task.get());
     beforeLast = last;
     last = next;
     return next;

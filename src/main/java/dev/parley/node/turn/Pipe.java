@@ -81,7 +81,7 @@ final class Pipe extends ChannelInboundHandlerAdapter {
             target.close();
           }
         });
-    connected.addListener(done -> target.writeAndFlush(data, written));
+    connected.addListener(_ -> target.writeAndFlush(data, written));
   }
 
   @Override
@@ -96,7 +96,7 @@ final class Pipe extends ChannelInboundHandlerAdapter {
       Runnable close = source::close;
       Future<?> timeout =
           context.executor().schedule(close, halfClosed.toMillis(), TimeUnit.MILLISECONDS);
-      source.closeFuture().addListener(closed -> timeout.cancel(false));
+      source.closeFuture().addListener(_ -> timeout.cancel(false));
       lastWrite.addListener(written -> {
         if (written.isSuccess() && !source.isOutputShutdown()) {
           ((DuplexChannel) target).shutdownOutput();

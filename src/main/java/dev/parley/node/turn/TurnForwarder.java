@@ -122,7 +122,7 @@ public final class TurnForwarder implements PortSharing {
 
   private synchronized void release(Object ip) {
     allocated--;
-    allocatedByIp.computeIfPresent(ip, (same, count) -> count == 1 ? null : count - 1);
+    allocatedByIp.computeIfPresent(ip, (_, count) -> count == 1 ? null : count - 1);
   }
 
   /** Reads the types of coturn's responses until one grants an allocation. */
@@ -148,7 +148,7 @@ public final class TurnForwarder implements PortSharing {
       if (response != null && response.getUnsignedShort(0) == ALLOCATE_SUCCESS) {
         context.pipeline().remove(this);
         if (acquire(ip)) {
-          client.closeFuture().addListener(closed -> release(ip));
+          client.closeFuture().addListener(_ -> release(ip));
           endHandshake.run();
         } else {
           metrics.connectionRefused();

@@ -37,7 +37,7 @@ public final class Hlc {
     }
     try {
       return Long.parseLong(text);
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       throw new MalformedException(field, "is out of range");
     }
   }

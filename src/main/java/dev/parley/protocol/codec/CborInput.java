@@ -152,9 +152,9 @@ public final class CborInput implements AutoCloseable {
   private <T> T read(Read<T> call) {
     try {
       return call.from(parser);
-    } catch (StreamConstraintsException e) {
+    } catch (StreamConstraintsException _) {
       throw new MalformedException("cbor", "is nested too deep");
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw new MalformedException("cbor", "has an item that the protocol does not use");
     }
   }

@@ -64,7 +64,7 @@ public final class JsonReader implements AutoCloseable {
       JsonReader reader = new JsonReader(JSON.createParser(body), errors);
       reader.expect(reader.next(), JsonToken.START_OBJECT, "must be a JSON object");
       return reader;
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw notJson(errors);
     }
   }
@@ -136,7 +136,7 @@ public final class JsonReader implements AutoCloseable {
     next();
     try {
       parser.skipChildren();
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw notJson(errors);
     }
   }
@@ -171,7 +171,7 @@ public final class JsonReader implements AutoCloseable {
   private String text() {
     try {
       return parser.getText();
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw notJson(errors);
     }
   }
@@ -275,7 +275,7 @@ public final class JsonReader implements AutoCloseable {
   private @Nullable JsonToken next() {
     try {
       return parser.nextToken();
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw notJson(errors);
     }
   }
@@ -283,7 +283,7 @@ public final class JsonReader implements AutoCloseable {
   private String currentName() {
     try {
       return parser.currentName();
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw notJson(errors);
     }
   }

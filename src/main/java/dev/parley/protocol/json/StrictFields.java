@@ -51,7 +51,7 @@ public final class StrictFields implements FieldSource {
         throw notJson();
       }
       return fields;
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw notJson();
     }
   }
@@ -163,7 +163,7 @@ public final class StrictFields implements FieldSource {
   private static <T> T convert(String name, String text, Function<String, T> parser) {
     try {
       return parser.apply(text);
-    } catch (MalformedException | IllegalArgumentException e) {
+    } catch (MalformedException | IllegalArgumentException _) {
       throw new MalformedException(name, "is invalid");
     }
   }

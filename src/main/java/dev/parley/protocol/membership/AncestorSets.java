@@ -25,7 +25,7 @@ final class AncestorSets {
    * @param lowest the lowest index that will be queried
    */
   void mark(List<Integer> ops, int lowest) {
-    last = ops.get(ops.size() - 1);
+    last = ops.getLast();
     all = -1L >>> AT_ONCE - ops.size();
     Arrays.fill(bits, lowest, last + 1, 0);
     for (int i = 0; i < ops.size(); i++) {

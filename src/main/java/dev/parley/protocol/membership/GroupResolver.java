@@ -73,8 +73,8 @@ final class GroupResolver {
     }
     first = creates;
     for (int op = first; op < size; op++) {
-      byAuthor.computeIfAbsent(graph.op(op).author(), user -> new ArrayList<>(2)).add(op);
-      byTarget.computeIfAbsent(graph.op(op).target(), user -> new ArrayList<>(2)).add(op);
+      byAuthor.computeIfAbsent(graph.op(op).author(), _ -> new ArrayList<>(2)).add(op);
+      byTarget.computeIfAbsent(graph.op(op).target(), _ -> new ArrayList<>(2)).add(op);
     }
   }
 
@@ -169,7 +169,7 @@ final class GroupResolver {
         return size - 1;
       }
     }
-    return about == null ? own.get(0) : Math.max(own.get(0), about.get(about.size() - 1));
+    return about == null ? own.getFirst() : Math.max(own.getFirst(), about.getLast());
   }
 
   /**
@@ -284,7 +284,7 @@ final class GroupResolver {
         grant = grant.revokedBy(revoker.op());
       }
       grants
-          .computeIfAbsent(graph.op(add).target(), user -> new ArrayList<>(1))
+          .computeIfAbsent(graph.op(add).target(), _ -> new ArrayList<>(1))
           .add(terminated.get(add) ? grant.withoutAuthority() : grant);
     }
     Map<Address, Membership> users = new HashMap<>();

@@ -193,7 +193,7 @@ public record GroupState(
     if (!limitedOps.contains(add)) {
       return false;
     }
-    Hash link = ops.apply(add).prev().get(0);
+    Hash link = ops.apply(add).prev().getFirst();
     return !limitedOps.contains(link) && ops.apply(link).terms().has(Term.APPROVAL);
   }
 

@@ -78,15 +78,14 @@ final class LimitedResolver {
     LimitedAdd by = named.length == 1 && !byAdmins.get(op) ? adds.get(named[0]) : null;
     boolean isPermitted = by != null && by.permits(it);
     if (isPermitted) {
-      permitted.computeIfAbsent(named[0], add -> new ArrayList<>(1)).add(op);
+      permitted.computeIfAbsent(named[0], _ -> new ArrayList<>(1)).add(op);
     }
     LimitedAdd add = LimitedAdd.of(it, graph.op(0).kind(), graph.seniority(op), graph.time(op));
     if (add != null && (isPermitted || byAdmins.get(op))) {
       adds.put(op, add);
       Stream.concat(Stream.of(add.key()), add.makers().stream())
           .distinct()
-          .forEach(
-              key -> terminableByTarget.computeIfAbsent(key, any -> new ArrayList<>(1)).add(op));
+          .forEach(key -> terminableByTarget.computeIfAbsent(key, _ -> new ArrayList<>(1)).add(op));
     }
   }
 
@@ -104,7 +103,7 @@ final class LimitedResolver {
   private void terminate(List<Integer> terminators) {
     List<List<Integer>> ended = terminators.stream().map(this::terminatedBy).toList();
     ancestorSets.mark(
-        terminators, ended.stream().mapToInt(some -> some.get(0)).min().orElseThrow());
+        terminators, ended.stream().mapToInt(some -> some.getFirst()).min().orElseThrow());
     for (int i = 0; i < terminators.size(); i++) {
       for (int add : ended.get(i)) {
         if (ancestorSets.isBefore(add, i)) {

@@ -116,8 +116,8 @@ public record Membership(List<Grant> grants) {
   public List<RoleChange> roleChanges() {
     TreeMap<Long, int[]> changes = new TreeMap<>();
     for (Grant grant : grants) {
-      changes.computeIfAbsent(grant.from(), time -> new int[2])[grant.role().ordinal()]++;
-      changes.computeIfAbsent(grant.until(), time -> new int[2])[grant.role().ordinal()]--;
+      changes.computeIfAbsent(grant.from(), _ -> new int[2])[grant.role().ordinal()]++;
+      changes.computeIfAbsent(grant.until(), _ -> new int[2])[grant.role().ordinal()]--;
     }
     changes.remove(Grant.OPEN);
     List<RoleChange> roleChanges = new ArrayList<>();

@@ -24,7 +24,7 @@ public record People(Map<Address, Address> successors) {
 
   public Address currentKey(Address key) {
     List<Address> chain = chain(key);
-    return chain.get(chain.size() - 1);
+    return chain.getLast();
   }
 
   public boolean isSamePerson(Address one, Address other) {

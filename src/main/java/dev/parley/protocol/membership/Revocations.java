@@ -59,7 +59,7 @@ final class Revocations {
   }
 
   private void add(Revoker revoker) {
-    byTarget.computeIfAbsent(revoker.op().target(), key -> new ArrayList<>(1)).add(revoker);
+    byTarget.computeIfAbsent(revoker.op().target(), _ -> new ArrayList<>(1)).add(revoker);
   }
 
   private Revoker revoker(int index) {
@@ -107,7 +107,7 @@ final class Revocations {
         adds, revokers.stream().flatMapToInt(op -> Arrays.stream(op.named())).max().orElse(0));
     for (Revoker revoker : revokers) {
       long after =
-          bitsOf(revoker.named(), adds.get(0))
+          bitsOf(revoker.named(), adds.getFirst())
               & requireNonNull(ofTarget.get(revoker.op().target()));
       for (; after != 0; after &= after - 1) {
         int add = adds.get(Long.numberOfTrailingZeros(after));
@@ -120,7 +120,7 @@ final class Revocations {
 
   /** Sets bit i on the i-th Add and on its descendants, up to {@code last}. */
   private void markDescendants(List<Integer> adds, int last) {
-    int lowest = adds.get(0);
+    int lowest = adds.getFirst();
     int next = 0;
     for (int op = lowest; op <= last; op++) {
       // The authorized Create is treated as an ancestor of every op, even of another Create.

@@ -33,7 +33,7 @@ public record RangeDigest(long count, Bytes hash) {
   public static RangeDigest ofParts(List<RangeDigest> parts) {
     List<RangeDigest> used = parts.stream().filter(part -> part.count > 0).toList();
     if (used.size() == 1) {
-      return used.get(0);
+      return used.getFirst();
     }
     Blake3.Hasher hasher = new Blake3.Hasher();
     hasher.update(BRANCH);

@@ -15,7 +15,7 @@ class AsyncLoopTest {
   void a_step_starts_when_the_one_before_it_has_ended() {
     List<Promise<String>> steps = new ArrayList<>();
     Future<List<String>> results =
-        AsyncLoop.map(List.of(1, 2), item -> Future.<String>future(steps::add));
+        AsyncLoop.map(List.of(1, 2), _ -> Future.<String>future(steps::add));
 
     assertThat(steps).hasSize(1);
     steps.get(0).complete("one");

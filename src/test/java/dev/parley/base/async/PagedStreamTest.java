@@ -19,7 +19,7 @@ class PagedStreamTest {
   /** Its last page is the one with "z". */
   private final ReadStream<String> stream =
       new PagedStream<List<String>, String>(
-          null, cursor -> request(), page -> page.contains("z") ? null : "more", page -> page);
+          null, _ -> request(), page -> page.contains("z") ? null : "more", page -> page);
 
   private Future<List<String>> request() {
     Promise<List<String>> page = Promise.promise();
@@ -29,7 +29,7 @@ class PagedStreamTest {
 
   @Test
   void pages_are_requested_only_on_demand() {
-    stream.pause().handler(seen::add).endHandler(end -> seen.add("end"));
+    stream.pause().handler(seen::add).endHandler(_ -> seen.add("end"));
     assertThat(requests).isEmpty();
 
     stream.fetch(1);
@@ -47,7 +47,7 @@ class PagedStreamTest {
   @Test
   void removing_the_handler_stops_the_stream() {
     stream.handler(seen::add).handler(null);
-    requests.get(0).complete(List.of("a"));
+    requests.getFirst().complete(List.of("a"));
 
     assertThat(seen).isEmpty();
     assertThat(requests).hasSize(1);
@@ -56,8 +56,8 @@ class PagedStreamTest {
   @Test
   void a_failed_page_reaches_an_exception_handler_that_is_set_later() {
     RuntimeException failure = new IllegalStateException();
-    stream.handler(seen::add).endHandler(end -> seen.add("end"));
-    requests.get(0).fail(failure);
+    stream.handler(seen::add).endHandler(_ -> seen.add("end"));
+    requests.getFirst().fail(failure);
 
     stream.exceptionHandler(seen::add);
 
@@ -69,10 +69,10 @@ class PagedStreamTest {
     RuntimeException failure = new IllegalStateException();
     stream
         .exceptionHandler(seen::add)
-        .handler(item -> {
+        .handler(_ -> {
           throw failure;
         });
-    requests.get(0).complete(List.of("a", "b"));
+    requests.getFirst().complete(List.of("a", "b"));
 
     assertThat(seen).containsExactly(failure);
   }

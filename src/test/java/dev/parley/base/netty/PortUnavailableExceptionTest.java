@@ -58,7 +58,7 @@ class PortUnavailableExceptionTest {
     try {
       new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
       return true;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }

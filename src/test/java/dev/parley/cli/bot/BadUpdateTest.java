@@ -74,7 +74,7 @@ class BadUpdateTest {
     Outgoing message = Outgoing.of(text).withConcern(WriteConcern.COMMITTED);
     Hash id = await(eve.send(new Recipient.Peer(bot.address()), message)).receipt().key();
     Recipient dialog = new Recipient.Peer(eve.address());
-    updates.add(await(bot.messages(dialog, MessageFilter.latest(1))).page().messages().get(0));
+    updates.add(await(bot.messages(dialog, MessageFilter.latest(1))).page().messages().getFirst());
     return id;
   }
 

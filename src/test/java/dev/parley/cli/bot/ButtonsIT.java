@@ -172,7 +172,7 @@ class ButtonsIT {
 
     bot.call("answerCallbackQuery", "callback_query_id", query.getString("id"), "text", "Booked");
     Message answer =
-        await().until(() -> addressed(ben, ada.address()), all -> !all.isEmpty()).get(0);
+        await().until(() -> addressed(ben, ada.address()), all -> !all.isEmpty()).getFirst();
     assertThat(ben.encrypted().ephemeral().open(answer)).isEmpty();
     assertThat(ada.encrypted().ephemeral().open(answer))
         .contains(JsonObject.of("press", first.key().toHex(), "text", "Booked", "alert", false));
@@ -186,7 +186,7 @@ class ButtonsIT {
     ChatMessage message = seen("Which boat?");
     press(ada, message, "eight");
     assertThat(nextData()).isEqualTo("eight");
-    Message copied = addressed(ben, message.author()).get(0);
+    Message copied = addressed(ben, message.author()).getFirst();
     Keyboard own =
         new Keyboard(
             Keyboard.Kind.INLINE, List.of(List.of(new Keyboard.Button("Mine", "mine", null))));
@@ -420,15 +420,15 @@ class ButtonsIT {
     assertThat(bot.attempt("getUpdates").getInteger("error_code")).isEqualTo(409);
     assertThat(bot.log()).contains("webhook is delayed").doesNotContain("/updates");
     bot.close();
-    assertThat(delivered).containsOnly(delivered.get(0));
-    JsonObject first = delivered.get(0).getValue();
+    assertThat(delivered).containsOnly(delivered.getFirst());
+    JsonObject first = delivered.getFirst().getValue();
 
     delivered.clear();
     respond = HttpServerResponse::end;
     startBot();
 
     await().untilAsserted(() -> assertThat(deliveredTexts()).containsExactly("first", "second"));
-    assertThat(delivered.get(0)).isEqualTo(Map.entry("/updates s3cret", first));
+    assertThat(delivered.getFirst()).isEqualTo(Map.entry("/updates s3cret", first));
   }
 
   @Test

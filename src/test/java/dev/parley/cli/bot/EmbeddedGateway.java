@@ -67,7 +67,7 @@ public final class EmbeddedGateway {
         return all;
       }
       batch.forEach(update -> all.add((JsonObject) update));
-      offset = all.get(all.size() - 1).getLong("update_id") + 1;
+      offset = all.getLast().getLong("update_id") + 1;
     }
   }
 

@@ -41,7 +41,7 @@ final class GatewayBenchmark {
       try (RunningBot bot =
           new RunningBot(directory.resolve("bot"), "--join", link, "--group", "Alerts")) {
         String hook = bot.hook("Alerts");
-        measure(bot, "idle", 0, number -> {});
+        measure(bot, "idle", 0, _ -> {});
         for (String round : List.of("cold", "warm")) {
           measure(
               bot, "send " + round, count, number -> RunningBot.request(hook, "Alert " + number));

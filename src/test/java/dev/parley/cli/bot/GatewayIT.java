@@ -233,7 +233,7 @@ class GatewayIT {
                 .body())
         .isEqualTo("A");
     bot.call("sendDocument", "chat_id", chat, "document", fileId, "caption", "yours");
-    assertThat(await(ada.read(seen("yours").downloads().get(0)))).containsExactly('A');
+    assertThat(await(ada.read(seen("yours").downloads().getFirst()))).containsExactly('A');
 
     JsonObject poll =
         bot.call(
@@ -313,7 +313,7 @@ class GatewayIT {
             "\n--b--\r\n");
 
     assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-    FileDownload download = seen("Grüße").downloads().get(0);
+    FileDownload download = seen("Grüße").downloads().getFirst();
     assertThat(download.file().name()).isEqualTo("ä.txt");
     assertThat(await(ada.read(download))).containsExactly('A');
   }
@@ -431,7 +431,7 @@ class GatewayIT {
     RunningBot speaker = readyBot("Speaker");
     RunningBot waiting = bot("Listener", await(ada.links().withApproval()).link().url());
     await().until(() -> waiting.log().contains("waits until an admin approves"));
-    Address address = await(ada.network().get()).waiting().iterator().next();
+    Address address = await(ada.network().get()).waiting().getFirst();
     assertThat(await(ada.network().names(List.of(address)))).containsValue("Listener");
     assertThat(waiting.output()).isEmpty();
     await(ada.network().approve(address));

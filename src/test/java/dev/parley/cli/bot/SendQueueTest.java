@@ -117,7 +117,7 @@ class SendQueueTest {
         .map(ChatMessage::text)
         .containsExactly("typo", "log", "Who?\n1. I\n2. you", "end");
     assertThat(all.get(1).quote().id()).isEqualTo(all.get(0).id());
-    assertThat(await(ada.read(all.get(1).downloads().get(0)))).containsExactly(7);
+    assertThat(await(ada.read(all.get(1).downloads().getFirst()))).containsExactly(7);
     assertThat(all.get(2).poll()).isNotNull();
   }
 
@@ -170,10 +170,10 @@ class SendQueueTest {
     String log = "😀".repeat(Text.MAX_BYTES / 4 + 1);
     run(nowhere(), queue -> queue.add(text(log)));
 
-    ChatMessage message = readAfterRestart().get(0);
+    ChatMessage message = readAfterRestart().getFirst();
 
     assertThat(message.text()).isEqualTo("😀".repeat(1_000) + "…");
-    assertThat(await(ada.read(message.downloads().get(0))))
+    assertThat(await(ada.read(message.downloads().getFirst())))
         .asString(StandardCharsets.UTF_8)
         .isEqualTo(log);
   }
@@ -185,6 +185,6 @@ class SendQueueTest {
 
     run(
         TestNetwork.url(club.network.first()),
-        queue -> await().until(() -> root.child("outbox").child("queues").json().isEmpty()));
+        _ -> await().until(() -> root.child("outbox").child("queues").json().isEmpty()));
   }
 }

@@ -241,7 +241,7 @@ class ChatCommandTest {
   @Test
   void another_device_gets_the_keys_from_recovery_words_or_a_copy_of_the_key_file()
       throws Exception {
-    String words = as("alice", "keys", "reset", "--yes").lines().get(0);
+    String words = as("alice", "keys", "reset", "--yes").lines().getFirst();
     as("bob", "send", alice, "for all devices");
     String privateKey = shell().run("key", "export", "--private-key", "--key", file("alice")).out();
     shell().input(privateKey).run("key", "import", "--light", "--key", file("phone"));
@@ -260,7 +260,7 @@ class ChatCommandTest {
 
   private String linkToNewGroup() {
     String group = as("alice", "group", "create", "Alerts").out().strip();
-    return as("alice", "group", "invite", group).lines().get(0);
+    return as("alice", "group", "invite", group).lines().getFirst();
   }
 
   @Test
@@ -321,7 +321,7 @@ class ChatCommandTest {
       shell().input("17".repeat(32)).run("key", "import", "--light", "--key", file(device));
     }
 
-    String words = as("laptop", "keys", "publish").lines().get(0);
+    String words = as("laptop", "keys", "publish").lines().getFirst();
 
     assertThat(words.split(" ")).hasSize(12);
     assertThat(as(shell().input(words), "phone", "keys", "enter").out()).contains("are encrypted");

@@ -47,7 +47,7 @@ class MessageLookupTest {
             link.client().send(self, Draft.text("x".repeat(65_536)), WriteConcern.COMMITTED));
       }
 
-      assertThat(new MessageLookup(link.chat(), self).file("").files().get(0).name())
+      assertThat(new MessageLookup(link.chat(), self).file("").files().getFirst().name())
           .isEqualTo("old.txt");
     }
   }
@@ -68,14 +68,14 @@ class MessageLookupTest {
       link.await(link.chat().send(self, album.withConcern(WriteConcern.COMMITTED)));
       MessageLookup lookup = new MessageLookup(link.chat(), self);
       ChatMessage message = lookup.file("");
-      link.await(link.chat().files().withdraw(self, List.of(message.files().get(0))));
+      link.await(link.chat().files().withdraw(self, List.of(message.files().getFirst())));
 
       assertThatThrownBy(() ->
               lookup.save(
                   message,
                   home,
                   new ProgressLines(new PrintWriter(new StringWriter())),
-                  (file, path) -> {}))
+                  (_, _) -> {}))
           .hasMessageContaining("does not have a.txt");
 
       assertThat(home.resolve("b.txt")).hasBinaryContent(new byte[] {2});

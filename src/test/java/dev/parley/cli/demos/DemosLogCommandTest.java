@@ -52,7 +52,7 @@ class DemosLogCommandTest {
     MailClient client = new MailClient(vertx, addresses, 100);
     await(
         Future.<Object>future(done ->
-            vertx.runOnContext(turn ->
+            vertx.runOnContext(_ ->
                 Future.all(
                         client.post(letter("signaling", "ann\u001b[2J"), true, 10),
                         client.post(letter("l2ps:one", "ann"), true, 10),
@@ -74,7 +74,7 @@ class DemosLogCommandTest {
 
     assertThat(printed.code()).isZero();
     assertThat(printed.lines()).hasSize(3);
-    assertThat(printed.lines().get(0))
+    assertThat(printed.lines().getFirst())
         .startsWith("1 ")
         .contains(" signaling ann\\u{1b}[2J -> bob sha256=");
   }
@@ -113,7 +113,8 @@ class DemosLogCommandTest {
     Result verified = run("--verify", "--noted", "4:" + "00".repeat(32));
 
     assertThat(verified.code()).isEqualTo(1);
-    assertThat(verified.lines().get(0)).isEqualTo("entry 4 was noted, and the log ends before it");
+    assertThat(verified.lines().getFirst())
+        .isEqualTo("entry 4 was noted, and the log ends before it");
   }
 
   @Test
@@ -126,7 +127,7 @@ class DemosLogCommandTest {
     HostKeyFile.loadOrCreate(data.resolve("node.key"), KeyType.SECP256K1, new Random(6));
     Result another = run("--verify", "--json");
     assertThat(another.code()).isEqualTo(1);
-    assertThat(another.lines().get(0)).contains("was made by another node: " + key.peerId());
+    assertThat(another.lines().getFirst()).contains("was made by another node: " + key.peerId());
 
     assertThat(run("--verify", "--signer", key.peerId().toString()).code()).isZero();
   }

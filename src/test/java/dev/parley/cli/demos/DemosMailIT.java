@@ -232,7 +232,7 @@ class DemosMailIT {
                 keys(0).signing(ProofAlgorithm.ED25519),
                 "net",
                 InstantSource.system()),
-            message -> Future.failedFuture("not read here"));
+            _ -> Future.failedFuture("not read here"));
     await(client.connect());
     for (int message = 0; message < MESSAGES; message++) {
       for (int i = 1; i <= PEOPLE; i++) {

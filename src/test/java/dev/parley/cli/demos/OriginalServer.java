@@ -43,7 +43,7 @@ final class OriginalServer implements AutoCloseable {
   }
 
   private void accept(ServerWebSocket socket) {
-    socket.closeHandler(end -> peers.values().removeIf(peer -> peer.socket() == socket));
+    socket.closeHandler(_ -> peers.values().removeIf(peer -> peer.socket() == socket));
     socket.textMessageHandler(text -> received(socket, new JsonObject(text)));
   }
 
@@ -109,7 +109,7 @@ final class OriginalServer implements AutoCloseable {
   private boolean deliver(String to, JsonObject message) {
     Peer peer = peers.get(to);
     if (peer == null) {
-      waiting.computeIfAbsent(to, none -> new ArrayList<>()).add(message);
+      waiting.computeIfAbsent(to, _ -> new ArrayList<>()).add(message);
     } else {
       write(peer.socket(), "message", message);
     }

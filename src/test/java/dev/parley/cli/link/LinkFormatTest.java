@@ -34,7 +34,7 @@ class LinkFormatTest {
             Link.State.USED_UP,
             List.of());
 
-    assertThat(LinkFormat.lines(link, null, Map.of()).get(0))
+    assertThat(LinkFormat.lines(link, null, Map.of()).getFirst())
         .contains("used 2 times despite its limit of 1,");
   }
 }

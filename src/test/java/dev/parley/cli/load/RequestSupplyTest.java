@@ -54,7 +54,7 @@ class RequestSupplyTest {
   @Test
   void a_slow_sample_does_not_date_the_requests_of_a_long_run_in_the_future() {
     RequestSupply.Signer slowAtFirst =
-        (index, timestamp) -> {
+        (_, _) -> {
           if (signatures.incrementAndGet() == 1) {
             seconds.set(10);
           }

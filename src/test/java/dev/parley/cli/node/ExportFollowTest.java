@@ -77,7 +77,7 @@ class ExportFollowTest {
               this::lines,
               lines ->
                   !lines.isEmpty()
-                      && isCursor(lines.get(lines.size() - 1))
+                      && isCursor(lines.getLast())
                       && recordsOf(lines).stream().distinct().count() >= records);
     }
 
@@ -103,7 +103,7 @@ class ExportFollowTest {
   }
 
   private static String cursorOf(List<String> lines) {
-    return new JsonObject(lines.get(lines.size() - 1)).getString("cursor");
+    return new JsonObject(lines.getLast()).getString("cursor");
   }
 
   @BeforeEach

@@ -21,7 +21,7 @@ class NodeCommandTest {
     try {
       await(
           vertx.deployVerticle(
-              () -> context -> Future.succeededFuture(threads.add(Thread.currentThread())),
+              () -> _ -> Future.succeededFuture(threads.add(Thread.currentThread())),
               new DeploymentOptions().setInstances(verticles)));
     } finally {
       await(vertx.close());

@@ -73,7 +73,7 @@ class PublicUrlCheckTest {
         await(
                 vertx
                     .createHttpServer()
-                    .webSocketHandler(socket -> socket.exceptionHandler(closed -> {}))
+                    .webSocketHandler(socket -> socket.exceptionHandler(_ -> {}))
                     .requestHandler(request ->
                         request.response().end(JsonObject.of("peer_id", peerId).encode()))
                     .listen(0, "127.0.0.1"))
@@ -121,7 +121,7 @@ class PublicUrlCheckTest {
         await(
                 vertx
                     .createNetServer()
-                    .connectHandler(socket -> socket.handler(request -> socket.write(response)))
+                    .connectHandler(socket -> socket.handler(_ -> socket.write(response)))
                     .listen(0, "127.0.0.1"))
             .actualPort();
     JsonObject settings =

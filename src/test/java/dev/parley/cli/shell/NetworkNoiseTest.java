@@ -55,6 +55,6 @@ class NetworkNoiseTest {
     event.setLevel(Level.ERROR);
     event.setTimeStamp(millis);
     event.setThrowableProxy(new ThrowableProxy(thrown));
-    return IntStream.range(0, 100).filter(i -> filter.decide(event) != FilterReply.DENY).count();
+    return IntStream.range(0, 100).filter(_ -> filter.decide(event) != FilterReply.DENY).count();
   }
 }

@@ -135,7 +135,7 @@ class AccountTest {
     await(keys.publish());
     assertThat(status(copy())).isInstanceOf(KeyStatus.Ready.class);
 
-    await(keys.reset(words -> {}));
+    await(keys.reset(_ -> {}));
 
     assertThat(status(copy())).isInstanceOf(KeyStatus.Ready.class);
   }
@@ -145,7 +145,7 @@ class AccountTest {
     OwnKeys keys = connect(file).encrypted().keys();
     await(keys.publish());
     byte[] older = Files.readAllBytes(home.resolve("bot.json.db"));
-    await(keys.reset(words -> {}));
+    await(keys.reset(_ -> {}));
     Files.write(home.resolve("bot.json.db"), older);
 
     open(file).storage();
@@ -159,7 +159,7 @@ class AccountTest {
     OwnKeys keys = connect(file).encrypted().keys();
     await(keys.publish());
     byte[] older = Files.readAllBytes(file);
-    await(keys.reset(words -> {}));
+    await(keys.reset(_ -> {}));
 
     Files.write(file, older);
 
@@ -182,7 +182,7 @@ class AccountTest {
     await(connect(file).encrypted().keys().publish());
     Promise<Throwable> failure = Promise.promise();
 
-    connect(withoutSecret).incoming().exceptionHandler(failure::complete).handler(message -> {});
+    connect(withoutSecret).incoming().exceptionHandler(failure::complete).handler(_ -> {});
 
     assertThat(await(failure.future()))
         .isInstanceOf(MissingKeysException.class)

@@ -74,7 +74,7 @@ class ApplicationTest {
   }
 
   private static ChatMessage newest(ChatClient reader, Recipient chat) {
-    return await(reader.messages(chat, MessageFilter.latest(1))).page().messages().get(0);
+    return await(reader.messages(chat, MessageFilter.latest(1))).page().messages().getFirst();
   }
 
   private static void write(ChatClient sender, ChatClient reader, String text) {

@@ -58,14 +58,14 @@ class BackfillTest {
   }
 
   private FetchProgress fetchAll() {
-    return await(ada.chat.fetchAll(progress -> {}));
+    return await(ada.chat.fetchAll(_ -> {}));
   }
 
   /** A new program fetches so many pages of two messages, and ends. */
   private FetchProgress fetchPages(int pages) {
     AtomicInteger left = new AtomicInteger(pages);
     return new Backfill(ada.start(ada.storage).reader(), 2, () -> left.getAndDecrement() > 0)
-        .fetchAll(progress -> {});
+        .fetchAll(_ -> {});
   }
 
   private void days(int days) {
@@ -106,7 +106,7 @@ class BackfillTest {
   void changes_that_were_fetched_before_an_interruption_reach_their_messages() {
     Hash edited = ben.says(ada.dialog, "boat at nine");
     Hash deleted = ben.says(ada.dialog, "boat secret");
-    IntStream.range(0, 3).forEach(i -> ben.says(ada.dialog, "filler"));
+    IntStream.range(0, 3).forEach(_ -> ben.says(ada.dialog, "filler"));
     ben.sends(ada.dialog, Content.Edit.of(edited, "boat at ten", Markup.NONE));
     ben.sends(ada.dialog, new Content.Delete(List.of(deleted)));
 
@@ -150,9 +150,7 @@ class BackfillTest {
   void locked_messages_are_fetched_again_when_the_device_gets_the_secret() {
     ben.says(ada.dialog, "boat");
     days(3);
-    await(
-        ada.start(TestStorage.withKeys(ada.storage, DeviceStore.inMemory()))
-            .fetchAll(progress -> {}));
+    await(ada.start(TestStorage.withKeys(ada.storage, DeviceStore.inMemory())).fetchAll(_ -> {}));
     assertThat(ada.finds("boat")).isEmpty();
 
     fetchAll();
@@ -200,7 +198,7 @@ class BackfillTest {
         ChatClientImpl.create(
             all.vertx, ClientOptions.of(url, ada.key).withClock(all.clock), ada.storage);
 
-    assertThatThrownBy(() -> await(client.fetchAll(progress -> {})))
+    assertThatThrownBy(() -> await(client.fetchAll(_ -> {})))
         .hasMessageContaining("without a new message");
     assertThat(ada.finds("boat")).hasSize(1);
   }

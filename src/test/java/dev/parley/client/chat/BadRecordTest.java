@@ -196,7 +196,7 @@ class BadRecordTest {
                 reader
                     .view()
                     .facts(with)
-                    .withRetirements((author, hlc) -> {
+                    .withRetirements((_, hlc) -> {
                       if (hlc == bad) {
                         throw new IllegalStateException("injected");
                       }
@@ -222,11 +222,11 @@ class BadRecordTest {
           }
           return "";
         };
-    MessageLines format = new MessageLines(bob.address, user -> "Alice", save, bob.chat.skipped());
+    MessageLines format = new MessageLines(bob.address, _ -> "Alice", save, bob.chat.skipped());
 
     List<String> lines =
         format.page(
-            bob.reads(crew).stream().sorted().toList(), false, one -> "", one -> Optional.empty());
+            bob.reads(crew).stream().sorted().toList(), false, _ -> "", _ -> Optional.empty());
 
     assertThat(lines).hasSize(2).startsWith("!! not shown: " + bad.toHex());
     assertThat(lines.get(1)).endsWith("Alice> good");

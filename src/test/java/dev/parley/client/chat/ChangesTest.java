@@ -105,8 +105,8 @@ class ChangesTest {
   void paging_through_changes_lists_each_text_once() {
     List<Hash> written = new ArrayList<>();
     for (int i = 0; i < 7; i++) {
-      written.add(0, alice.says(bob.dialog, "text " + i));
-      bob.sends(alice.dialog, Content.Reaction.of(written.get(0), "👍"));
+      written.addFirst(alice.says(bob.dialog, "text " + i));
+      bob.sends(alice.dialog, Content.Reaction.of(written.getFirst(), "👍"));
     }
     ChatClientImpl client = bob.withoutHistory();
     List<ChatMessage> listed = new ArrayList<>();
@@ -222,18 +222,19 @@ class ChangesTest {
             .withFile(FileUpload.of("a.txt", new byte[] {1, 2, 3}))
             .withConcern(WriteConcern.COMMITTED);
     Hash id = await(alice.chat.send(bob.dialog, file)).receipt().key();
-    ChatMessage original = bob.reads(alice.dialog).get(0);
+    ChatMessage original = bob.reads(alice.dialog).getFirst();
 
     await(bob.chat.forward(alice.dialog, id, crew));
 
-    ChatMessage copy = alice.reads(crew).get(0);
+    ChatMessage copy = alice.reads(crew).getFirst();
     Content.Text text = (Content.Text) copy.content();
     assertThat(original.mentionsUser()).isTrue();
     assertThat(text.forwarded()).isTrue();
     assertThat(text.text()).isEqualTo("@Robert *look*");
     assertThat(text.markup()).isEqualTo(Markup.of(true, List.of()));
-    assertThat(text.files().get(0).key()).isNotEqualTo(original.files().get(0).key());
-    assertThat(await(alice.chat.files().read(copy.downloads().get(0)))).containsExactly(1, 2, 3);
+    assertThat(text.files().getFirst().key()).isNotEqualTo(original.files().getFirst().key());
+    assertThat(await(alice.chat.files().read(copy.downloads().getFirst())))
+        .containsExactly(1, 2, 3);
   }
 
   @Test
@@ -302,7 +303,7 @@ class ChangesTest {
     assertThat(await(bob.chat.timer(crew))).isEqualTo(Duration.ofDays(7));
     assertThat(bob.reads(crew)).isEmpty();
     assertThat(GroupUpdates.seenBy(bob.chat, id))
-        .extracting(update -> update.describe(user -> "Alice"))
+        .extracting(update -> update.describe(_ -> "Alice"))
         .contains("Alice set messages to disappear after 1 week.");
   }
 

@@ -72,7 +72,7 @@ class ChatClientTest {
     ChatPage page =
         await(alice.start(alice.storage).messages(bob.dialog, MessageFilter.latest(1))).page();
 
-    assertThat(page.messages().get(0).quote().text()).hasSize(140).endsWith("x…");
+    assertThat(page.messages().getFirst().quote().text()).hasSize(140).endsWith("x…");
   }
 
   @Test
@@ -100,7 +100,7 @@ class ChatClientTest {
     List<ChatMessage> read = alice.reads(bob.dialog);
 
     assertThat(read.get(0).quote().text()).isEqualTo("the table?");
-    assertThat(await(alice.chat.files().read(read.get(0).downloads().get(0))))
+    assertThat(await(alice.chat.files().read(read.get(0).downloads().getFirst())))
         .containsExactly(1, 2, 3);
     assertThat(read.get(1).downloads()).isEmpty();
   }
@@ -205,7 +205,7 @@ class ChatClientTest {
     assertThat(page.all())
         .singleElement()
         .matches(read -> read.text().equals("no") && !read.quote().isKnown());
-    assertThat(page.readPosition()).isGreaterThan(page.all().get(0).hlc());
+    assertThat(page.readPosition()).isGreaterThan(page.all().getFirst().hlc());
     assertThat(alice.inbox()).singleElement().matches(line -> line.last().text().equals("no"));
   }
 

@@ -36,7 +36,7 @@ class ChatFeedTest {
       Recipient crew = alice.createsGroup(bob);
 
       alice.says(crew, "needs the key");
-      Message text = Decrypted.latest(alice.chat.encrypted(), crew, 1).get(0).record();
+      Message text = Decrypted.latest(alice.chat.encrypted(), crew, 1).getFirst().record();
       Message grant =
           await(
                   bob.chat
@@ -44,7 +44,7 @@ class ChatFeedTest {
                       .plain()
                       .recordPage(crew, MessageFilter.latest(1).addressedTo(bob.address)))
               .records()
-              .get(0);
+              .getFirst();
       ChatClientImpl client =
           ChatClientImpl.of(
               ParleyClientImpl.blocking(ClientOptions.of(late.url(), bob.key)), bob.storage);

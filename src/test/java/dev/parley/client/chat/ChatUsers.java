@@ -69,7 +69,7 @@ final class ChatUsers implements AutoCloseable {
     /** The storage of a new device, which has only the secrets that the user has now. */
     ChatStorageImpl newStorage() {
       ChatStorageImpl empty = ChatStorageImpl.inMemory();
-      empty.keys().update(none -> storage.keys().read());
+      empty.keys().update(_ -> storage.keys().read());
       return empty;
     }
 

@@ -65,7 +65,7 @@ class DeletedAccountTest {
     club = new PrivateNetworkUsers(directory);
     second = club.network.addNode("second");
     ada = club.person("Ada", Role.ADMIN);
-    general = new Recipient.Group(await(ada.network().autoJoin()).get(0).chat());
+    general = new Recipient.Group(await(ada.network().autoJoin()).getFirst().chat());
     oldDora = club.person("Dora", Role.MEMBER);
     await(oldDora.network().createListed(ChatKind.GROUP, "Dora's", false, false));
     oldText = post(oldDora, "old");
@@ -229,7 +229,7 @@ class DeletedAccountTest {
       ChatClientImpl reader =
           ChatClientImpl.of(club.at(node, newcomer), PrivateNetworkUsers.storage());
       for (ChatMessage message : messages(ada, general)) {
-        assertThat(await(reader.read(message.downloads().get(0)))).isEqualTo(PHOTO);
+        assertThat(await(reader.read(message.downloads().getFirst()))).isEqualTo(PHOTO);
         assertThat(await(reader.picture(message.author()))).isPresent();
       }
     }

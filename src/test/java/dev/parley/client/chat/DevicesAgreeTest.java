@@ -155,7 +155,8 @@ class DevicesAgreeTest {
 
     // This node has what is left when the first messages have expired.
     ParleyClientImpl plain = ada.chat.encrypted().plain();
-    Message newest = await(plain.recordPage(ada.dialog, MessageFilter.latest(1))).records().get(0);
+    Message newest =
+        await(plain.recordPage(ada.dialog, MessageFilter.latest(1))).records().getFirst();
     Identity identity = await(plain.identity(ada.address)).orElseThrow();
     all.node.close();
     all.node = ClientTestNode.at(directory.resolve("later"), all.clock);
@@ -235,7 +236,7 @@ class DevicesAgreeTest {
   void a_chat_that_was_deleted_elsewhere_is_erased_permanently_and_returns_with_a_new_message() {
     Hash secret = ada.says(ben.dialog, "treasure");
     Bytes upTo =
-        Bytes.of(ByteBuffer.allocate(9).putLong(ada.reads(ben.dialog).get(0).hlc()).array());
+        Bytes.of(ByteBuffer.allocate(9).putLong(ada.reads(ben.dialog).getFirst().hlc()).array());
     assertThat(ada.inbox()).hasSize(1);
     assertThat(ada.files()).contains("treasure");
 

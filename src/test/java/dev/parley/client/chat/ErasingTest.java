@@ -118,7 +118,7 @@ class ErasingTest {
     await(alice.chat.edit(bob.dialog, id, "secret edit", Markup.NONE));
     await(bob.chat.setTimer(alice.dialog, Duration.ZERO));
     bob.replies(alice.dialog, id, "oh");
-    assertThat(bob.reads(alice.dialog).get(0).quote().text()).isEqualTo("secret edit");
+    assertThat(bob.reads(alice.dialog).getFirst().quote().text()).isEqualTo("secret edit");
 
     chatters.clock.advance(Duration.ofMinutes(6));
 
@@ -126,7 +126,7 @@ class ErasingTest {
     assertThat(bob.files()).contains("oh").doesNotContain("secret");
     List<ChatMessage> read = bob.reads(alice.dialog);
     assertThat(read).extracting(ChatMessage::id).doesNotContain(id);
-    assertThat(read.get(0).quote().isKnown()).isFalse();
+    assertThat(read.getFirst().quote().isKnown()).isFalse();
     assertThat(bob.files()).doesNotContain("secret");
   }
 
@@ -134,11 +134,11 @@ class ErasingTest {
   void a_message_that_has_disappeared_gives_no_preview() {
     alice.says(bob.dialog, "stays");
     alice.sends(bob.dialog, Content.Text.of("secret words").withTimer(Duration.ofMinutes(5)));
-    assertThat(bob.inbox().get(0).last().text()).isEqualTo("secret words");
+    assertThat(bob.inbox().getFirst().last().text()).isEqualTo("secret words");
 
     chatters.clock.advance(Duration.ofMinutes(6));
 
-    assertThat(bob.inbox().get(0).last().text()).isEqualTo("stays");
+    assertThat(bob.inbox().getFirst().last().text()).isEqualTo("stays");
     assertThat(bob.files()).doesNotContain("secret");
   }
 

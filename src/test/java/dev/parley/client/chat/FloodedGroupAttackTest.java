@@ -93,14 +93,14 @@ class FloodedGroupAttackTest {
   @Test
   void ten_thousand_joins_are_loaded_and_forgotten_once_they_are_removed() {
     SigningKey key = await(ada.chat.links().forGroup(group, LinkOptions.GROUP)).link().key();
-    Link link = await(ada.chat.links().list(group)).get(0);
+    Link link = await(ada.chat.links().list(group)).getFirst();
     long now = System.currentTimeMillis();
     chatters.node.receive(
         IntStream.rangeClosed(1, 10_000)
             .mapToObj(
                 i -> forge(key, now, List.of(link.add()), Change.add(numbered(i), Role.MEMBER)))
             .toList());
-    await().until(() -> await(ada.chat.links().list(group)).get(0).used() == 10_000);
+    await().until(() -> await(ada.chat.links().list(group)).getFirst().used() == 10_000);
 
     assertThatThrownBy(() -> await(ada.chat.send(chat, "so many")))
         .hasMessageContaining("at most 1200");
@@ -117,7 +117,7 @@ class FloodedGroupAttackTest {
     User ben = chatters.user();
     await(ben.chat.block(ada.address));
     SigningKey key = await(ada.chat.links().forGroup(group, LinkOptions.GROUP)).link().key();
-    List<Hash> add = List.of(await(ada.chat.links().list(group)).get(0).add());
+    List<Hash> add = List.of(await(ada.chat.links().list(group)).getFirst().add());
 
     chatters.node.receive(
         List.of(forge(key, System.currentTimeMillis(), add, Change.add(ben.address, Role.MEMBER))));

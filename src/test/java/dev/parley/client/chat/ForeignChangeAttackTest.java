@@ -48,7 +48,7 @@ class ForeignChangeAttackTest {
 
     List<ChatMessage> read = alice.reads(crew);
     assertThat(read).extracting(ChatMessage::text).containsExactly("I agree");
-    assertThat(read.get(0).reactions().counts()).isEmpty();
+    assertThat(read.getFirst().reactions().counts()).isEmpty();
   }
 
   @Test

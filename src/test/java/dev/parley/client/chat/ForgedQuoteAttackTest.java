@@ -48,7 +48,7 @@ class ForgedQuoteAttackTest {
 
     mallory.replies(crew, secret, "so Bob pays");
 
-    assertThat(alice.reads(crew).get(0).quote()).isEqualTo(QuoteImpl.unknown(secret));
+    assertThat(alice.reads(crew).getFirst().quote()).isEqualTo(QuoteImpl.unknown(secret));
   }
 
   @Test
@@ -67,7 +67,7 @@ class ForgedQuoteAttackTest {
   void a_change_without_effect_is_not_described() {
     Hash crew = alice.createsGroup(mallory).chat(alice.address);
     GroupState state = await(alice.chat.encrypted().groupState(crew));
-    Signed signed = await(alice.chat.groups().ops(crew)).get(0).signed();
+    Signed signed = await(alice.chat.groups().ops(crew)).getFirst().signed();
     MemberOp unknown =
         MemberOp.of(
             crew,

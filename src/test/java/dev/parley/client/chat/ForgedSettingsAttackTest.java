@@ -82,7 +82,7 @@ class ForgedSettingsAttackTest {
     ChatStorageImpl unaware = ada.newStorage();
     // It could be any time: a thief can backdate a message, and leave out its conditions.
     ada.sendsEntries(thief, ada.dialog, block(ben.address, 0));
-    await(ada.chat.encrypted().keys().reset(words -> {}));
+    await(ada.chat.encrypted().keys().reset(_ -> {}));
 
     await(ada.start(unaware).devices().sync().otherwiseEmpty());
     assertThat(unaware.shared().entries()).isEmpty();

@@ -117,7 +117,7 @@ class KeyChangeClientTest {
     MessageFilter filter = MessageFilter.latest(pageSize);
     while (true) {
       ChatPage page = await(reader.messages(chat, filter)).page();
-      page.messages().forEach(message -> texts.add(0, message.text()));
+      page.messages().forEach(message -> texts.addFirst(message.text()));
       if (page.next() == null) {
         return texts;
       }
@@ -178,7 +178,7 @@ class KeyChangeClientTest {
 
     lockOut();
 
-    await(ben.keyChanges().accept(newKeys(ben).get(0)));
+    await(ben.keyChanges().accept(newKeys(ben).getFirst()));
     assertThat(await(ben.timer(peer(next)))).isEqualTo(Duration.ofDays(1));
   }
 
@@ -194,7 +194,7 @@ class KeyChangeClientTest {
 
     lockOut();
 
-    NewKey change = newKeys(ben).get(0);
+    NewKey change = newKeys(ben).getFirst();
     club.clock.advance(Duration.ofMinutes(2));
     assertThat(await(ben.keyChanges().groupsToUpdate(change))).containsExactly(rowing);
     assertThat(await(ada.keyChanges().groupsToUpdate(change))).isEmpty();
@@ -236,7 +236,7 @@ class KeyChangeClientTest {
     assertThat(await(next.network().get()).isAdmin()).isTrue();
     await().until(() -> !hasPower(club.network.id(), ada));
     assertThat(hasPower(rowing, ada)).isTrue();
-    await(ben.keyChanges().replaceInGroup(rowing, newKeys(ben).get(0)));
+    await(ben.keyChanges().replaceInGroup(rowing, newKeys(ben).getFirst()));
     assertThat(hasPower(rowing, ada)).isFalse();
   }
 

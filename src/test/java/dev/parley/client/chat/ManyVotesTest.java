@@ -69,7 +69,7 @@ class ManyVotesTest {
         new StoreView(
             storage,
             new Blocking(ADMIN, Set.of(), SharedSettings.NONE),
-            chat -> ChatFacts.ofGroup(ADMIN, state, user -> false),
+            _ -> ChatFacts.ofGroup(ADMIN, state, _ -> false),
             NOW);
     Poll days = Poll.of("Day?", List.of("Sat", "Sun"));
     StoredMessage poll = message(ADMIN, Content.Text.of(days));

@@ -81,7 +81,7 @@ class MentionHintsTest {
   void a_hint_does_not_hold_up_its_text_and_is_sent_before_the_client_closes() {
     LossyProxy proxy = new LossyProxy(chatters.vertx, chatters.node.url());
     Promise<Void> released = Promise.promise();
-    proxy.hold((path, body) -> body.toString().contains("\"until\""), released.future());
+    proxy.hold((_, body) -> body.toString().contains("\"until\""), released.future());
     ClientOptions options = ClientOptions.of(proxy.url(), ada.key).withClock(chatters.clock);
     ChatClient client = ChatClient.create(chatters.vertx, options, ada.storage);
 

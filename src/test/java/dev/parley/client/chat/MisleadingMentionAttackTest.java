@@ -51,7 +51,7 @@ class MisleadingMentionAttackTest {
 
   private String quoteOf(Hash id) {
     bob.replies(mallory.dialog, id, "what?");
-    Quote quote = bob.reads(mallory.dialog).get(0).quote();
+    Quote quote = bob.reads(mallory.dialog).getFirst().quote();
     return ContentText.of(quote, user -> user.equals(bob.address) ? "Bob" : "Mallory");
   }
 
@@ -59,7 +59,7 @@ class MisleadingMentionAttackTest {
   void a_quote_shows_the_readers_name() {
     Hash id = mentions(bob.dialog, "**pay** @boss now", "@boss", bob.address);
     assertThat(quoteOf(id)).isEqualTo("Mallory: pay @Bob now");
-    assertThat(bob.reads(mallory.dialog).get(0).quote().text()).doesNotContain("boss");
+    assertThat(bob.reads(mallory.dialog).getFirst().quote().text()).doesNotContain("boss");
 
     await(
         mallory.chat.edit(

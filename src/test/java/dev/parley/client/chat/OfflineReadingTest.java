@@ -79,7 +79,7 @@ class OfflineReadingTest {
 
     assertThat(answer.isLocal()).isTrue();
     assertThat(answer.page().conversations()).isEqualTo(listed);
-    assertThat(listed.get(0).last().text()).isEqualTo("3");
+    assertThat(listed.getFirst().last().text()).isEqualTo("3");
   }
 
   @Test

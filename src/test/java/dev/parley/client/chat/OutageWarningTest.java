@@ -35,11 +35,7 @@ class OutageWarningTest {
             vertx
                 .createHttpServer()
                 .requestHandler(request ->
-                    request
-                        .response()
-                        .setStatusCode(404)
-                        .end()
-                        .onComplete(sent -> requests.release()))
+                    request.response().setStatusCode(404).end().onComplete(_ -> requests.release()))
                 .listen(0, "127.0.0.1"));
     URI url = URI.create("http://127.0.0.1:" + other.actualPort());
     BlockingQueue<String> warnings = new LinkedBlockingQueue<>();
@@ -56,7 +52,7 @@ class OutageWarningTest {
     try {
       ChatClient.create(vertx, ClientOptions.of(url, SigningKey.random()), ChatStorage.inMemory())
           .incoming()
-          .handler(message -> {});
+          .handler(_ -> {});
 
       assertThat(Wait.next(warnings)).contains(url + " does not look like a Parley node");
       assertThat(requests.tryAcquire(3, 30, TimeUnit.SECONDS)).isTrue();

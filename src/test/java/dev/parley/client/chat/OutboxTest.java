@@ -131,7 +131,7 @@ class OutboxTest {
   /** Runs a program of Ada whose uploads do not end. */
   private void whileUploading(Consumer<Outbox> program) {
     LossyProxy proxy = new LossyProxy(chatters.vertx, chatters.node.url());
-    proxy.hold((path, body) -> path.startsWith("/files/"), Promise.promise().future());
+    proxy.hold((path, _) -> path.startsWith("/files/"), Promise.promise().future());
     runAt(proxy.url(), program);
   }
 
@@ -185,7 +185,7 @@ class OutboxTest {
     });
     whileUploading(outbox -> awaitOnly(outbox, "photo"));
 
-    assertThat(delivered().get(0).disappearsAt()).isNotNull();
+    assertThat(delivered().getFirst().disappearsAt()).isNotNull();
   }
 
   @Test
@@ -201,7 +201,7 @@ class OutboxTest {
 
     assertThat(rejected).singleElement().asString().startsWith("path: cannot read");
     assertThat(messages).map(ChatMessage::text).containsExactly("memory");
-    assertThat(await(ben.chat.read(messages.get(0).downloads().get(0)))).containsExactly(7);
+    assertThat(await(ben.chat.read(messages.getFirst().downloads().getFirst()))).containsExactly(7);
   }
 
   @Test
@@ -210,12 +210,12 @@ class OutboxTest {
         await(
             outbox.add(
                 ben.dialog, Outgoing.of("").withFile(FileUpload.of("a.bin", new byte[] {7})))));
-    ChatMessage message = delivered().get(0);
+    ChatMessage message = delivered().getFirst();
 
     offline(outbox -> await(outbox.add(ben.dialog, new Content.Delete(List.of(message.id())))));
 
-    assertThat(delivered().get(0).deletedBy()).isEqualTo(ada.address);
-    assertThatThrownBy(() -> await(ben.chat.read(message.downloads().get(0))))
+    assertThat(delivered().getFirst().deletedBy()).isEqualTo(ada.address);
+    assertThatThrownBy(() -> await(ben.chat.read(message.downloads().getFirst())))
         .hasMessageContaining("deleted");
   }
 

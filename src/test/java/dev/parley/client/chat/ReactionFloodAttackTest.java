@@ -65,7 +65,8 @@ class ReactionFloodAttackTest {
       List<ChatMessage> read = alice.reads(crew);
 
       assertThat(read).extracting(ChatMessage::text).containsExactly("target", "the plan");
-      assertThat(read.get(0).reactions().counts()).containsExactly(new CountImpl("🎉", 1, false));
+      assertThat(read.getFirst().reactions().counts())
+          .containsExactly(new CountImpl("🎉", 1, false));
       assertThat(alice.storage.history().changesOf(crew.chat(alice.address), target))
           .hasSizeLessThan(10);
     }

@@ -31,7 +31,7 @@ class StalledStreamAttackTest {
       Recipient trap = mallory.createsGroup(bob);
       mallory.says(trap, "read this");
       LiveEvent event =
-          new NewMessageImpl("7", trap, false, mallory.reads(trap).get(0).read().record());
+          new NewMessageImpl("7", trap, false, mallory.reads(trap).getFirst().read().record());
       ChatClientImpl client =
           ChatClientImpl.of(
               ParleyClientImpl.blocking(ClientOptions.of(node.url(), bob.key)), bob.storage);
@@ -63,7 +63,7 @@ class StalledStreamAttackTest {
       Recipient trap = mallory.createsGroup(bob);
       mallory.says(trap, "read this");
       LiveEvent event =
-          new NewMessageImpl("7", trap, false, mallory.reads(trap).get(0).read().record());
+          new NewMessageImpl("7", trap, false, mallory.reads(trap).getFirst().read().record());
       ClientOptions options = ClientOptions.of(node.url(), bob.key).withRetry(Duration.ofHours(1));
       ChatClientImpl client = ChatClientImpl.of(ParleyClientImpl.blocking(options), bob.storage);
 

@@ -220,7 +220,7 @@ class StolenDeviceAttackTest {
     await(helper.send(closed, "in private"));
     assertThat(texts(ben, doors)).containsExactly("hello");
 
-    Link link = await(ada.links().list(club.network.id())).get(0);
+    Link link = await(ada.links().list(club.network.id())).getFirst();
     Change undo = Change.remove(link.address(), Role.INVITATION);
     await(
         ada.groups()

@@ -129,7 +129,7 @@ class StoredResponsesTest {
     return new StoreView(
         storage,
         new Blocking(ADA, Set.of(), SharedSettings.NONE),
-        chat -> ChatFacts.of(ADA, chat, null, user -> false),
+        chat -> ChatFacts.of(ADA, chat, null, _ -> false),
         NOW);
   }
 }

@@ -44,7 +44,7 @@ class VotesAttackTest {
   void a_vote_counts_only_for_the_question_that_its_author_saw() {
     Message heldBack = signed(BEN, poll("Sell the boats?"), NOW);
     add(signed(BEN, Repeats.naming(Repeats.Attempt.of(heldBack), poll("Pizza?")), NOW + 1));
-    add(signed(ADA, shown().get(0).vote(List.of(0)).toDraft(), NOW + 2));
+    add(signed(ADA, shown().getFirst().vote(List.of(0)).toDraft(), NOW + 2));
     assertThat(counts()).containsExactly("Pizza? [1, 0]");
 
     add(heldBack.withHlc(Hlc.of(NOW, 100)));
@@ -74,7 +74,7 @@ class VotesAttackTest {
     return new StoreView(
         storage,
         new Blocking(ADA, Set.of(), SharedSettings.NONE),
-        chat -> ChatFacts.of(ADA, chat, null, user -> false),
+        chat -> ChatFacts.of(ADA, chat, null, _ -> false),
         NOW);
   }
 

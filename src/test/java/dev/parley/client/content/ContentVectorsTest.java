@@ -48,7 +48,7 @@ class ContentVectorsTest {
         assertThat(text.text()).isEqualTo(fields.text());
         assertThat(text.replyTo() == null ? "" : text.replyTo().toHex())
             .isEqualTo(vector.path("reply_to").asText());
-        assertThat(text.files().isEmpty() ? "" : text.files().get(0).name())
+        assertThat(text.files().isEmpty() ? "" : text.files().getFirst().name())
             .isEqualTo(vector.path("file").asText());
         assertMarkup(text.markup(), vector);
         assertThat(text.timer().toSeconds()).isEqualTo(vector.path("timer").asLong());

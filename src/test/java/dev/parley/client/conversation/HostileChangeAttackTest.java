@@ -34,7 +34,7 @@ class HostileChangeAttackTest {
           .orElseThrow();
 
   private final ChatFacts facts =
-      ChatFacts.ofGroup(group.reader(), GroupState.of(group.ops()), user -> false);
+      ChatFacts.ofGroup(group.reader(), GroupState.of(group.ops()), _ -> false);
   private final Posted text = posted(1, user("ben"), 1_000, Content.Text.of("I agree"));
 
   @Test
@@ -113,7 +113,7 @@ class HostileChangeAttackTest {
               2_000 + i,
               Content.Reaction.of(text.id(), Character.toString(0x1f400 + i))));
     }
-    ChatFacts last = ChatFacts.ofGroup(changes.get(299).author(), null, user -> false);
+    ChatFacts last = ChatFacts.ofGroup(changes.get(299).author(), null, _ -> false);
 
     List<Reactions.Count> counts = MessageView.of(text, changes, last, 0).reactions().counts();
 

@@ -57,7 +57,7 @@ class MarkdownTest {
   void a_text_that_is_not_markdown_keeps_its_markers_and_gets_the_readers_names() {
     Markup markup = Markup.of(false, List.of(new Mention(4, 8, Mention.ALL)));
 
-    assertThat(Markdown.plain("*a* @Ann", markup, mention -> "@Mum")).isEqualTo("*a* @Mum");
+    assertThat(Markdown.plain("*a* @Ann", markup, _ -> "@Mum")).isEqualTo("*a* @Mum");
   }
 
   private static JsonNode toJson(List<Block> blocks) {

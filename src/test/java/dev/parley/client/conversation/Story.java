@@ -152,7 +152,7 @@ record Story(JsonNode json) {
   Recipient chat() {
     return isDialog()
         ? new Recipient.Peer(otherThan(reader()))
-        : new Recipient.Group(ops().get(0).chat());
+        : new Recipient.Group(ops().getFirst().chat());
   }
 
   private static Address otherThan(Address user) {
@@ -197,12 +197,11 @@ record Story(JsonNode json) {
     for (Map.Entry<String, JsonNode> step : json.path("successors").properties()) {
       Address old = user(step.getKey());
       SigningKey next = KEYS.get(USERS.indexOf(step.getValue().asText()));
-      Address link =
-          Address.of(Arrays.copyOf(ops.get(ops.size() - 1).key().view(), Address.LENGTH));
+      Address link = Address.of(Arrays.copyOf(ops.getLast().key().view(), Address.LENGTH));
       Terms replaces = Terms.NONE.with(Term.REPLACES, old);
       ops.add(after(ops, OpType.REMOVE, old, Role.MEMBER, Terms.NONE, signed(ROOT, RETIRED_AT)));
       ops.add(after(ops, OpType.ADD, link, Role.INVITATION, replaces, signed(ROOT, RETIRED_AT)));
-      Terms consent = Consent.joinTerms(ops.get(0).chat(), old, next);
+      Terms consent = Consent.joinTerms(ops.getFirst().chat(), old, next);
       ops.add(
           after(ops, OpType.ADD, next.address(), Role.MEMBER, consent, signed(link, RETIRED_AT)));
     }
@@ -229,7 +228,7 @@ record Story(JsonNode json) {
 
   private static MemberOp after(
       List<MemberOp> roster, OpType type, Address target, Role role, Terms terms, Signed signed) {
-    MemberOp last = roster.get(roster.size() - 1);
+    MemberOp last = roster.getLast();
     return MemberOp.of(
         last.chat(),
         target,
@@ -308,7 +307,7 @@ record Story(JsonNode json) {
         Message.stored(
             messageId(message.get("id").asInt()),
             chat().chat(reader()),
-            isDialog() ? ChatKind.DM : ops().get(0).kind(),
+            isDialog() ? ChatKind.DM : ops().getFirst().kind(),
             isDialog() ? otherThan(author) : null,
             draft.type(),
             draft.text().getBytes(StandardCharsets.UTF_8),
@@ -405,7 +404,7 @@ record Story(JsonNode json) {
   private static Poll poll(String text, String kind) {
     List<String> lines = text.lines().toList();
     List<String> options = lines.stream().skip(1).map(line -> line.split(" ", 2)[1]).toList();
-    return Poll.of(lines.get(0), options).withSeveral(kind.equals("several"));
+    return Poll.of(lines.getFirst(), options).withSeveral(kind.equals("several"));
   }
 
   private static List<Attachment> files() {

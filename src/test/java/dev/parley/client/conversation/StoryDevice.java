@@ -50,7 +50,7 @@ final class StoryDevice implements AutoCloseable {
         ClientOptions.of(NO_NODE, story.readerKey()).withClock(() -> Instant.ofEpochMilli(nowMs));
     List<MemberOp> roster = story.roster();
     if (!roster.isEmpty()) {
-      PinnedNetwork.set(storage.groups(), roster.get(0).chat());
+      PinnedNetwork.set(storage.groups(), roster.getFirst().chat());
     }
     client = ChatClientImpl.of(ParleyClientImpl.blocking(options), storage);
     sync = new DeviceSync(client.encrypted(), storage);
@@ -81,12 +81,12 @@ final class StoryDevice implements AutoCloseable {
       history.add(List.of((StoredMessage) record), facts(), nowMs);
     }
     sync.schedulePurgedTexts();
-    history.eraseExpired(client.address(), any -> facts(), nowMs);
+    history.eraseExpired(client.address(), _ -> facts(), nowMs);
     history.eraseHidden(chatId, facts(), nowMs);
   }
 
   private ChatFacts facts() {
-    return sync.facts(chat, user -> false);
+    return sync.facts(chat, _ -> false);
   }
 
   List<ChatMessage> messages() {

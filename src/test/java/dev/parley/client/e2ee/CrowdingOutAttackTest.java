@@ -29,7 +29,7 @@ class CrowdingOutAttackTest {
 
       List<Address> strangers = IntStream.range(0, 4_200).mapToObj(this::stranger).toList();
       new Device(alice.store())
-          .update(known -> known.withContacts(strangers, (user, it) -> it.checked(1)));
+          .update(known -> known.withContacts(strangers, (_, it) -> it.checked(1)));
 
       DeviceState state = new Device(alice.store()).state();
       assertThat(state.contact(bob.address()).hasKey()).isTrue();

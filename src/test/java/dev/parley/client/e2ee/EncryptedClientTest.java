@@ -96,7 +96,7 @@ class EncryptedClientTest {
     await(alice.client().send(bob.recipient(), reaction, WriteConcern.COMMITTED));
 
     assertThat(bob.read(alice.recipient()).get(1).message().type()).isEqualTo(100);
-    assertThat(bob.inbox().get(0).unread()).isEqualTo(1);
+    assertThat(bob.inbox().getFirst().unread()).isEqualTo(1);
   }
 
   @Test
@@ -116,7 +116,7 @@ class EncryptedClientTest {
   @Test
   void a_renewed_key_keeps_the_name() {
     await(alice.client().setName("Alice"));
-    await(alice.client().keys().reset(words -> {}));
+    await(alice.client().keys().reset(_ -> {}));
 
     assertThat(await(carol.client().names(List.of(alice.address())))).containsValue("Alice");
   }
@@ -226,7 +226,7 @@ class EncryptedClientTest {
     Hash next = await(alice.client().renewGroup(group, Set.of())).chat();
 
     assertThat(bob.records(group, null)).singleElement().matches(SealedControl::isIn);
-    assertThat(bob.read(new Recipient.Group(group)).get(0).content())
+    assertThat(bob.read(new Recipient.Group(group)).getFirst().content())
         .isEqualTo(new Content.Moved(next));
   }
 }

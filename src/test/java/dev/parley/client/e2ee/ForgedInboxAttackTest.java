@@ -218,6 +218,6 @@ class ForgedInboxAttackTest {
   }
 
   private Conversation firstLine() {
-    return alice.inbox().get(0);
+    return alice.inbox().getFirst();
   }
 }

@@ -94,7 +94,7 @@ class FormerMemberAttackTest {
     await(
         leaves
             ? xaver.groups().leave(group).<Void>mapEmpty()
-            : links.removeInvitees(await(links.list(group)).get(0)));
+            : links.removeInvitees(await(links.list(group)).getFirst()));
     ben.send(group, "after");
 
     assertThat(xaver.canOpen(group, ada)).containsExactly("before");
@@ -185,7 +185,7 @@ class FormerMemberAttackTest {
       KeyGrant opened =
           KeyGrant.open(group, grant.author(), Draft.of(grant), ben.address(), secret)
               .orElseThrow();
-      ChatKey key = opened.keys().get(0);
+      ChatKey key = opened.keys().getFirst();
       ring.add(key, grant.author(), grant.key(), outdated.unknown(opened.seen()));
       ring.note(new Keyring.Use(key.id(group), ada.address()), outdated);
     }
@@ -242,7 +242,7 @@ class FormerMemberAttackTest {
     Hash own = ada.createsGroup(true, xaver);
     ada.send(secret, "not for Xaver");
 
-    xaver.post(own, Draft.of(ada.records(secret, null).get(0)));
+    xaver.post(own, Draft.of(ada.records(secret, null).getFirst()));
     xaver.post(own, new KeyRequest(1, ada.keyIds(secret)).toDraft());
     ada.visits(own);
 

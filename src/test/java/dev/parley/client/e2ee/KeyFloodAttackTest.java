@@ -135,7 +135,7 @@ class KeyFloodAttackTest {
     await(ada.client().openAll(new Recipient.Group(group), ada.records(group, null)));
     Runnable request =
         () -> {
-          mallory.post(group, new KeyRequest(1, List.of(keys.get(0).id(group))).toDraft());
+          mallory.post(group, new KeyRequest(1, List.of(keys.getFirst().id(group))).toDraft());
           ada.visits(group);
         };
 
@@ -162,7 +162,7 @@ class KeyFloodAttackTest {
 
     for (Bytes blob : blobs) {
       IntStream.range(0, FLOOD / 10)
-          .forEach(i -> await(mallory.client().plain().putIdentity(blob, 0)));
+          .forEach(_ -> await(mallory.client().plain().putIdentity(blob, 0)));
       await(ada.groups().setTitle(group, "New key"));
 
       assertThat(ada.send(group, "honest").excluded()).containsExactly(mallory.address());
@@ -176,10 +176,10 @@ class KeyFloodAttackTest {
   void a_flood_of_keys_evicts_only_its_own_and_a_flood_of_ids_hides_no_other_from_a_request() {
     Hash group = ada.createsGroup(false, mallory);
     ada.send(group, "honest");
-    Hash honest = ada.keyIds(group).get(0);
-    Message text = ada.records(group, null).get(0);
+    Hash honest = ada.keyIds(group).getFirst();
+    Message text = ada.records(group, null).getFirst();
     mallory.post(group, Draft.text("later"));
-    Message later = ada.records(group, null).get(0);
+    Message later = ada.records(group, null).getFirst();
     MissingKeys missing = new MissingKeys();
     missing.add(ben.recipient(), text, honest);
 

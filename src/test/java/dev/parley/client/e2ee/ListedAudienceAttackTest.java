@@ -50,7 +50,7 @@ class ListedAudienceAttackTest {
               author(root)
                   .record(1, signed -> MemberOp.create(ChatKind.NETWORK, nonce, "Club", signed))));
   private final Hash chat = group.get(0).chat();
-  private Hash head = roster.get(0).key();
+  private Hash head = roster.getFirst().key();
 
   private RequestSigner author(SigningKey key) {
     return new RequestSigner(key, SigningString.PLAIN, origin);
@@ -62,7 +62,7 @@ class ListedAudienceAttackTest {
             .record(
                 1 + roster.size(),
                 signed ->
-                    change.toOp(roster.get(0).chat(), ChatKind.NETWORK, List.of(prev), signed));
+                    change.toOp(roster.getFirst().chat(), ChatKind.NETWORK, List.of(prev), signed));
     roster.add(op);
     return op.key();
   }

@@ -149,13 +149,13 @@ class LyingNodeAttackTest {
     Hash group = group();
     await(alice.client().plain().groups().add(group, mallory.address(), Role.MEMBER));
     AtomicReference<JsonObject> earlier = new AtomicReference<>();
-    node.change("/groups/" + group + "/ops", page -> earlier.updateAndGet(none -> page));
+    node.change("/groups/" + group + "/ops", page -> earlier.updateAndGet(_ -> page));
     members(group);
     node.tellTheTruth();
     await(alice.client().plain().groups().remove(group, mallory.address()));
     alice.send(group, "not for Mallory");
 
-    node.change("/groups/" + group + "/ops", page -> earlier.get());
+    node.change("/groups/" + group + "/ops", _ -> earlier.get());
 
     assertThat(members(group)).containsExactlyInAnyOrder(alice.address(), bob.address());
   }
@@ -166,9 +166,9 @@ class LyingNodeAttackTest {
     Map<Address, Role> others = Map.of(bob.address(), Role.ADMIN, mallory.address(), Role.MEMBER);
     Hash group = await(groups.create(ChatKind.GROUP, "Tea", others)).chat();
     AtomicReference<JsonObject> earlier = new AtomicReference<>();
-    node.change("/groups/" + group + "/ops", page -> earlier.updateAndGet(none -> page));
+    node.change("/groups/" + group + "/ops", page -> earlier.updateAndGet(_ -> page));
     await(groups.history(group, History.NONE));
-    node.change("/groups/" + group + "/ops", page -> earlier.get());
+    node.change("/groups/" + group + "/ops", _ -> earlier.get());
     await(groups.remove(group, mallory.address()));
     return group;
   }
@@ -238,7 +238,7 @@ class LyingNodeAttackTest {
     String add =
         await(alice.client().plain().groups().history(group, History.NONE))
             .heads()
-            .get(0)
+            .getFirst()
             .toString();
     removeOnAnotherDevice(group, mallory);
     node.change(
@@ -313,10 +313,10 @@ class LyingNodeAttackTest {
   void an_old_identity_does_not_replace_a_newer_one() {
     String path = "/identity/" + bob.address();
     Identity old = await(alice.client().plain().identity(bob.address())).orElseThrow();
-    await(bob.client().keys().reset(words -> {}));
+    await(bob.client().keys().reset(_ -> {}));
     alice.send(bob.recipient(), "one");
 
-    node.change(path, identity -> JsonTrees.of(ApiJson::writeIdentity, old));
+    node.change(path, _ -> JsonTrees.of(ApiJson::writeIdentity, old));
     clock.advance(Duration.ofDays(3));
     alice.send(bob.recipient(), "two");
 
@@ -328,10 +328,9 @@ class LyingNodeAttackTest {
   @Test
   void the_users_identity_is_published_again_when_the_node_serves_an_older_one() {
     Identity old = identityOf(alice);
-    await(alice.client().keys().reset(words -> {}));
+    await(alice.client().keys().reset(_ -> {}));
     Identity reset = identityOf(alice);
-    node.change(
-        "/identity/" + alice.address(), identity -> JsonTrees.of(ApiJson::writeIdentity, old));
+    node.change("/identity/" + alice.address(), _ -> JsonTrees.of(ApiJson::writeIdentity, old));
 
     assertThat(alice.check()).isInstanceOf(Ready.class);
     Identity again = identityOf(alice);
@@ -342,10 +341,9 @@ class LyingNodeAttackTest {
   @Test
   void nothing_is_published_again_while_the_node_is_catching_up() {
     Identity old = identityOf(alice);
-    await(alice.client().keys().reset(words -> {}));
+    await(alice.client().keys().reset(_ -> {}));
     Identity reset = identityOf(alice);
-    node.change(
-        "/identity/" + alice.address(), identity -> JsonTrees.of(ApiJson::writeIdentity, old));
+    node.change("/identity/" + alice.address(), _ -> JsonTrees.of(ApiJson::writeIdentity, old));
     node.change("/node", info -> info.put("network", new JsonObject().put("catching_up", true)));
 
     assertThat(alice.check()).isInstanceOf(Ready.class);
@@ -355,14 +353,13 @@ class LyingNodeAttackTest {
   @Test
   void a_device_with_a_copy_of_the_new_secret_uses_it_once_the_node_shows_the_reset() {
     Identity old = identityOf(bob);
-    await(bob.client().keys().reset(words -> {}));
+    await(bob.client().keys().reset(_ -> {}));
     DeviceStore store = DeviceStore.inMemory();
     List<JsonObject> copies = new ArrayList<>();
     SecretCopy.keep(bob.store(), bob.key(), null, copies::add);
-    SecretCopy.keep(store, bob.key(), copies.get(0), copies::add);
+    SecretCopy.keep(store, bob.key(), copies.getFirst(), copies::add);
     TestDevice phone = TestDevice.of(node.url(), clock, bob.key(), store);
-    node.change(
-        "/identity/" + bob.address(), identity -> JsonTrees.of(ApiJson::writeIdentity, old));
+    node.change("/identity/" + bob.address(), _ -> JsonTrees.of(ApiJson::writeIdentity, old));
     assertThat(phone.check()).isInstanceOf(KeyStatus.Elsewhere.class);
 
     node.tellTheTruth();

@@ -248,7 +248,7 @@ class MissingKeysTest {
     Hash group = ada.createsGroup(true, ben);
     for (String month : List.of("May", "June", "July")) {
       TestDevice writer = anew(ben);
-      IntStream.range(0, 55).forEach(i -> writer.send(group, month));
+      IntStream.range(0, 55).forEach(_ -> writer.send(group, month));
       CLOCK.advance(Duration.ofDays(31));
     }
 
@@ -336,7 +336,7 @@ class MissingKeysTest {
     CLOCK.advance(Duration.ofDays(31));
     ben.send(ada.recipient(), "recent");
     TestDevice phone = TestDevice.of(node.url(), CLOCK, ben.key(), DeviceStore.inMemory());
-    await(phone.client().keys().reset(words -> {}));
+    await(phone.client().keys().reset(_ -> {}));
 
     phone.texts(ada.recipient());
     assertThat(await(phone.client().flushKeyExchange())).containsExactly(ada.recipient());

@@ -80,7 +80,7 @@ class OpFloodAttackTest {
   void ops_are_stored_without_writing_the_group_for_each() {
     EncryptedClient client = startBob();
     List<Hash> heads = await(client.readGroup(group)).heads();
-    MemberOp create = client.knownGroupOps(group).get(0);
+    MemberOp create = client.knownGroupOps(group).getFirst();
     RequestSigner author = new RequestSigner(mallory.key(), 1, create.signed().origin());
     long opBytes = 0;
 

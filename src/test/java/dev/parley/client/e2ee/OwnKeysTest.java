@@ -96,7 +96,7 @@ class OwnKeysTest {
                 alice
                     .client()
                     .keys()
-                    .reset(second -> {
+                    .reset(_ -> {
                       throw new IllegalStateException("no screen");
                     })))
         .hasMessageContaining("no screen");
@@ -183,7 +183,7 @@ class OwnKeysTest {
     alice.check();
     InstantSource ahead = InstantSource.offset(clock, Duration.ofSeconds(20));
     TestDevice phone = TestDevice.of(node.url(), ahead, alice.key(), DeviceStore.inMemory());
-    await(phone.client().keys().reset(words -> {}));
+    await(phone.client().keys().reset(_ -> {}));
     Mnemonic last = reset(alice);
 
     assertThat(announced(alice).key()).contains(UserSecret.of(last).publicKey());
@@ -194,7 +194,7 @@ class OwnKeysTest {
     alice.check();
     TestDevice phone = second(alice);
     await(phone.client().keys().importMnemonic(words));
-    await(alice.client().keys().reset(words -> {}));
+    await(alice.client().keys().reset(_ -> {}));
     Mnemonic last = reset(phone);
 
     assertThat(phone.check()).isInstanceOf(Ready.class);

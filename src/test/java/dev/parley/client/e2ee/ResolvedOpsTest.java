@@ -104,7 +104,7 @@ class ResolvedOpsTest {
         removes ? known.role() : signer.role() == Role.NODE ? Role.INVITATION : Role.MEMBER;
     List<Hash> prev = new ArrayList<>(isAdmin ? state.heads() : List.of(signer.key()));
     if (isAdmin && oneIn(2)) {
-      ops.stream().filter(op -> oneIn(3)).limit(8).forEach(op -> prev.add(op.key()));
+      ops.stream().filter(_ -> oneIn(3)).limit(8).forEach(op -> prev.add(op.key()));
     }
     append(
         signer.target(),

@@ -30,7 +30,7 @@ class SealedControlTest {
     try {
       return SealedControl.parse(Bytes.of(control))
           .map(parsed -> parsed.open(key, chat, author).text());
-    } catch (MalformedException e) {
+    } catch (MalformedException _) {
       return Optional.empty();
     }
   }

@@ -48,7 +48,7 @@ class SecretCopyTest {
     assertThat(saved).isEmpty();
     OwnKeys.create(first, new SecureRandom());
 
-    DeviceStore second = keep(DeviceStore.inMemory(), saved.get(0));
+    DeviceStore second = keep(DeviceStore.inMemory(), saved.getFirst());
 
     assertThat(new Device(second).state()).isEqualTo(new Device(first).state());
     assertThat(saved).hasSize(1);
@@ -62,7 +62,8 @@ class SecretCopyTest {
 
     keep(store, new JsonObject());
 
-    assertThat(SecretCopy.read(saved.get(0), key)).isEqualTo(new Device(store).state().secret());
+    assertThat(SecretCopy.read(saved.getFirst(), key))
+        .isEqualTo(new Device(store).state().secret());
   }
 
   private DeviceStore keep(DeviceStore store, JsonObject copy) {

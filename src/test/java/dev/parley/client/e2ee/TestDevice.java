@@ -136,8 +136,7 @@ record TestDevice(SigningKey key, DeviceStore store, EncryptedClient client) {
   }
 
   Sent sendUnencrypted(Recipient to, String text) {
-    return await(
-        client.sendUnencrypted(to, Draft.text(text), WriteConcern.COMMITTED, signed -> {}));
+    return await(client.sendUnencrypted(to, Draft.text(text), WriteConcern.COMMITTED, _ -> {}));
   }
 
   GroupClientImpl groups() {
@@ -181,7 +180,7 @@ record TestDevice(SigningKey key, DeviceStore store, EncryptedClient client) {
                   .filter(one -> one.id(group).equals(control.keyId()))
                   .findAny()
                   .ifPresent(
-                      one -> texts.add(0, control.open(one, group, record.author()).text())));
+                      one -> texts.addFirst(control.open(one, group, record.author()).text())));
     }
     return texts;
   }
@@ -193,7 +192,7 @@ record TestDevice(SigningKey key, DeviceStore store, EncryptedClient client) {
   /** Gets the event of the last change to a group. */
   void seesChange(Hash group) {
     List<MemberOp> ops = await(client.plain().groups().ops(group));
-    await(client.note(new GroupChangeImpl("", ops.get(ops.size() - 1), Role.MEMBER)));
+    await(client.note(new GroupChangeImpl("", ops.getLast(), Role.MEMBER)));
   }
 
   /** All messages of a chat, the oldest first. */

@@ -259,7 +259,7 @@ class EventStreamTest {
     Stream open = node.accept().ready("1");
     events.next(Ready.class);
     AtomicInteger failed = new AtomicInteger();
-    stream.handler(event -> {
+    stream.handler(_ -> {
       failed.incrementAndGet();
       throw new IllegalStateException("a bug of the program");
     });

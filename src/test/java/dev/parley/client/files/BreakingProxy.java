@@ -58,14 +58,14 @@ public final class BreakingProxy implements AutoCloseable {
   }
 
   private void accept(NetSocket inner) {
-    inner.pause().exceptionHandler(ignored -> {});
+    inner.pause().exceptionHandler(_ -> {});
     if (isDown) {
       inner.close();
       return;
     }
     client
         .connect(node.getPort(), node.getHost())
-        .onFailure(refused -> inner.close())
+        .onFailure(_ -> inner.close())
         .onSuccess(outer -> {
           pass(inner, outer);
           pass(outer, inner);
@@ -74,9 +74,9 @@ public final class BreakingProxy implements AutoCloseable {
 
   private void pass(NetSocket from, NetSocket to) {
     sockets.add(from);
-    from.exceptionHandler(ignored -> {});
-    from.endHandler(end -> to.close());
-    from.closeHandler(closed -> sockets.remove(from));
+    from.exceptionHandler(_ -> {});
+    from.endHandler(_ -> to.close());
+    from.closeHandler(_ -> sockets.remove(from));
     from.handler(chunk -> {
       if (isDown || !sockets.contains(from)) {
         from.close();

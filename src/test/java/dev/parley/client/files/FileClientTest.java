@@ -148,7 +148,7 @@ class FileClientTest {
             FileUpload.of("b.bin", new ByteArrayInputStream(contents.get(1))),
             FileUpload.of("", contents.get(2)).describedAs(0, 0, 900, Bytes.of(new byte[] {7}))));
 
-    ChatMessage album = ben.read(crew).get(0);
+    ChatMessage album = ben.read(crew).getFirst();
 
     assertThat(album.files())
         .map(Attachment::title)
@@ -195,7 +195,7 @@ class FileClientTest {
     Buffer received = Buffer.buffer();
     AtomicBoolean hasEnded = new AtomicBoolean();
 
-    stream.pause().endHandler(end -> hasEnded.set(true)).handler(received::appendBuffer);
+    stream.pause().endHandler(_ -> hasEnded.set(true)).handler(received::appendBuffer);
     assertThat(pieces()).hasSize(Pipeline.MAX_IN_FLIGHT);
     stream.fetch(1);
     assertThat(received.length()).isEqualTo(SLICE);
@@ -210,7 +210,7 @@ class FileClientTest {
   void the_largest_file_does_not_overflow_the_stack_of_a_blocking_client() {
     AtomicInteger sum = new AtomicInteger();
     await(
-        new Pipeline<>(IntStream.range(0, 100_000), index -> Future.succeededFuture(1))
+        new Pipeline<>(IntStream.range(0, 100_000), _ -> Future.succeededFuture(1))
             .forEach(one -> Future.succeededFuture(sum.addAndGet(one))));
     assertThat(sum).hasValue(100_000);
   }
@@ -233,14 +233,14 @@ class FileClientTest {
   }
 
   private List<Entry> journal() {
-    return new UploadJournal(ada.storage().document("uploads")).entries(entry -> true);
+    return new UploadJournal(ada.storage().document("uploads")).entries(_ -> true);
   }
 
   @Test
   void a_file_that_changed_between_two_processes_gets_a_new_key() throws IOException {
     Path file = Files.write(directory.resolve("a.bin"), LONG);
     Hash old = interrupt(FileUpload.of(file));
-    Bytes oldKey = journal().get(0).key();
+    Bytes oldKey = journal().getFirst().key();
     byte[] changed = LONG.clone();
     changed[0]++;
 
@@ -385,7 +385,7 @@ class FileClientTest {
     FileDownload file = sendLong().retryFor(Duration.ZERO);
     proxy.fail(ada.path(file.file().id()) + "/pieces/4");
     assertThat(failure(ben.files().save(file, directory))).isInstanceOf(ApiException.class);
-    Path partial = list().get(0);
+    Path partial = list().getFirst();
     byte[] torn = Files.readAllBytes(partial);
     torn[3 * SLICE]++;
     Files.write(partial, torn);
@@ -416,7 +416,7 @@ class FileClientTest {
   @Test
   void a_cancelled_download_leaves_nothing_behind() throws IOException {
     FileDownload file = sendLong();
-    file.onProgress(now -> file.cancel());
+    file.onProgress(_ -> file.cancel());
 
     assertThat(reason(ben.files().save(file, directory))).isEqualTo(Reason.CANCELLED);
 

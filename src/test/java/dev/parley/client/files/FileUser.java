@@ -64,7 +64,7 @@ record FileUser(SigningKey key, ChatStorageImpl storage, ChatClientImpl chat) {
   }
 
   FileDownload latest(Recipient with) {
-    return read(with).get(0).downloads().get(0);
+    return read(with).getFirst().downloads().getFirst();
   }
 
   /** Whether the node serves a file of this user. */
@@ -73,7 +73,7 @@ record FileUser(SigningKey key, ChatStorageImpl storage, ChatClientImpl chat) {
         chat.encrypted()
             .plain()
             .requests()
-            .get(path(id), state -> true)
+            .get(path(id), _ -> true)
             .recover(failure ->
                 FileRequests.isRefusal(failure, "no_file")
                     ? Future.succeededFuture(false)

@@ -104,7 +104,7 @@ class HostileFileAttackTest {
   void a_piece_that_a_fellow_reader_made_with_the_right_key_is_refused_also_with_its_list() {
     Hash chat = ada.dialog().chat(ben.key().address());
     byte[] forged = new PieceCipher(file.key(), chat, ada.key().address()).seal(1, new byte[REST]);
-    liar.changeBytes(path + "/pieces/1", piece -> forged);
+    liar.changeBytes(path + "/pieces/1", _ -> forged);
 
     assertThat(failure(ben.files().read(download())))
         .isInstanceOf(UntrustedResponseException.class);
@@ -131,7 +131,7 @@ class HostileFileAttackTest {
   void a_node_that_always_says_that_pieces_are_missing_does_not_keep_an_upload_going() {
     FileUpload upload = FileUpload.of("b.bin", content(5)).retryFor(Duration.ofMillis(300));
     JsonArray all = JsonArray.of(JsonArray.of(0, 1));
-    upload.onProgress(now -> {
+    upload.onProgress(_ -> {
       if (upload.sealed != null) {
         liar.change(ben.path(upload.sealed.id()), state -> state.put("missing", all));
       }
@@ -217,7 +217,7 @@ class HostileFileAttackTest {
     Path planted = Files.createFile(partial(""));
     try {
       Files.setAttribute(planted, "unix:uid", (int) Files.getAttribute(planted, "unix:uid") + 1);
-    } catch (FileSystemException e) {
+    } catch (FileSystemException _) {
       abort("only root can give a file away");
     }
 

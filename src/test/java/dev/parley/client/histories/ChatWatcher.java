@@ -114,7 +114,7 @@ final class ChatWatcher {
               ? plain.procedures().start(this::fetch)
               : Future.succeededFuture();
       fetched
-          .transform(done -> listInBackground())
+          .transform(_ -> listInBackground())
           .onComplete(listed ->
               refreshed(fetched.failed() || listed.failed() || listed.result().isLocal()));
     }
@@ -136,7 +136,7 @@ final class ChatWatcher {
     if (isOutdated) {
       refresh();
     } else if (hasFailed && connection.equals("live")) {
-      plain.requests().pause(RETRY_MS).onSuccess(paused -> refresh());
+      plain.requests().pause(RETRY_MS).onSuccess(_ -> refresh());
     }
     publish();
   }

@@ -79,7 +79,7 @@ final class PageJson {
                 queued.stream().map(Outbox.Entry::content))
             .filter(Content.Timer.class::isInstance)
             .map(change -> ((Content.Timer) change).duration())
-            .reduce(group == null ? Duration.ZERO : group.timer(), (earlier, later) -> later);
+            .reduce(group == null ? Duration.ZERO : group.timer(), (_, later) -> later);
     JsonObject json = JsonObject.of("messages", messages, "hasTimer", !timer.isZero());
     if (group == null) {
       return json.put("title", "").put("members", List.of()).put("pins", List.of());

@@ -137,7 +137,7 @@ final class SteeredDevice implements Outbox.Listener {
   private void start() {
     isStarted = true;
     outbox.start().onFailure(this::failed);
-    watcher.start(hasGateway ? gateway::add : event -> {});
+    watcher.start(hasGateway ? gateway::add : _ -> {});
   }
 
   private void tell(String name, Object news) {
@@ -387,7 +387,7 @@ final class SteeredDevice implements Outbox.Listener {
     JsonObject files = new JsonObject();
     for (ChatMessage message : messages) {
       if (!message.files().isEmpty()) {
-        Future<byte[]> read = client.read(message.downloads().get(0).retryFor(Duration.ZERO));
+        Future<byte[]> read = client.read(message.downloads().getFirst().retryFor(Duration.ZERO));
         files.put(
             message.id().toHex(),
             await(

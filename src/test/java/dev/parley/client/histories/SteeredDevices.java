@@ -137,7 +137,7 @@ public final class SteeredDevices {
   private void endInTime(Pause pause) {
     long leftMs = pause.dueMs - nowMs();
     if (leftMs > 0) {
-      loop.setTimer(leftMs, timer -> end(pause));
+      loop.setTimer(leftMs, _ -> end(pause));
     } else {
       end(pause);
     }

@@ -15,7 +15,7 @@ class JsonFieldsTest {
   void nested_fields_are_read() {
     JsonObject json = new JsonObject("{\"peers\": [{\"ms\": 7, \"mesh\": [\"a\"]}]}");
 
-    JsonObject peer = JsonFields.objects(json, "peers").get(0);
+    JsonObject peer = JsonFields.objects(json, "peers").getFirst();
 
     assertThat(JsonFields.integer(peer, "ms")).isEqualTo(7);
     assertThat(JsonFields.texts(peer, "mesh")).containsExactly("a");

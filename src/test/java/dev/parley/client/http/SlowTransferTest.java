@@ -52,7 +52,7 @@ class SlowTransferTest {
       response.end();
     } else if (!response.closed()) {
       response.write("x");
-      vertx.setTimer(REQUEST_MS / 10, late -> trickle(response, bytes - 1));
+      vertx.setTimer(REQUEST_MS / 10, _ -> trickle(response, bytes - 1));
     }
   }
 
@@ -69,7 +69,7 @@ class SlowTransferTest {
   void a_slow_upload_ends(boolean isBlocking) {
     Http http =
         clientOf(
-            request -> vertx.setTimer(3 * REQUEST_MS / 2, late -> request.response().end()),
+            request -> vertx.setTimer(3 * REQUEST_MS / 2, _ -> request.response().end()),
             isBlocking);
 
     assertThat(await(http.transfer(node, "PUT", "/piece", Map.of(), new byte[1])).status())

@@ -75,7 +75,7 @@ class ForgedOpIdAttackTest {
   @Test
   void a_forged_own_add_is_not_signed() {
     await(LinkClient.of(ada).forGroup(group, LinkOptions.GROUP));
-    Link link = await(LinkClient.of(ada).list(group)).get(0);
+    Link link = await(LinkClient.of(ada).list(group)).getFirst();
     liar.change(path + "/invitations", page -> page.put("own_adds", FORGED));
 
     assertNotSigned(LinkClient.of(ada).removeInvitees(link));
@@ -101,7 +101,7 @@ class ForgedOpIdAttackTest {
   void throwing_out_downloads_none_of_the_joins() {
     JoinLink secret = await(LinkClient.of(ada).forGroup(group, LinkOptions.GROUP)).link();
     await(LinkClient.of(ada.signedBy(SigningKey.random())).join(secret));
-    Link link = await(LinkClient.of(ada).list(group)).get(0);
+    Link link = await(LinkClient.of(ada).list(group)).getFirst();
     Set<String> authors = ConcurrentHashMap.newKeySet();
     liar.change(
         path + "/ops",

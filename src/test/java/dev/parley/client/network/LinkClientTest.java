@@ -100,7 +100,7 @@ class LinkClientTest {
                     () -> Instant.ofEpochMilli(ada.encrypted().plain().nowMs() - lagMs.get())));
 
     // The predicate runs between the preview and the signing.
-    await(LinkClient.of(client).joinAgain(link, chat -> lagMs.addAndGet(60_000) > 0, null));
+    await(LinkClient.of(client).joinAgain(link, _ -> lagMs.addAndGet(60_000) > 0, null));
 
     assertThat(members()).contains(mara.address());
   }
@@ -206,7 +206,7 @@ class LinkClientTest {
   @Test
   void throwing_out_removes_those_who_came_by_this_link_and_no_others() {
     JoinLink leaked = groupLink(LinkOptions.GROUP);
-    Address stays = club.join(groupLink(LinkOptions.GROUP), 1).get(0);
+    Address stays = club.join(groupLink(LinkOptions.GROUP), 1).getFirst();
     club.join(leaked, 2);
     ChatClientImpl eve = club.stranger();
     await(eve.links().join(leaked));
@@ -237,7 +237,7 @@ class LinkClientTest {
     JoinLink link = groupLink(LinkOptions.GROUP);
     ChatClientImpl mara = club.stranger();
     await(mara.links().join(link));
-    Address other = club.join(link, 1).get(0);
+    Address other = club.join(link, 1).getFirst();
 
     await(mara.groups().leave(group));
     await(ada.groups().remove(group, other));
@@ -264,14 +264,14 @@ class LinkClientTest {
   void a_link_is_revoked_an_hour_after_it_has_ended_and_its_joins_stay() {
     JoinLink live = groupLink(LinkOptions.GROUP);
     JoinLink usedUp = groupLink(LinkOptions.GROUP.withUses(1));
-    Address joined = club.join(usedUp, 1).get(0);
+    Address joined = club.join(usedUp, 1).getFirst();
 
     club.clock.advance(Duration.ofMinutes(50));
     await(ada.links().runHousekeeping(group));
     assertThat(listed(ada, group, usedUp)).isNotNull();
 
     club.clock.advance(Duration.ofMinutes(11));
-    ada.events().handler(event -> {});
+    ada.events().handler(_ -> {});
     await().until(() -> listed(ada, group, usedUp) == null);
     assertThat(listed(ada, club.network.id(), usedUp)).isNull();
     assertThat(listed(ada, group, live)).isNotNull();

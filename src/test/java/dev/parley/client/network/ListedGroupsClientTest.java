@@ -63,7 +63,7 @@ class ListedGroupsClientTest {
     club = new PrivateNetworkUsers(directory.resolve("nodes"));
     ada = club.person("Ada", Role.ADMIN);
     ben = club.person("Ben", Role.MEMBER);
-    general = await(ben.network().autoJoin()).get(0).chat();
+    general = await(ben.network().autoJoin()).getFirst().chat();
   }
 
   @AfterEach
@@ -227,7 +227,7 @@ class ListedGroupsClientTest {
     ListedGroupOps.Draft draft =
         new ListedGroupOps.Draft(ChatKind.GROUP, Bytes.of(new byte[16]), "Prizes", Terms.NONE);
     List<MemberOp> ops = signer.create(SigningKey.random(), draft, ben.address(), nowMs);
-    Hash fake = ops.get(0).chat();
+    Hash fake = ops.getFirst().chat();
 
     ops.forEach(op -> replicate(op.withHlc(Hlc.of(nowMs, 0))));
 
@@ -322,7 +322,7 @@ class ListedGroupsClientTest {
     await(dora.groups().leave(crew));
     restart(port, "backup", "first");
 
-    dora.events().handler(event -> {});
+    dora.events().handler(_ -> {});
 
     await().until(() -> club.people().contains(dora.address()));
     assertThat(members(ada, crew)).containsOnlyKeys(ada.address());
@@ -352,7 +352,7 @@ class ListedGroupsClientTest {
     JoinLink link = await(ada.links().withApproval()).link();
     assertThat(await(ben.links().withApproval()).link().url()).isEqualTo(link.url());
 
-    await(ada.links().revoke(await(ada.links().list(club.network.id())).get(0)));
+    await(ada.links().revoke(await(ada.links().list(club.network.id())).getFirst()));
 
     assertThat(await(ada.links().withApproval()).link().url()).isNotEqualTo(link.url());
   }

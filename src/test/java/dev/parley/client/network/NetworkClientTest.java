@@ -55,7 +55,7 @@ class NetworkClientTest {
 
   private Address guestOfBen() {
     await(admin.add(ben.address(), Role.ADMIN));
-    return club.join(await(ben.links().forPerson(LinkOptions.PERSON)).link(), 1).get(0);
+    return club.join(await(ben.links().forPerson(LinkOptions.PERSON)).link(), 1).getFirst();
   }
 
   @Test
@@ -83,7 +83,7 @@ class NetworkClientTest {
   void replacing_an_account_revokes_the_link_by_which_it_joined() {
     JoinLink link = await(ada.links().forPerson(LinkOptions.GROUP)).link();
 
-    await(admin.replace(club.join(link, 1).get(0)));
+    await(admin.replace(club.join(link, 1).getFirst()));
 
     assertThatThrownBy(() -> club.join(link, 1)).hasCauseInstanceOf(LinkRefusedException.class);
   }
@@ -103,7 +103,7 @@ class NetworkClientTest {
     Address guest = guestOfBen();
     CompletableFuture<Void> ready = new CompletableFuture<>();
     CompletableFuture<Throwable> ended = new CompletableFuture<>();
-    ben.events().exceptionHandler(ended::complete).handler(event -> ready.complete(null));
+    ben.events().exceptionHandler(ended::complete).handler(_ -> ready.complete(null));
     await(ready);
 
     await(admin.remove(ben.address()));
@@ -118,7 +118,7 @@ class NetworkClientTest {
   @Test
   void throwing_a_person_out_also_removes_joins_that_an_admin_has_confirmed() {
     guestOfBen();
-    await(ada.links().revoke(await(ben.links().list(club.network.id())).get(0)));
+    await(ada.links().revoke(await(ben.links().list(club.network.id())).getFirst()));
     guestOfBen();
 
     await(admin.removeInvitees(ben.address()));
@@ -132,7 +132,7 @@ class NetworkClientTest {
     List<Address> guests = club.join(link, 2);
 
     await(admin.removeAlone(guests.get(0)));
-    Address later = club.join(link, 1).get(0);
+    Address later = club.join(link, 1).getFirst();
     await(admin.remove(guests.get(1)));
 
     assertThatThrownBy(() -> club.join(link, 1)).hasMessageContaining("turned off");

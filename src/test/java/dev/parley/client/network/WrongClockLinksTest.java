@@ -38,7 +38,7 @@ class WrongClockLinksTest {
     admin =
         ParleyClientImpl.blocking(ClientOptions.of(TestNetwork.url(users.network.first()), key));
     links = LinkClient.of(admin);
-    member = users.join(await(links.forNetwork(LinkOptions.GROUP)).link(), 1).get(0);
+    member = users.join(await(links.forNetwork(LinkOptions.GROUP)).link(), 1).getFirst();
   }
 
   @AfterEach

@@ -36,7 +36,7 @@ class BlockingOnEventLoopTest {
 
   private void assertRefused(ThrowingCallable operation) {
     Promise<Throwable> thrown = Promise.promise();
-    vertx.runOnContext(turn -> thrown.complete(catchThrowable(operation)));
+    vertx.runOnContext(_ -> thrown.complete(catchThrowable(operation)));
     assertThat(await(thrown.future()))
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("would block the event loop");

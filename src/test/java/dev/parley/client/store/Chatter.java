@@ -48,13 +48,13 @@ record Chatter(SigningKey key) {
   }
 
   void add(ChatStorageImpl storage, Chatter peer, StoredMessage... messages) {
-    ChatFacts facts = ChatFacts.of(address(), peer.recipient(), null, user -> false);
+    ChatFacts facts = ChatFacts.of(address(), peer.recipient(), null, _ -> false);
     storage.history().add(List.of(messages), facts, NOW);
   }
 
   /** The texts of a dialog after their changes, the oldest first. */
   List<String> reads(ChatStorageImpl storage, Chatter peer) {
-    ChatFacts facts = ChatFacts.of(address(), peer.recipient(), null, user -> false);
+    ChatFacts facts = ChatFacts.of(address(), peer.recipient(), null, _ -> false);
     return storage
         .history()
         .scan(peer.recipient().chat(address()), History.Range.OLDEST_FIRST)

@@ -13,12 +13,12 @@ class FolderTest {
     ChatStorageImpl storage = ChatStorageImpl.inMemory();
     DeviceStore reader = storage.document("shared");
     DeviceStore writer = storage.document("shared");
-    writer.update(old -> Bytes.of(new byte[] {1}));
+    writer.update(_ -> Bytes.of(new byte[] {1}));
 
     Bytes first = reader.read();
     assertThat(reader.read()).isSameAs(first);
 
-    writer.update(old -> Bytes.of(new byte[] {2}));
+    writer.update(_ -> Bytes.of(new byte[] {2}));
     assertThat(reader.read().view()).containsExactly(2);
   }
 }

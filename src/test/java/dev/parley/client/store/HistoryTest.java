@@ -143,9 +143,9 @@ class HistoryTest {
   @Test
   void a_huge_document_does_not_evict_the_others_of_its_folder() {
     DeviceStore groups = new Folder(storage.database, "test", 10_000).document("");
-    groups.child("small").update(old -> Bytes.of(new byte[100]));
+    groups.child("small").update(_ -> Bytes.of(new byte[100]));
 
-    groups.child("huge").update(old -> Bytes.of(new byte[9_950]));
+    groups.child("huge").update(_ -> Bytes.of(new byte[9_950]));
 
     assertThat(groups.child("small").read().length()).isEqualTo(100);
     assertThat(groups.child("huge").read().isEmpty()).isTrue();

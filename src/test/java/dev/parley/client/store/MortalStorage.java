@@ -50,7 +50,7 @@ public final class MortalStorage {
             .query(
                 "PRAGMA journal_mode = MEMORY",
                 row -> (SQLiteConnection) row.getStatement().getConnection())
-            .get(0);
+            .getFirst();
     connection.addCommitListener(
         new SQLiteCommitListener() {
           @Override

@@ -31,7 +31,7 @@ class StolenDatabaseAttackTest {
   void write() {
     storage = TestStorage.beside(directory.resolve("key"), ann.key());
     file = directory.resolve("key.db");
-    storage.keys().update(none -> Bytes.of("the secret".getBytes(StandardCharsets.UTF_8)));
+    storage.keys().update(_ -> Bytes.of("the secret".getBytes(StandardCharsets.UTF_8)));
     storage.chats().update(bob.recipient(), chat -> chat.isAccepted = true);
     first = ann.gets(storage, bob, Draft.text("meet me at the harbour ".repeat(300)), NOW - 2);
     ann.gets(storage, bob, Draft.text("bring the documents"), NOW - 1);
@@ -67,7 +67,7 @@ class StolenDatabaseAttackTest {
             storage
                 .database
                 .query("SELECT content FROM messages ORDER BY stamp", row -> row.getBytes(1))
-                .get(0));
+                .getFirst());
     List<String> pieces =
         IntStream.range(0, sealed.length() / 100)
             .mapToObj(i -> sealed.substring(100 * i, 100 * i + 16))

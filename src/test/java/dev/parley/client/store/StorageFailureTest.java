@@ -37,7 +37,7 @@ class StorageFailureTest {
   void write() {
     storage = open();
     file = directory.resolve("key.db");
-    storage.keys().update(none -> SECRET);
+    storage.keys().update(_ -> SECRET);
     ann.gets(storage, bob, Draft.text("first"), NOW - 100_000);
   }
 
@@ -51,7 +51,7 @@ class StorageFailureTest {
 
     assertThatThrownBy(() ->
             storage.write(() -> {
-              storage.keys().update(old -> Bytes.EMPTY);
+              storage.keys().update(_ -> Bytes.EMPTY);
               return ann.gets(storage, bob, Draft.text("long ".repeat(2_000)), NOW);
             }))
         .isInstanceOf(StorageException.class)

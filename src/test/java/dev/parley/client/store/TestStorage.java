@@ -21,7 +21,7 @@ public final class TestStorage {
 
   /** The same database with other keys. */
   public static ChatStorageImpl withKeys(ChatStorageImpl storage, DeviceStore keys) {
-    return new ChatStorageImpl(storage.database, Long.MAX_VALUE, own -> keys);
+    return new ChatStorageImpl(storage.database, Long.MAX_VALUE, _ -> keys);
   }
 
   public static ChatStorageImpl beside(Path keyFile, SigningKey key) {

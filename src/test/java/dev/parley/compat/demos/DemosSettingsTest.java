@@ -122,7 +122,7 @@ class DemosSettingsTest {
     Path file = Files.writeString(directory.resolve("node.toml"), "demos.signaling.port = 30");
     NodeOptions options =
         NodeConfig.load(file, environment, Map.of("roles", "demos-signaling")).options();
-    return ((DemosServerOptions) options.extensions().get(0)).signaling().sockets().port();
+    return ((DemosServerOptions) options.extensions().getFirst()).signaling().sockets().port();
   }
 
   @ParameterizedTest

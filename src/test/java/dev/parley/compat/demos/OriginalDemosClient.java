@@ -124,7 +124,7 @@ public final class OriginalDemosClient implements AutoCloseable {
       if (!process.waitFor(5, TimeUnit.SECONDS)) {
         process.destroyForcibly().waitFor();
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       process.destroyForcibly();
       Thread.currentThread().interrupt();
     }

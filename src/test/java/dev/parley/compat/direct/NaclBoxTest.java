@@ -77,7 +77,7 @@ class NaclBoxTest {
 
   @Test
   void a_changed_bit_anywhere_is_noticed() {
-    byte[] payload = HEX.parseHex(frames().get(0).getString("frameHex").substring(4));
+    byte[] payload = HEX.parseHex(frames().getFirst().getString("frameHex").substring(4));
     for (int bit = 0; bit < 8 * payload.length; bit++) {
       byte[] changed = payload.clone();
       changed[bit / 8] ^= (byte) (1 << bit % 8);

@@ -33,7 +33,7 @@ class SilentClientAttackTest {
     try {
       peer.readBytes(NaclBox.KEY_LENGTH);
       assertThat(peer.isAtEnd()).isTrue();
-    } catch (EOFException | SocketException e) {
+    } catch (EOFException | SocketException _) {
       // A reset says the same.
     }
   }
@@ -70,7 +70,7 @@ class SilentClientAttackTest {
         honest.say("bob> at last");
         meeting.side().hears("bob> at last");
       }
-      assertTurnedAway(silent.get(0));
+      assertTurnedAway(silent.getFirst());
     } finally {
       for (RawPeer one : silent) {
         one.close();

@@ -194,7 +194,7 @@ class CachesTest {
   void a_peer_that_is_in_a_mesh_and_has_sent_something_costs_a_few_kilobytes() {
     PeerLink link = peer.link;
     PeerId[] ids = new PeerId[1_000];
-    Arrays.setAll(ids, i -> PrivateKey.generate(KeyType.ED25519, node.loop.random()).peerId());
+    Arrays.setAll(ids, _ -> PrivateKey.generate(KeyType.ED25519, node.loop.random()).peerId());
     byte[] words =
         RawRpcs.all(
             RawRpcs.subscribe("news"), RawRpcs.subscribe("x"), RawRpcs.message("news", "hi"));

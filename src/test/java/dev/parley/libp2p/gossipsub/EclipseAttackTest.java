@@ -64,7 +64,7 @@ class EclipseAttackTest {
     List<TestPeer> neighbours = peers(node, 40, "6.6.6.6");
     time.run(3_000);
 
-    assertThat(neighbours.get(0).score()).isLessThan(-200);
+    assertThat(neighbours.getFirst().score()).isLessThan(-200);
     assertThat(node.banned).isEmpty();
   }
 

@@ -48,7 +48,7 @@ class FullOutboxesAttackTest {
   void requests_for_announced_ids_stay_within_the_budget() {
     String[] ids =
         IntStream.range(0, 2_000).mapToObj(i -> i + "x".repeat(250)).toArray(String[]::new);
-    IntStream.range(0, 20).forEach(i -> attacker().say(RawRpcs.have("news", ids)));
+    IntStream.range(0, 20).forEach(_ -> attacker().say(RawRpcs.have("news", ids)));
 
     attackers.forEach(TestPeer::drain);
 
@@ -82,7 +82,7 @@ class FullOutboxesAttackTest {
 
   @Test
   void a_message_for_many_peers_counts_once() {
-    IntStream.range(0, 100).forEach(i -> attacker().say(RawRpcs.subscribe("news")));
+    IntStream.range(0, 100).forEach(_ -> attacker().say(RawRpcs.subscribe("news")));
 
     RouterNode.publish(topic, data("own"));
     time.run(0);

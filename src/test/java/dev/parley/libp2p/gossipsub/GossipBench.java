@@ -78,7 +78,7 @@ public final class GossipBench {
 
     public Relay(GossipOptions options, int peers) {
       node = new RouterNode(time, options.withScores(ScoreOptions.DEFAULT.withoutColocation()));
-      node.router.join(TOPIC, TopicOptions.DEFAULT).handler(message -> delivered++);
+      node.router.join(TOPIC, TopicOptions.DEFAULT).handler(_ -> delivered++);
       source = peer(99);
       for (int i = 0; i < peers; i++) {
         Peer peer = peer(i);

@@ -97,7 +97,7 @@ class GossipSpamAttackTest {
     }
 
     assertThat(promises.size()).isEqualTo(Promises.MAX_PROMISES);
-    promises.expire(3_000, late -> {});
+    promises.expire(3_000, _ -> {});
     assertThat(promises.size()).isZero();
   }
 
@@ -132,7 +132,7 @@ class GossipSpamAttackTest {
   void counting_the_requests_of_many_peers_takes_bounded_memory() {
     String[] ids = ids(0, 3_000);
     Arrays.stream(ids).forEach(id -> peer.say(RawRpcs.message("news", id)));
-    List<TestPeer> askers = IntStream.range(0, 100).mapToObj(i -> TestPeer.of(node)).toList();
+    List<TestPeer> askers = IntStream.range(0, 100).mapToObj(_ -> TestPeer.of(node)).toList();
 
     long kept =
         Heap.keptBy(() -> {

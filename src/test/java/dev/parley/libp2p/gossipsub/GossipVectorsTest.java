@@ -112,9 +112,9 @@ class GossipVectorsTest {
     Rpc rpc = reader().read(vector("rpcPublish"), publisher.peerId());
 
     assertThat(rpc.messages).hasSize(1);
-    assertThat(rpc.messages.get(0).field()).isEqualTo(vector("rpcPublish"));
-    assertThat(authenticity.hasRightFields(rpc.messages.get(0))).isTrue();
-    assertThat(authenticity.verify(rpc.messages.get(0))).isEqualTo(Validation.ACCEPT);
+    assertThat(rpc.messages.getFirst().field()).isEqualTo(vector("rpcPublish"));
+    assertThat(authenticity.hasRightFields(rpc.messages.getFirst())).isTrue();
+    assertThat(authenticity.verify(rpc.messages.getFirst())).isEqualTo(Validation.ACCEPT);
   }
 
   private RpcReader reader() {
@@ -122,8 +122,7 @@ class GossipVectorsTest {
     TopicTable table = new TopicTable(hash);
     byte[] name = topic.nameBytes();
     MeshContext setting =
-        new MeshContext(
-            MeshOptions.DEFAULT, node.router.scores(), node.loop, peer -> {}, hint -> {});
+        new MeshContext(MeshOptions.DEFAULT, node.router.scores(), node.loop, _ -> {}, _ -> {});
     table.add(
         new JoinedTopic(
             node.router,
@@ -156,23 +155,23 @@ class GossipVectorsTest {
   private static byte[] written(Consumer<RpcWriter> say) {
     RpcWriter writer = new RpcWriter(100);
     say.accept(writer);
-    return SentRpcs.frames(writer.finish()).get(0);
+    return SentRpcs.frames(writer.finish()).getFirst();
   }
 
   @Test
   void subscriptions_and_control_messages_of_the_examples_are_read() {
     PeerId peer = publisher.peerId();
-    assertThat(reader().read(vector("rpcSubscribe"), peer).subscriptions.get(0).subscribe())
+    assertThat(reader().read(vector("rpcSubscribe"), peer).subscriptions.getFirst().subscribe())
         .isTrue();
-    assertThat(reader().read(vector("rpcUnsubscribe"), peer).subscriptions.get(0).subscribe())
+    assertThat(reader().read(vector("rpcUnsubscribe"), peer).subscriptions.getFirst().subscribe())
         .isFalse();
     assertThat(reader().read(vector("rpcGraft"), peer).grafts).hasSize(1);
-    assertThat(reader().read(vector("rpcPrune60"), peer).prunes.get(0).backoffSeconds())
+    assertThat(reader().read(vector("rpcPrune60"), peer).prunes.getFirst().backoffSeconds())
         .isEqualTo(60);
     Rpc gossip = reader().read(vector("rpcIhaveIwantIdontwant"), peer);
-    assertThat(gossip.announcements.get(0).ids().get(0).bytes()).isEqualTo(id.bytes());
-    assertThat(gossip.wanted.get(0).bytes()).isEqualTo(id.bytes());
-    assertThat(gossip.unwanted.get(0).bytes()).isEqualTo(id.bytes());
+    assertThat(gossip.announcements.getFirst().ids().getFirst().bytes()).isEqualTo(id.bytes());
+    assertThat(gossip.wanted.getFirst().bytes()).isEqualTo(id.bytes());
+    assertThat(gossip.unwanted.getFirst().bytes()).isEqualTo(id.bytes());
   }
 
   @Test

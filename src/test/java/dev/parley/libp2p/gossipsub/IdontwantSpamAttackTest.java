@@ -48,7 +48,7 @@ class IdontwantSpamAttackTest {
 
   @Test
   void the_unwanted_ids_of_300_peers_are_bounded() {
-    List<TestPeer> peers = IntStream.range(0, 300).mapToObj(i -> TestPeer.of(node)).toList();
+    List<TestPeer> peers = IntStream.range(0, 300).mapToObj(_ -> TestPeer.of(node)).toList();
     byte[] spam = RawRpcs.dontWant(ids(0, UnwantedIds.MAX_IDS));
 
     long kept =
@@ -108,7 +108,7 @@ class IdontwantSpamAttackTest {
                 RouterNode.OPTIONS,
                 "limits",
                 OptionsEditor.with(GossipLimits.DEFAULT, "idontwantThreshold", 200)));
-    strict.join("news").validator(message -> Promise.<Validation>promise().future());
+    strict.join("news").validator(_ -> Promise.<Validation>promise().future());
     TestPeer one = TestPeer.of(strict, "news");
     TestPeer two = TestPeer.of(strict, "news");
     TestPeer old = new TestPeer(strict, Protocol.MESHSUB_1_1, false, "10.0.0.3");

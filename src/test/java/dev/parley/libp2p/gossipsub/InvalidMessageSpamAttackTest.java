@@ -108,7 +108,7 @@ class InvalidMessageSpamAttackTest {
   @Test
   void a_peer_that_sent_a_copy_during_validation_is_penalized_too() {
     Promise<Validation> judgement = Promise.promise();
-    topic.validator(message -> judgement.future());
+    topic.validator(_ -> judgement.future());
     TestPeer first = TestPeer.of(node, "news");
     TestPeer second = TestPeer.of(node, "news");
     first.say(RawRpcs.message("news", "hello"));
@@ -121,7 +121,7 @@ class InvalidMessageSpamAttackTest {
 
   @Test
   void an_ignored_message_costs_nothing() {
-    topic.validator(message -> Future.succeededFuture(Validation.IGNORE));
+    topic.validator(_ -> Future.succeededFuture(Validation.IGNORE));
     TestPeer peer = TestPeer.of(node, "news");
     peer.say(RawRpcs.message("news", "hello"));
 

@@ -35,7 +35,7 @@ class LazyPushTest {
   @Test
   void a_message_is_announced_outside_of_the_mesh_for_three_heartbeats() {
     TestPeer author = TestPeer.of(node, "news");
-    TestPeer outside = outside(1).get(0);
+    TestPeer outside = outside(1).getFirst();
     author.say(RawRpcs.message("news", "hello"));
     time.run(10_000);
 
@@ -84,7 +84,7 @@ class LazyPushTest {
   @Test
   void a_requested_message_is_sent() {
     TestPeer.of(node, "news").say(RawRpcs.message("news", "hello"));
-    TestPeer outside = outside(1).get(0);
+    TestPeer outside = outside(1).getFirst();
     outside.say(RawRpcs.want("hello", "unheard of"));
 
     assertThat(outside.news()).containsExactly("MESSAGE news hello");
@@ -94,7 +94,7 @@ class LazyPushTest {
   void own_messages_flood_to_all_subscribers() {
     TestPeer inMesh = TestPeer.of(node, "news");
     inMesh.news();
-    TestPeer outside = outside(1).get(0);
+    TestPeer outside = outside(1).getFirst();
     TestPeer stranger = TestPeer.of(node, "something else");
     stranger.news();
 
@@ -110,7 +110,7 @@ class LazyPushTest {
     TestPeer inMesh = TestPeer.of(node, "news");
     author.news();
     inMesh.news();
-    TestPeer outside = outside(1).get(0);
+    TestPeer outside = outside(1).getFirst();
     author.say(RawRpcs.message("news", "hello"));
 
     assertThat(inMesh.news()).containsExactly("MESSAGE news hello");
@@ -223,7 +223,7 @@ class LazyPushTest {
 
   @Test
   void a_message_without_an_id_is_dropped() {
-    RouterNode picky = new RouterNode(time, RouterNode.OPTIONS.withMessageId(message -> null));
+    RouterNode picky = new RouterNode(time, RouterNode.OPTIONS.withMessageId(_ -> null));
     JoinedTopic joined = picky.join("news");
     TestPeer.of(picky, "news").say(RawRpcs.message("news", "hello"));
 

@@ -39,7 +39,7 @@ class MeshCheckTest {
   }
 
   private long silentMillis() {
-    return node.router.scores().all().get(0).silentMillis();
+    return node.router.scores().all().getFirst().silentMillis();
   }
 
   @Test
@@ -165,7 +165,7 @@ class MeshCheckTest {
   void gossip_reaches_a_peer_again_that_had_stopped_reading_its_stream() {
     SimSwarm cluster = new SimSwarm(5).start(2);
     Protocol.IDS.forEach(
-        id -> cluster.host(1).handle(id, StreamLimits.DEFAULT, deaf -> deaf.handler(lost -> {})));
+        id -> cluster.host(1).handle(id, StreamLimits.DEFAULT, deaf -> deaf.handler(_ -> {})));
     Topic news = GossipSub.start(cluster.host(0), GossipOptions.ANONYMOUS).join("news");
     cluster.connect(cluster.node(0), cluster.node(1));
     cluster.run(5_000);

@@ -130,7 +130,7 @@ class MeshTest {
   @Test
   void a_peer_that_this_host_dialled_is_taken_beyond_dhi() {
     peers(12, false).forEach(peer -> peer.say(RawRpcs.graft("news")));
-    TestPeer dialled = peers(1, true).get(0);
+    TestPeer dialled = peers(1, true).getFirst();
     dialled.say(RawRpcs.graft("news"));
 
     assertThat(topic.mesh().peers()).contains(dialled.peer);

@@ -55,19 +55,19 @@ class RouterNetworkTest {
   @Test
   void a_message_reaches_everyone_once() {
     start(RouterNode.OPTIONS, NODES);
-    RouterNode.publish(topics.get(0), "hello");
+    RouterNode.publish(topics.getFirst(), "hello");
     time.run(1_000);
 
     assertThat(nodes.subList(1, NODES))
         .allSatisfy(node -> assertThat(node.received).containsExactly("hello"));
-    assertThat(nodes.get(0).received).isEmpty();
+    assertThat(nodes.getFirst().received).isEmpty();
   }
 
   @Test
   void signed_messages_reach_everyone() {
     start(GossipOptions.DEFAULT.withScores(ScoreOptions.DEFAULT.withoutColocation()), NODES);
-    RouterNode.publish(topics.get(0), "hello");
-    RouterNode.publish(topics.get(0), "hello");
+    RouterNode.publish(topics.getFirst(), "hello");
+    RouterNode.publish(topics.getFirst(), "hello");
     time.run(1_000);
 
     assertThat(nodes.subList(1, NODES))
@@ -82,7 +82,7 @@ class RouterNetworkTest {
             "mesh",
             OptionsEditor.with(MeshOptions.DEFAULT, "floodPublish", false)),
         NODES);
-    RouterNode.publish(topics.get(0), "hello");
+    RouterNode.publish(topics.getFirst(), "hello");
     time.run(1_000);
 
     assertThat(nodes.subList(1, NODES)).allSatisfy(n -> assertThat(n.received).hasSize(1));
@@ -137,13 +137,13 @@ class RouterNetworkTest {
           .filter(link -> leftIds.contains(link.getKey()))
           .forEach(link -> link.getValue().cut());
     }
-    RouterNode.publish(topics.get(0), "left only");
+    RouterNode.publish(topics.getFirst(), "left only");
     time.run(10_000);
     assertThat(nodes.get(NODES - 1).received).isEmpty();
     MemoryLink.connect(nodes.get(0), nodes.get(NODES - 1), LATENCY);
     MemoryLink.connect(nodes.get(NODES - 2), nodes.get(1), LATENCY);
     time.run(10_000);
-    RouterNode.publish(topics.get(0), "all");
+    RouterNode.publish(topics.getFirst(), "all");
     time.run(6_000);
 
     assertThat(nodes.subList(NODES / 2, NODES))
@@ -213,7 +213,7 @@ class RouterNetworkTest {
   @Test
   void a_late_peer_gets_gossip_about_the_latest_messages() {
     start(RouterNode.OPTIONS, NODES);
-    RouterNode.publish(topics.get(0), "just before");
+    RouterNode.publish(topics.getFirst(), "just before");
     time.run(500);
     RouterNode late = RouterNode.on(time);
     late.join("news");

@@ -32,8 +32,7 @@ class RpcFuzzTest {
   RpcFuzzTest() {
     byte[] name = topic.nameBytes();
     MeshContext setting =
-        new MeshContext(
-            MeshOptions.DEFAULT, node.router.scores(), node.loop, peer -> {}, hint -> {});
+        new MeshContext(MeshOptions.DEFAULT, node.router.scores(), node.loop, _ -> {}, _ -> {});
     table.add(
         new JoinedTopic(
             node.router,
@@ -59,7 +58,7 @@ class RpcFuzzTest {
         default -> writer.dontWant(ids());
       }
     }
-    return SentRpcs.frames(writer.finish()).get(0);
+    return SentRpcs.frames(writer.finish()).getFirst();
   }
 
   private EncodedMessage message() {
@@ -122,7 +121,7 @@ class RpcFuzzTest {
     for (EncodedMessage message : rpc.messages) {
       Rpc again = reader.read(message.field(), key.peerId());
       assertThat(again.messages).hasSize(1);
-      assertThat(again.messages.get(0).field()).isEqualTo(message.field());
+      assertThat(again.messages.getFirst().field()).isEqualTo(message.field());
     }
   }
 

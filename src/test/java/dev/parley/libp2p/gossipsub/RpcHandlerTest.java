@@ -55,7 +55,7 @@ class RpcHandlerTest {
 
   @Test
   void a_handler_may_disconnect_the_peer_that_it_hears_from() {
-    topic.handler(message -> node.router.disconnected(peer.peer));
+    topic.handler(_ -> node.router.disconnected(peer.peer));
     peer.say(
         RawRpcs.message("news", "hello"), RawRpcs.message("news", "again"), RawRpcs.graft("news"));
 
@@ -66,7 +66,7 @@ class RpcHandlerTest {
 
   @Test
   void a_handler_may_end_pubsub() {
-    topic.handler(message -> node.router.close());
+    topic.handler(_ -> node.router.close());
     peer.say(messages());
     time.run(5_000);
 

@@ -28,7 +28,7 @@ class ScoresTest {
   }
 
   private RouterNode node(TopicScoring scoring) {
-    return node(peer -> 0, scoring);
+    return node(_ -> 0, scoring);
   }
 
   /** With a score by the application, so that what is tested does not end in a prune. */
@@ -89,7 +89,7 @@ class ScoresTest {
 
   @Test
   void p3_a_copy_in_time_counts_once_and_a_late_one_does_not() {
-    RouterNode node = node(peer -> 100, scoring(NO_TIME, NOTHING, EXPECTED, NOTHING, NOTHING));
+    RouterNode node = node(_ -> 100, scoring(NO_TIME, NOTHING, EXPECTED, NOTHING, NOTHING));
     TestPeer first = TestPeer.of(node, "news");
     TestPeer soon = TestPeer.of(node, "news");
     TestPeer late = TestPeer.of(node, "news");
@@ -148,7 +148,7 @@ class ScoresTest {
         new RouterNode(
             time,
             RouterNode.OPTIONS.withScores(
-                ScoreOptions.DEFAULT.withoutColocation().withApplication(peer -> 42)));
+                ScoreOptions.DEFAULT.withoutColocation().withApplication(_ -> 42)));
     assertThat(TestPeer.of(node).score()).isEqualTo(42);
     RouterNode broken =
         new RouterNode(
@@ -156,7 +156,7 @@ class ScoresTest {
             RouterNode.OPTIONS.withScores(
                 ScoreOptions.DEFAULT
                     .withoutColocation()
-                    .withApplication(peer -> {
+                    .withApplication(_ -> {
                       throw new IllegalStateException("broken");
                     })));
     assertThat(TestPeer.of(broken).score()).isZero();

@@ -77,7 +77,7 @@ class SigningTest {
 
     assertThat(received(node, parts(other, null))).isZero();
     assertThat(node.router.stats().rejected()).isEqualTo(1);
-    assertThat(node.router.scores().all().get(0).topics()).isNegative();
+    assertThat(node.router.scores().all().getFirst().topics()).isNegative();
   }
 
   @Test

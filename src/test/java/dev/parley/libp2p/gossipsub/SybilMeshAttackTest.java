@@ -60,7 +60,7 @@ class SybilMeshAttackTest {
   void peers_with_a_good_score_are_kept_before_newcomers() {
     List<TestPeer> sybils = peers(11, false);
     sybils.forEach(sybil -> sybil.say(RawRpcs.graft("news")));
-    TestPeer honest = peers(1, false).get(0);
+    TestPeer honest = peers(1, false).getFirst();
     honest.say(RawRpcs.graft("news"));
     for (int i = 0; i < 20; i++) {
       honest.say(RawRpcs.message("news", "message " + i));
@@ -74,7 +74,7 @@ class SybilMeshAttackTest {
   @Test
   void own_messages_reach_those_outside_of_the_mesh_too() {
     peers(12, false).forEach(sybil -> sybil.say(RawRpcs.graft("news")));
-    TestPeer outside = peers(1, false).get(0);
+    TestPeer outside = peers(1, false).getFirst();
     outside.news();
     RouterNode.publish(topic, "hello");
 

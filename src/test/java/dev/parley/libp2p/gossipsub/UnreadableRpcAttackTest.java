@@ -42,8 +42,8 @@ class UnreadableRpcAttackTest {
   void a_stream_with_an_unreadable_rpc_is_reset_and_costs_score(String hex) {
     Stream stream = stream();
     boolean[] reset = new boolean[1];
-    stream.closeHandler(cause -> reset[0] = true);
-    stream.handler(nothing -> {});
+    stream.closeHandler(_ -> reset[0] = true);
+    stream.handler(_ -> {});
     stream.write(Buffer.buffer(HexFormat.of().parseHex(hex)));
     stream.write(Buffer.buffer(new byte[20_000]));
     cluster.run(1_000);
@@ -81,7 +81,7 @@ class UnreadableRpcAttackTest {
 
     assertThat(pubsub.stats().refused()).isEqualTo(1);
     assertThat(pubsub.stats().malformed()).isZero();
-    assertThat(pubsub.topics().get(0).peers()).containsExactly(cluster.node(1).peerId());
+    assertThat(pubsub.topics().getFirst().peers()).containsExactly(cluster.node(1).peerId());
   }
 
   @Test

@@ -63,7 +63,7 @@ class ValidationFloodAttackTest {
 
     assertThat(node.router.stats().throttled()).isEqualTo(throttled);
     assertThat(honest.paused).isTrue();
-    pending.get(pending.size() - 1).complete(Validation.ACCEPT);
+    pending.getLast().complete(Validation.ACCEPT);
     assertThat(honest.paused).isFalse();
   }
 
@@ -82,7 +82,7 @@ class ValidationFloodAttackTest {
   void only_one_decoded_rpc_waits_for_the_next_turn() {
     byte[][] copies = new byte[2 * RpcHandler.MESSAGES_PER_TICK][];
     Arrays.fill(copies, RawRpcs.message("news", "again"));
-    List<TestPeer> peers = IntStream.range(0, 10).mapToObj(i -> TestPeer.of(node)).toList();
+    List<TestPeer> peers = IntStream.range(0, 10).mapToObj(_ -> TestPeer.of(node)).toList();
 
     peers.forEach(peer -> peer.say(copies));
 

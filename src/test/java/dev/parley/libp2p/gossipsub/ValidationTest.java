@@ -26,7 +26,7 @@ class ValidationTest {
   private final List<Promise<Validation>> judgements = new ArrayList<>();
 
   private void judgeLater() {
-    topic.validator(message -> {
+    topic.validator(_ -> {
       Promise<Validation> promise = Promise.promise();
       judgements.add(promise);
       return promise.future();
@@ -50,7 +50,7 @@ class ValidationTest {
     sender.say(RawRpcs.message("news", "hello"));
     assertThat(node.received).isEmpty();
     assertThat(other.news()).isEmpty();
-    judgements.get(0).complete(Validation.ACCEPT);
+    judgements.getFirst().complete(Validation.ACCEPT);
 
     assertThat(node.received).containsExactly("hello");
     assertThat(other.news()).containsExactly("MESSAGE news hello");
@@ -64,7 +64,7 @@ class ValidationTest {
     second.news();
     first.say(RawRpcs.message("news", "hello"));
     second.say(RawRpcs.message("news", "hello"));
-    judgements.get(0).complete(Validation.ACCEPT);
+    judgements.getFirst().complete(Validation.ACCEPT);
 
     assertThat(second.news()).isEmpty();
   }
@@ -74,7 +74,7 @@ class ValidationTest {
     judgeLater();
     TestPeer sender = TestPeer.of(node, "news");
     sender.say(RawRpcs.message("news", "hello"));
-    judgements.get(0).fail("no idea");
+    judgements.getFirst().fail("no idea");
 
     assertThat(node.received).isEmpty();
     assertThat(sender.score()).isNotNegative();
@@ -84,13 +84,13 @@ class ValidationTest {
   @Test
   void a_validator_that_throws_or_returns_null_drops_the_message() {
     TestPeer sender = TestPeer.of(node, "news");
-    topic.validator(message -> {
+    topic.validator(_ -> {
       throw new IllegalStateException("broken");
     });
     sender.say(RawRpcs.message("news", "one"));
-    topic.validator(message -> null);
+    topic.validator(_ -> null);
     sender.say(RawRpcs.message("news", "two"));
-    topic.validator(message -> Future.succeededFuture());
+    topic.validator(_ -> Future.succeededFuture());
     sender.say(RawRpcs.message("news", "three"));
 
     assertThat(node.received).isEmpty();
@@ -103,7 +103,7 @@ class ValidationTest {
     TestPeer sender = TestPeer.of(node, "news");
     sender.say(RawRpcs.message("news", "hello"));
     time.run(31_000);
-    judgements.get(0).complete(Validation.ACCEPT);
+    judgements.getFirst().complete(Validation.ACCEPT);
 
     assertThat(node.received).isEmpty();
     assertThat(node.router.stats().pendingValidations()).isZero();
@@ -148,7 +148,7 @@ class ValidationTest {
 
   @Test
   void a_handler_that_throws_does_not_keep_others_from_getting_the_message() {
-    topic.handler(message -> {
+    topic.handler(_ -> {
       throw new IllegalStateException("broken");
     });
     TestPeer sender = TestPeer.of(node, "news");
@@ -165,14 +165,14 @@ class ValidationTest {
     TestPeer sender = TestPeer.of(node, "news");
     sender.say(RawRpcs.message("news", "hello"));
     topic.leave();
-    judgements.get(0).complete(Validation.ACCEPT);
+    judgements.getFirst().complete(Validation.ACCEPT);
 
     assertThat(node.received).isEmpty();
   }
 
   @Test
   void a_validator_may_leave_the_topic_and_close_everything() {
-    topic.handler(message -> node.router.close());
+    topic.handler(_ -> node.router.close());
     TestPeer sender = TestPeer.of(node, "news");
     sender.say(messages(0, 3));
 

@@ -134,8 +134,9 @@ class ClosingTest {
     hosts.await(ann.close());
 
     assertThat(hosts.failure(ann.connect(SimHosts.address(bob)))).isEqualTo(Reason.CLOSED);
-    assertThat(hosts.failure(ann.connect(bob.addresses().get(0)))).isEqualTo(Reason.CLOSED);
-    assertThat(hosts.failure(bob.connect(ann.addresses().get(0)))).isEqualTo(Reason.UNREACHABLE);
+    assertThat(hosts.failure(ann.connect(bob.addresses().getFirst()))).isEqualTo(Reason.CLOSED);
+    assertThat(hosts.failure(bob.connect(ann.addresses().getFirst())))
+        .isEqualTo(Reason.UNREACHABLE);
     assertThat(ann.close().isComplete()).isTrue();
   }
 

@@ -49,7 +49,7 @@ class ConnectFloodAttackTest {
   void a_flood_from_one_machine_costs_little_and_others_are_served(Vertx vertx) throws Exception {
     Host victim = start(vertx);
     Host honest = start(vertx);
-    Multiaddr address = victim.addresses().get(0);
+    Multiaddr address = victim.addresses().getFirst();
     long before = Heap.used();
     long start = System.nanoTime();
     ArrayDeque<Socket> open = new ArrayDeque<>();

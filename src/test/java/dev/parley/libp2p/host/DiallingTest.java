@@ -163,7 +163,7 @@ class DiallingTest {
   @Test
   void a_host_does_not_dial_its_own_addresses_for_others() {
     Host ann = hosts.host(1);
-    know(ann, peer(2), ann.addresses().get(0));
+    know(ann, peer(2), ann.addresses().getFirst());
 
     assertThat(hosts.failure(ann.connect(peer(2)))).isEqualTo(Reason.UNREACHABLE);
     assertThat(ann.stats().dialsFailed()).isZero();

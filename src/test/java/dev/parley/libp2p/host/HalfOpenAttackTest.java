@@ -35,7 +35,7 @@ class HalfOpenAttackTest {
 
   @Test
   void one_silent_machine_keeps_nobody_out() {
-    attack(50, 4, link -> {});
+    attack(50, 4, _ -> {});
 
     assertThat(millisToConnect()).isLessThan(1_000);
     assertThat(hosts.network.openLinks(SimHosts.ip(1))).isLessThan(50);
@@ -43,7 +43,7 @@ class HalfOpenAttackTest {
 
   @Test
   void silent_links_are_closed_after_a_while() {
-    attack(50, 1, link -> {});
+    attack(50, 1, _ -> {});
     hosts.time.run(1_000);
     assertThat(victim.stats().upgrading()).isEqualTo(1);
 
@@ -55,7 +55,7 @@ class HalfOpenAttackTest {
 
   @Test
   void many_silent_machines_delay_others_only_for_seconds() {
-    besiege(link -> {});
+    besiege(_ -> {});
 
     assertThat(millisToConnect()).isLessThan(10_000);
   }
@@ -97,7 +97,7 @@ class HalfOpenAttackTest {
   private void attack(int machine, int links, Consumer<RawConnection> opening) {
     Transport transport = hosts.network.transport(hosts.time.loop(), SimHosts.ip(machine));
     for (int i = 0; i < links; i++) {
-      transport.dial(victim.addresses().get(0), 5_000).onSuccess(opening::accept);
+      transport.dial(victim.addresses().getFirst(), 5_000).onSuccess(opening::accept);
     }
   }
 

@@ -56,7 +56,9 @@ class HostFuzzTest {
     byte[] said = recorded(true);
     search(() -> {
       Transport machine = hosts.network.transport(hosts.time.loop(), nextMachine());
-      machine.dial(victim.addresses().get(0), 5_000).onSuccess(link -> say(link, damaged(said)));
+      machine
+          .dial(victim.addresses().getFirst(), 5_000)
+          .onSuccess(link -> say(link, damaged(said)));
     });
   }
 
@@ -221,7 +223,7 @@ class HostFuzzTest {
         Proxy.newProxyInstance(
             RawConnection.class.getClassLoader(),
             new Class<?>[] {RawConnection.class},
-            (proxy, method, arguments) -> {
+            (_, method, arguments) -> {
               if (method.getName().equals("write")) {
                 said.writeBytes(ByteBufUtil.getBytes((ByteBuf) arguments[0]));
               }

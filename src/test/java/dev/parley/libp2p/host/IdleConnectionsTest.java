@@ -42,7 +42,7 @@ class IdleConnectionsTest {
     for (int i = 0; i < CONNECTIONS; i++) {
       clients.add(start(vertx));
     }
-    Multiaddr address = server.addresses().get(0);
+    Multiaddr address = server.addresses().getFirst();
     long before = Heap.used();
 
     for (Host client : clients) {

@@ -99,7 +99,7 @@ class ManyConnectionsAttackTest {
 
   private Stream track(Stream stream) {
     open.add(stream);
-    return stream.closeHandler(cause -> open.remove(stream));
+    return stream.closeHandler(_ -> open.remove(stream));
   }
 
   /** Streams to the victim that nobody reads yet. */

@@ -66,7 +66,7 @@ class PeerHostTest {
   void a_host_with_an_unexpected_peer_id_is_disconnected() {
     Host ann = hosts.host(1);
     Host bob = hosts.host(2);
-    Multiaddr wrong = bob.addresses().get(0).withPeer(SimHosts.key(3).peerId());
+    Multiaddr wrong = bob.addresses().getFirst().withPeer(SimHosts.key(3).peerId());
 
     assertThat(hosts.failure(ann.connect(wrong))).isEqualTo(Reason.IDENTITY);
     hosts.time.run(1_000);
@@ -78,7 +78,7 @@ class PeerHostTest {
   void a_host_does_not_connect_to_itself() {
     Host ann = hosts.host(1);
 
-    assertThat(hosts.failure(ann.connect(ann.addresses().get(0)))).isEqualTo(Reason.IDENTITY);
+    assertThat(hosts.failure(ann.connect(ann.addresses().getFirst()))).isEqualTo(Reason.IDENTITY);
     assertThat(hosts.failure(ann.connect(ann.peerId()))).isEqualTo(Reason.IDENTITY);
     assertThat(ann.connections()).isEmpty();
   }
@@ -144,7 +144,7 @@ class PeerHostTest {
     assertThat(hosts.failure(ann.open(bob.peerId(), OTHER, "/more/1.0.0")))
         .isEqualTo(Reason.UNSUPPORTED);
     Stream lazy = hosts.await(ann.open(bob.peerId(), OTHER));
-    lazy.closeHandler(cause -> events.add("closed"));
+    lazy.closeHandler(_ -> events.add("closed"));
     hosts.until(() -> events.contains("closed"));
     assertThat(said(ann, bob, "still here")).isEqualTo("still here");
   }
@@ -153,12 +153,12 @@ class PeerHostTest {
   void streams_of_one_protocol_are_limited_in_number() {
     Host ann = hosts.host(1);
     Host bob = hosts.host(2);
-    bob.handle(ECHO, new StreamLimits(2, 2), stream -> {});
+    bob.handle(ECHO, new StreamLimits(2, 2), _ -> {});
     hosts.connect(ann, bob);
     List<Stream> open = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
       Stream stream = hosts.await(ann.open(bob.peerId(), ECHO));
-      stream.closeHandler(cause -> open.remove(stream));
+      stream.closeHandler(_ -> open.remove(stream));
       open.add(stream);
     }
 
@@ -166,10 +166,10 @@ class PeerHostTest {
 
     assertThat(open).hasSize(2);
     assertThat(bob.stats().refused()).containsEntry(Refusal.STREAMS, 1L);
-    open.get(0).reset();
+    open.getFirst().reset();
     hosts.time.run(1_000);
     Stream next = hosts.await(ann.open(bob.peerId(), ECHO));
-    next.closeHandler(cause -> events.add("closed"));
+    next.closeHandler(_ -> events.add("closed"));
     hosts.time.run(1_000);
     assertThat(events).isEmpty();
   }
@@ -179,7 +179,7 @@ class PeerHostTest {
     Host ann = hosts.host(1);
     Host bob = hosts.host(2);
     echo(bob);
-    ann.handle(ECHO, new StreamLimits(1, 1), stream -> {});
+    ann.handle(ECHO, new StreamLimits(1, 1), _ -> {});
     hosts.connect(ann, bob);
 
     hosts.await(ann.open(bob.peerId(), ECHO));
@@ -195,12 +195,12 @@ class PeerHostTest {
     bob.handle(
         OTHER,
         StreamLimits.DEFAULT,
-        stream -> {
+        _ -> {
           throw new IllegalStateException("a bug");
         });
     hosts.connect(ann, bob);
     Stream stream = hosts.await(ann.open(bob.peerId(), OTHER));
-    stream.closeHandler(cause -> events.add("closed"));
+    stream.closeHandler(_ -> events.add("closed"));
 
     hosts.until(() -> events.contains("closed"));
 

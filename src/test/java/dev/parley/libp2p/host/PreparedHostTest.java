@@ -29,7 +29,7 @@ class PreparedHostTest {
   @Test
   void protocols_registered_in_advance_are_in_the_first_identify_answer() {
     Host ann = hosts.host(1);
-    Host bob = start("10.0.0.2", host -> host.handle("/news/1.0.0", StreamLimits.DEFAULT, s -> {}));
+    Host bob = start("10.0.0.2", host -> host.handle("/news/1.0.0", StreamLimits.DEFAULT, _ -> {}));
 
     Connection connection = hosts.await(ann.connect(at(bob)));
     hosts.until(() -> connection.info() != null);
@@ -42,7 +42,7 @@ class PreparedHostTest {
     Future<Host> failed =
         begin(
             "10.0.0.2",
-            host -> {
+            _ -> {
               throw new IllegalStateException("not today");
             });
     hosts.until(failed::isComplete);
@@ -53,11 +53,11 @@ class PreparedHostTest {
 
   @Test
   void a_host_behind_nat_announces_the_address_that_several_networks_observe() {
-    Host ann = start("81.2.3.4", host -> {});
+    Host ann = start("81.2.3.4", _ -> {});
     assertThat(ann.addresses()).containsExactly(INSIDE);
 
     for (int n = 1; n <= 6; n++) {
-      Host peer = start(n * 10 + ".7.7.7", host -> {});
+      Host peer = start(n * 10 + ".7.7.7", _ -> {});
       hosts.await(peer.connect(OUTSIDE.withPeer(ann.peerId())));
     }
     hosts.until(() -> ann.addresses().size() > 1);

@@ -71,7 +71,7 @@ final class SimHosts {
   }
 
   static Multiaddr address(Host host) {
-    return host.addresses().get(0).withPeer(host.peerId());
+    return host.addresses().getFirst().withPeer(host.peerId());
   }
 
   Connection connect(Host from, Host to) {

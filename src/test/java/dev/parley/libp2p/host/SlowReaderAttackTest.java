@@ -81,12 +81,12 @@ class SlowReaderAttackTest {
     while (!stream.writeQueueFull()) {
       send(stream);
     }
-    stream.drainHandler(room -> sendCarefully(stream));
+    stream.drainHandler(_ -> sendCarefully(stream));
   }
 
   /** 256 MB, without a thought for who reads it. */
   private void sendCarelessly(Stream stream) {
-    stream.closeHandler(cause -> {});
+    stream.closeHandler(_ -> {});
     for (int i = 0; i < 128; i++) {
       send(stream);
     }

@@ -88,7 +88,7 @@ class StreamFloodAttackTest {
   }
 
   private void flood(String protocol, int count, int millisBetween) {
-    attacker.handle(protocol, new StreamLimits(0, FLOOD), stream -> {});
+    attacker.handle(protocol, new StreamLimits(0, FLOOD), _ -> {});
     Connection connection = hosts.connect(attacker, victim);
     for (int i = 0; i < count; i++) {
       Future<Stream> opened = connection.open(List.of(protocol));

@@ -57,7 +57,7 @@ class TcpHostTest {
     Host bob = host("/ip4/127.0.0.1/tcp/0", KeyType.SECP256K1);
     Host ann = host("/ip4/127.0.0.1/tcp/0", KeyType.ED25519);
 
-    assertThat(said(ann, bob.addresses().get(0).withPeer(bob.peerId()))).isEqualTo("hello");
+    assertThat(said(ann, bob.addresses().getFirst().withPeer(bob.peerId()))).isEqualTo("hello");
   }
 
   @Test
@@ -66,7 +66,7 @@ class TcpHostTest {
     Host bob = host("/ip6/::1/tcp/0", KeyType.ED25519);
     Host ann = host("/ip6/::1/tcp/0", KeyType.ED25519);
 
-    assertThat(said(ann, bob.addresses().get(0).withPeer(bob.peerId()))).isEqualTo("hello");
+    assertThat(said(ann, bob.addresses().getFirst().withPeer(bob.peerId()))).isEqualTo("hello");
   }
 
   @Test
@@ -81,7 +81,7 @@ class TcpHostTest {
   void a_host_is_dialled_by_name() throws Exception {
     Host bob = host("/ip4/127.0.0.1/tcp/0", KeyType.ED25519);
     Host ann = host("/ip4/127.0.0.1/tcp/0", KeyType.ED25519);
-    int port = bob.addresses().get(0).port();
+    int port = bob.addresses().getFirst().port();
 
     assertThat(said(ann, Multiaddr.parse("/dns4/localhost/tcp/" + port))).isEqualTo("hello");
   }
@@ -100,7 +100,7 @@ class TcpHostTest {
     assumeTrue(NetworkInterface.getByInetAddress(InetAddress.getByName("::1")) != null);
     Host ann = host("/ip4/127.0.0.1/tcp/0", KeyType.ED25519);
     Host bob = host("/ip6/::/tcp/0", KeyType.ED25519);
-    int port = bob.addresses().get(0).port();
+    int port = bob.addresses().getFirst().port();
     onLoop(bob, bob::close);
 
     await(
@@ -121,7 +121,7 @@ class TcpHostTest {
   void a_port_that_is_taken_stops_the_start() throws Exception {
     Host host = host("/ip4/127.0.0.1/tcp/0", KeyType.ED25519);
 
-    assertThatThrownBy(() -> host(host.addresses().get(0).toString(), KeyType.ED25519))
+    assertThatThrownBy(() -> host(host.addresses().getFirst().toString(), KeyType.ED25519))
         .cause()
         .isInstanceOf(Libp2pException.class)
         .hasMessageContaining("cannot listen on");
@@ -131,7 +131,7 @@ class TcpHostTest {
   void a_host_starts_again_on_its_port() throws Exception {
     Host bob = host("/ip4/127.0.0.1/tcp/" + FreePort.next(), KeyType.ED25519);
     Host ann = host("/ip4/127.0.0.1/tcp/0", KeyType.ED25519);
-    Multiaddr address = bob.addresses().get(0);
+    Multiaddr address = bob.addresses().getFirst();
     said(ann, address);
     onLoop(bob, bob::close);
     FreePort.awaitRefusal(address.port());
@@ -145,7 +145,7 @@ class TcpHostTest {
   void a_host_with_an_unexpected_key_is_disconnected() throws Exception {
     Host bob = host("/ip4/127.0.0.1/tcp/0", KeyType.ED25519);
     Host ann = host("/ip4/127.0.0.1/tcp/0", KeyType.ED25519);
-    Multiaddr wrong = bob.addresses().get(0).withPeer(key(KeyType.ED25519).peerId());
+    Multiaddr wrong = bob.addresses().getFirst().withPeer(key(KeyType.ED25519).peerId());
 
     assertThatThrownBy(() -> onLoop(ann, () -> ann.connect(wrong)))
         .cause()
@@ -180,7 +180,7 @@ class TcpHostTest {
                   }
                 }));
     Host bob = started.get();
-    Multiaddr address = bob.addresses().get(0);
+    Multiaddr address = bob.addresses().getFirst();
     Host ann = host("/ip4/127.0.0.1/tcp/0", KeyType.ED25519);
 
     assertThat(said(ann, address)).isEqualTo("hello");
@@ -217,7 +217,7 @@ class TcpHostTest {
                         OptionsEditor.with(ConnectionLimits.DEFAULT, "pendingInbound", 4))));
     echo(bob);
     Host ann = host("/ip4/127.0.0.1/tcp/0", KeyType.ED25519);
-    Multiaddr address = bob.addresses().get(0);
+    Multiaddr address = bob.addresses().getFirst();
     List<Socket> silent = new ArrayList<>();
     for (int i = 0; i < 12; i++) {
       Socket socket = new Socket();

@@ -66,7 +66,7 @@ class TrimmingTest {
 
   @Test
   void connections_without_streams_are_closed_first() {
-    busy.handle(TALK, StreamLimits.DEFAULT, stream -> stream.handler(bytes -> {}));
+    busy.handle(TALK, StreamLimits.DEFAULT, stream -> stream.handler(_ -> {}));
     connect(6);
     for (int i = 0; i < 2; i++) {
       hosts.await(others.get(i).open(busy.peerId(), TALK));
@@ -81,7 +81,7 @@ class TrimmingTest {
 
   @Test
   void least_recently_used_connections_are_closed_first() {
-    busy.handle(TALK, StreamLimits.DEFAULT, stream -> stream.handler(bytes -> {}));
+    busy.handle(TALK, StreamLimits.DEFAULT, stream -> stream.handler(_ -> {}));
     connect(6);
     hosts.time.run(30_000);
     for (int i = 0; i < 2; i++) {

@@ -256,6 +256,6 @@ class IdentifyBombAttackTest {
   }
 
   private static byte[][] frames(byte[] frame, int times) {
-    return IntStream.range(0, times).mapToObj(i -> frame).toArray(byte[][]::new);
+    return IntStream.range(0, times).mapToObj(_ -> frame).toArray(byte[][]::new);
   }
 }

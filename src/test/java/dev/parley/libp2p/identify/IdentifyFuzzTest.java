@@ -63,7 +63,7 @@ class IdentifyFuzzTest {
     message.publicKey = key.publicKey().encoded();
     message.listenAddresses.addAll(addresses);
     message.protocols.addAll(List.of("/ipfs/id/1.0.0", "/meshsub/1.2.0", "/ä/1"));
-    message.observedAddress = addresses.get(0);
+    message.observedAddress = addresses.getFirst();
     message.protocolVersion = "ipfs/0.1.0";
     message.agentVersion = "fuzz/1";
     message.signedPeerRecord = record.seal(key).encoded();

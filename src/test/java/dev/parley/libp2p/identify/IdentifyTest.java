@@ -71,13 +71,13 @@ class IdentifyTest {
           }
         });
 
-    host.handle("/one/1", StreamLimits.DEFAULT, stream -> {});
+    host.handle("/one/1", StreamLimits.DEFAULT, _ -> {});
     cluster.run(500);
-    host.handle("/two/1", StreamLimits.DEFAULT, stream -> {});
+    host.handle("/two/1", StreamLimits.DEFAULT, _ -> {});
     cluster.run(5_000);
 
     assertThat(news).hasSize(1);
-    assertThat(news.get(0).protocols()).contains("/one/1", "/two/1");
+    assertThat(news.getFirst().protocols()).contains("/one/1", "/two/1");
   }
 
   @Test
@@ -92,10 +92,10 @@ class IdentifyTest {
           if (++pushes[0] == 1) {
             stream.reset();
           } else {
-            stream.handler(bytes -> {}).endHandler(end -> stream.end());
+            stream.handler(_ -> {}).endHandler(_ -> stream.end());
           }
         });
-    host.handle("/one/1", StreamLimits.DEFAULT, stream -> {});
+    host.handle("/one/1", StreamLimits.DEFAULT, _ -> {});
     cluster.run(30_000);
 
     assertThat(pushes[0]).isEqualTo(2);
@@ -113,7 +113,7 @@ class IdentifyTest {
           pushes[0]++;
           stream.reset();
         });
-    host.handle("/one/1", StreamLimits.DEFAULT, stream -> {});
+    host.handle("/one/1", StreamLimits.DEFAULT, _ -> {});
     cluster.run(600_000);
 
     assertThat(pushes[0]).isEqualTo(3);
@@ -126,7 +126,7 @@ class IdentifyTest {
     cluster.run(1_000);
     long refused = other.stats().refused().values().stream().mapToLong(Long::longValue).sum();
 
-    host.handle("/one/1", StreamLimits.DEFAULT, stream -> {});
+    host.handle("/one/1", StreamLimits.DEFAULT, _ -> {});
     cluster.run(5_000);
     assertThat(other.stats().refused().values().stream().mapToLong(Long::longValue).sum())
         .isEqualTo(refused);
@@ -189,14 +189,14 @@ class IdentifyTest {
   void addresses_may_name_their_own_peer_and_nobody_else() {
     IdentifyMessage message = pair.message();
     message.listenAddresses.clear();
-    message.listenAddresses.add(TestPair.addresses(1).get(0).withPeer(other.peerId()));
-    message.listenAddresses.add(TestPair.addresses(2).get(0).withPeer(host.peerId()));
-    message.observedAddress = TestPair.addresses(3).get(0).withPeer(host.peerId());
+    message.listenAddresses.add(TestPair.addresses(1).getFirst().withPeer(other.peerId()));
+    message.listenAddresses.add(TestPair.addresses(2).getFirst().withPeer(host.peerId()));
+    message.observedAddress = TestPair.addresses(3).getFirst().withPeer(host.peerId());
     pair.answerWith(message.encoded());
 
     PeerInfo info = pair.identified();
     assertThat(info.addresses()).isEqualTo(TestPair.addresses(1));
-    assertThat(info.observedAddress().withoutPeer()).isEqualTo(TestPair.addresses(3).get(0));
+    assertThat(info.observedAddress().withoutPeer()).isEqualTo(TestPair.addresses(3).getFirst());
   }
 
   @Test
@@ -254,7 +254,7 @@ class IdentifyTest {
         new TestPair(
             new SimSwarm(1).withOptions(options -> options.withAnnounce(Arrays.asList(many))));
     for (int i = 0; i < 200; i++) {
-      talkative.host.handle("/protocol/" + i, StreamLimits.DEFAULT, stream -> {});
+      talkative.host.handle("/protocol/" + i, StreamLimits.DEFAULT, _ -> {});
     }
 
     byte[] said = new LocalPeerInfo(talkative.host, "parley").to(many[0]);
@@ -276,7 +276,7 @@ class IdentifyTest {
     pair.identified();
 
     assertThat(host.addressBook().addresses(other.peerId()))
-        .contains(TestPair.addresses(1).get(0))
+        .contains(TestPair.addresses(1).getFirst())
         .doesNotContain(router, Multiaddr.parse("/ip4/127.0.0.1/tcp/22"));
   }
 

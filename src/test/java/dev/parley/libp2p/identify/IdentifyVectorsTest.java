@@ -49,7 +49,7 @@ class IdentifyVectorsTest {
     IdentifyMessage message = IdentifyMessage.decode(hex("/identify/message"));
 
     assertThat(message.publicKey).isEqualTo(KEY.publicKey().encoded());
-    assertThat(message.listenAddresses).containsExactly(ADDRESSES.get(0));
+    assertThat(message.listenAddresses).containsExactly(ADDRESSES.getFirst());
     assertThat(message.observedAddress).hasToString("/ip4/127.0.0.1/tcp/5555");
     assertThat(message.protocols).containsExactly("/ipfs/id/1.0.0", "/ipfs/ping/1.0.0");
     assertThat(message.protocolVersion).isEqualTo("ipfs/0.1.0");

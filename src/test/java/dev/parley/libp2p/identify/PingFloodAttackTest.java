@@ -98,7 +98,7 @@ class PingFloodAttackTest {
             stream.write(questions.copy());
           }
         };
-    stream.drainHandler(drained -> more.run());
+    stream.drainHandler(_ -> more.run());
     more.run();
   }
 }

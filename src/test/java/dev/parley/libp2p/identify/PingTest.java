@@ -50,7 +50,7 @@ class PingTest {
     serve(stream -> stream.handler(stream::write));
     pair.connect();
     List<Future<Long>> pings =
-        IntStream.range(0, 20).mapToObj(i -> host.ping(other.peerId())).toList();
+        IntStream.range(0, 20).mapToObj(_ -> host.ping(other.peerId())).toList();
 
     for (Future<Long> ping : pings) {
       assertThat(cluster.await(ping)).isBetween(ROUND_TRIP, 2 * ROUND_TRIP);
@@ -123,7 +123,7 @@ class PingTest {
 
   @Test
   void a_peer_that_resets_every_ping_is_asked_twice_at_most() {
-    serve(stream -> stream.handler(question -> stream.reset()));
+    serve(stream -> stream.handler(_ -> stream.reset()));
     pair.connect();
 
     assertThat(failure(host.ping(other.peerId()))).isEqualTo(Reason.RESET);
@@ -133,7 +133,7 @@ class PingTest {
 
   @Test
   void a_ping_to_a_silent_peer_times_out_without_a_disconnect() {
-    serve(stream -> stream.handler(question -> {}));
+    serve(stream -> stream.handler(_ -> {}));
     Connection connection = pair.connect();
     Future<Long> first = host.ping(other.peerId());
     cluster.run(9_000);
@@ -154,7 +154,7 @@ class PingTest {
 
   @Test
   void a_wrong_echo_is_refused() {
-    serve(stream -> stream.handler(question -> stream.write(Buffer.buffer(new byte[32]))));
+    serve(stream -> stream.handler(_ -> stream.write(Buffer.buffer(new byte[32]))));
     Connection connection = pair.connect();
 
     assertThat(failure(host.ping(other.peerId()))).isEqualTo(Reason.VIOLATION);
@@ -175,19 +175,19 @@ class PingTest {
 
   @Test
   void pings_above_the_limit_are_refused() {
-    serve(stream -> stream.handler(question -> {}));
+    serve(stream -> stream.handler(_ -> {}));
     pair.connect();
     List<Future<Long>> pings =
         IntStream.range(0, Pinger.MAX_WAITING + 2)
-            .mapToObj(i -> host.ping(other.peerId()))
+            .mapToObj(_ -> host.ping(other.peerId()))
             .toList();
 
-    assertThat(failure(pings.get(pings.size() - 1))).isEqualTo(Reason.LIMIT);
+    assertThat(failure(pings.getLast())).isEqualTo(Reason.LIMIT);
   }
 
   @Test
   void pings_under_way_end_with_the_host() {
-    serve(stream -> stream.handler(question -> {}));
+    serve(stream -> stream.handler(_ -> {}));
     pair.connect();
     Future<Long> first = host.ping(other.peerId());
     Future<Long> second = host.ping(other.peerId());

@@ -67,7 +67,7 @@ final class TestPair {
 
   static void write(Stream stream, byte[]... frames) {
     FramedStream framed = new FramedStream(stream, FramedStream.Prefix.VARINT, 1 << 20);
-    framed.handler(unexpected -> {});
+    framed.handler(_ -> {});
     for (byte[] frame : frames) {
       framed.write(Buffer.buffer(frame));
     }

@@ -65,7 +65,7 @@ final class JavaPeer implements AutoCloseable {
 
   /** Where it listens, with its id at the end. */
   Multiaddr address() {
-    return call(host, () -> host.addresses().get(0)).withPeer(id());
+    return call(host, () -> host.addresses().getFirst()).withPeer(id());
   }
 
   Host host() {

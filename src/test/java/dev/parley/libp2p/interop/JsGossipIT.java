@@ -58,13 +58,13 @@ class JsGossipIT {
     here.publish("from java");
     js.publish(TOPIC, "from js");
 
-    Heard there = js.messages(TOPIC, 1).get(0);
+    Heard there = js.messages(TOPIC, 1).getFirst();
     assertThat(there.text()).isEqualTo("from java");
     assertThat(there.from()).isEqualTo(java.id().toString());
     assertThat(there.author()).isEqualTo(signed ? java.id().toString() : null);
     assertThat(there.id()).isEqualTo(HexFormat.of().formatHex(blake3("from java")));
     assertThat(here.texts(1)).containsExactly("from js");
-    PubSubMessage heard = here.delivered().get(0);
+    PubSubMessage heard = here.delivered().getFirst();
     assertThat(heard.receivedFrom()).isEqualTo(js.id());
     assertThat(heard.from()).isEqualTo(signed ? js.id() : null);
     assertThat(heard.id()).isEqualTo(blake3("from js"));

@@ -74,7 +74,7 @@ final class JsProcess implements AutoCloseable {
     long number = send(name, arguments, answer);
     try {
       return answer.get(patienceSeconds, TimeUnit.SECONDS);
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       throw failed(name, "did not answer in " + patienceSeconds + " s", null);
     } catch (ExecutionException e) {
       throw failed(name, "failed: " + e.getCause().getMessage(), null);
@@ -144,7 +144,7 @@ final class JsProcess implements AutoCloseable {
     process.destroyForcibly();
     try {
       process.waitFor();
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

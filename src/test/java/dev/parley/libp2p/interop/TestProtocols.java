@@ -51,7 +51,7 @@ public final class TestProtocols {
   private static void takeUpload(Stream stream) {
     MessageDigest hash = Digests.newSha256();
     stream.handler(chunk -> hash.update(chunk.getBytes()));
-    stream.endHandler(end -> {
+    stream.endHandler(_ -> {
       stream.write(Buffer.buffer(hash.digest()));
       stream.end();
     });
@@ -70,7 +70,7 @@ public final class TestProtocols {
   private static void countBytes(Stream stream) {
     long[] count = new long[1];
     stream.handler(chunk -> count[0] += chunk.length());
-    stream.endHandler(end -> {
+    stream.endHandler(_ -> {
       stream.write(Buffer.buffer().appendLong(count[0]));
       stream.end();
     });
@@ -80,7 +80,7 @@ public final class TestProtocols {
     FramedStream frames = new FramedStream(stream, FramedStream.Prefix.INT32, MAX_REQUEST);
     frames.handler(
         request -> frames.write(encode(Map.of("answer", decode(request, Object.class)))));
-    stream.endHandler(end -> stream.end());
+    stream.endHandler(_ -> stream.end());
   }
 
   /** Sends bytes and has them sent back; fails if others come back. */
@@ -120,7 +120,7 @@ public final class TestProtocols {
     while (left > 0) {
       if (stream.writeQueueFull()) {
         long rest = left;
-        stream.drainHandler(room -> pour(stream, piece, rest));
+        stream.drainHandler(_ -> pour(stream, piece, rest));
         return;
       }
       int length = (int) Math.min(PIECE, left);
@@ -136,7 +136,7 @@ public final class TestProtocols {
     Promise<List<Long>> done = Promise.promise();
     List<Long> nanos = new ArrayList<>();
     long[] begin = {System.nanoTime()};
-    stream.handler(back -> {
+    stream.handler(_ -> {
       nanos.add(System.nanoTime() - begin[0]);
       begin[0] = System.nanoTime();
       if (nanos.size() < count) {
@@ -160,7 +160,7 @@ public final class TestProtocols {
       received[0] += chunk.length();
       hash.update(chunk.getBytes());
     });
-    stream.endHandler(end -> {
+    stream.endHandler(_ -> {
       if (received[0] == bytes) {
         done.tryComplete(HexFormat.of().formatHex(hash.digest()));
       } else {
@@ -180,7 +180,7 @@ public final class TestProtocols {
     FramedStream frames = new FramedStream(stream, FramedStream.Prefix.INT32, MAX_REQUEST);
     frames.handler(answer -> answers.add(decode(answer, new TypeReference<>() {})));
     frames.failureHandler(done::tryFail);
-    stream.endHandler(end -> done.tryComplete(answers));
+    stream.endHandler(_ -> done.tryComplete(answers));
     stream.exceptionHandler(done::tryFail);
     bodies.forEach(body -> frames.write(encode(body)));
     stream.end();
@@ -191,7 +191,7 @@ public final class TestProtocols {
     Promise<Buffer> done = Promise.promise();
     Buffer received = Buffer.buffer();
     stream.handler(received::appendBuffer);
-    stream.endHandler(end -> done.tryComplete(received));
+    stream.endHandler(_ -> done.tryComplete(received));
     stream.exceptionHandler(done::tryFail);
     return done.future();
   }
@@ -237,7 +237,7 @@ public final class TestProtocols {
     private void send() {
       while (left > 0) {
         if (stream.writeQueueFull()) {
-          stream.drainHandler(room -> send());
+          stream.drainHandler(_ -> send());
           return;
         }
         int length = (int) Math.min(PIECE, left);

@@ -26,7 +26,7 @@ class AnswerBombAttackTest {
   void an_answer_above_64_kib_is_refused() {
     byte[] large =
         new ProtoWriter().number(1, 4).bytes(99, new byte[KademliaMessage.MAX_READ]).toBytes();
-    Liar.answering(mallory, request -> large);
+    Liar.answering(mallory, _ -> large);
 
     meet();
 
@@ -36,7 +36,7 @@ class AnswerBombAttackTest {
   @Test
   void an_answer_that_announces_gigabytes_is_refused() {
     byte[] length = new ProtoWriter().varint(4L << 30).toBytes();
-    Liar.doing(mallory, (stream, request) -> stream.write(Buffer.buffer(length)));
+    Liar.doing(mallory, (stream, _) -> stream.write(Buffer.buffer(length)));
 
     meet();
 
@@ -46,7 +46,7 @@ class AnswerBombAttackTest {
   @Test
   void an_answer_to_another_request_is_refused() {
     Liar.answering(
-        mallory, r -> KademliaMessage.answer(KademliaMessage.Type.GET_VALUE, List.of()).encode());
+        mallory, _ -> KademliaMessage.answer(KademliaMessage.Type.GET_VALUE, List.of()).encode());
 
     meet();
 
@@ -57,7 +57,7 @@ class AnswerBombAttackTest {
   void a_very_slow_answer_times_out() {
     Liar.doing(
         mallory,
-        (stream, request) -> {
+        (stream, _) -> {
           stream.write(Buffer.buffer(new byte[] {50, 8}));
           mallory.host().loop().every(500, () -> stream.write(Buffer.buffer(new byte[] {0})));
         });
@@ -77,8 +77,7 @@ class AnswerBombAttackTest {
                         NumberedPeers.random(cluster.random()), NumberedPeers.everywhere(1)))));
     Liar.doing(
         mallory,
-        (stream, request) ->
-            mallory.host().loop().every(10, () -> stream.write(Buffer.buffer(frame))));
+        (stream, _) -> mallory.host().loop().every(10, () -> stream.write(Buffer.buffer(frame))));
     long before = network.kad(victim).stats().receivedBytes();
 
     meet();
@@ -117,7 +116,7 @@ class AnswerBombAttackTest {
     List<TableEntry> known = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
       PeerId bomber = NumberedPeers.near(KademliaKey.of(name), 6, swarm.random);
-      swarm.addLiar(bomber, NumberedPeers.everywhere(5_000 + i), any -> bomb(swarm));
+      swarm.addLiar(bomber, NumberedPeers.everywhere(5_000 + i), _ -> bomb(swarm));
       known.add(swarm.contact(bomber));
     }
     Lookup lookup = swarm.lookup(name);

@@ -31,7 +31,7 @@ class EclipseAttackTest {
   EclipseAttackTest() {
     for (int i = 0; i < SYBILS; i++) {
       SimSwarm.Node sybil = network.startStranger();
-      Liar.answering(sybil, request -> Liar.telling(others(sybil)));
+      Liar.answering(sybil, _ -> Liar.telling(others(sybil)));
       sybils.add(sybil);
     }
   }

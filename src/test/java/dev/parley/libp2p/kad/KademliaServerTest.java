@@ -35,8 +35,10 @@ class KademliaServerTest {
             KademliaMessage.Type.FIND_NODE,
             KademliaMessage.Type.FIND_NODE,
             KademliaMessage.Type.PING);
-    assertThat(questions.answers.get(0).closer().get(0).id()).isEqualTo(cluster.node(2).peerId());
-    assertThat(questions.answers.get(1).closer().get(0).id()).isEqualTo(cluster.node(3).peerId());
+    assertThat(questions.answers.get(0).closer().getFirst().id())
+        .isEqualTo(cluster.node(2).peerId());
+    assertThat(questions.answers.get(1).closer().getFirst().id())
+        .isEqualTo(cluster.node(3).peerId());
   }
 
   @Test
@@ -61,7 +63,7 @@ class KademliaServerTest {
     cluster.run(1_000);
 
     assertThat(questions.answers).extracting(KademliaMessage::type).containsExactly(type);
-    assertThat(questions.answers.get(0).closer()).hasSize(5);
+    assertThat(questions.answers.getFirst().closer()).hasSize(5);
   }
 
   @Test
@@ -89,8 +91,8 @@ class KademliaServerTest {
     cluster.run(1_000);
 
     assertThat(questions.answers).hasSize(1);
-    assertThat(questions.answers.get(0).type()).isEqualTo(type);
-    assertThat(questions.answers.get(0).closer()).isEmpty();
+    assertThat(questions.answers.getFirst().type()).isEqualTo(type);
+    assertThat(questions.answers.getFirst().closer()).isEmpty();
   }
 
   @Test
@@ -112,7 +114,7 @@ class KademliaServerTest {
     questions.ask(find(server.peerId()));
     cluster.run(1_000);
 
-    KademliaMessage.Peer first = questions.answers.get(0).closer().get(0);
+    KademliaMessage.Peer first = questions.answers.getFirst().closer().getFirst();
     assertThat(first.id()).isEqualTo(server.peerId());
     assertThat(first.addresses()).containsExactly(server.address().withoutPeer());
   }
@@ -176,7 +178,7 @@ class KademliaServerTest {
   }
 
   private static List<PeerId> told(RequestStream questions) {
-    return questions.answers.get(0).closer().stream().map(KademliaMessage.Peer::id).toList();
+    return questions.answers.getFirst().closer().stream().map(KademliaMessage.Peer::id).toList();
   }
 
   private static KademliaMessage find(PeerId peer) {

@@ -38,7 +38,7 @@ final class Liar {
       asked++;
       frames.write(Buffer.buffer(answer.apply(KademliaMessage.decode(request.getBytes()))));
     });
-    stream.endHandler(end -> stream.end());
+    stream.endHandler(_ -> stream.end());
   }
 
   /** Does with each stream and request whatever it likes. */

@@ -82,7 +82,7 @@ class LookupTest {
     Swarm swarm = new Swarm(8, 300);
     byte[] name = NumberedPeers.random(swarm.random).bytes();
 
-    swarm.lookup(name).run(known(swarm, swarm.peers.get(0), name));
+    swarm.lookup(name).run(known(swarm, swarm.peers.getFirst(), name));
 
     assertThat(swarm.asked).hasSize(3);
   }
@@ -95,7 +95,7 @@ class LookupTest {
   private static List<PeerId> trace(long seed) {
     Swarm swarm = new Swarm(seed, 200);
     byte[] name = NumberedPeers.random(swarm.random).bytes();
-    swarm.run(swarm.lookup(name), known(swarm, swarm.peers.get(0), name));
+    swarm.run(swarm.lookup(name), known(swarm, swarm.peers.getFirst(), name));
     return swarm.asked;
   }
 
@@ -103,7 +103,7 @@ class LookupTest {
   void at_its_deadline_a_lookup_ends_with_those_that_answered() {
     Swarm swarm = new Swarm(11, 300);
     byte[] name = NumberedPeers.random(swarm.random).bytes();
-    List<TableEntry> known = known(swarm, swarm.peers.get(0), name);
+    List<TableEntry> known = known(swarm, swarm.peers.getFirst(), name);
     List<PeerId> alive = known.subList(0, 3).stream().map(contact -> contact.peer).toList();
     swarm.dead.addAll(swarm.peers);
     swarm.dead.removeAll(alive);
@@ -125,13 +125,14 @@ class LookupTest {
 
     List<PeerId> found =
         swarm.run(
-            swarm.lookup(name, thrifty), known(swarm, swarm.peers.get(0), name).subList(15, 20));
+            swarm.lookup(name, thrifty),
+            known(swarm, swarm.peers.getFirst(), name).subList(15, 20));
 
     assertThat(swarm.asked).hasSize(7);
     assertThat(found).hasSize(7);
   }
 
   private static List<TableEntry> known(Swarm swarm, PeerId from, byte[] name) {
-    return swarm.table(from).closest(KademliaKey.of(name), Swarm.K, contact -> true);
+    return swarm.table(from).closest(KademliaKey.of(name), Swarm.K, _ -> true);
   }
 }

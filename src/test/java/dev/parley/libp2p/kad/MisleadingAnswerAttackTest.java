@@ -79,7 +79,7 @@ class MisleadingAnswerAttackTest {
   }
 
   private void tell(KademliaMessage.Peer... peers) {
-    liar = Liar.answering(mallory, request -> Liar.telling(List.of(peers)));
+    liar = Liar.answering(mallory, _ -> Liar.telling(List.of(peers)));
     cluster.await(victim.host().connect(mallory.address()));
     cluster.run(3_000);
   }

@@ -42,8 +42,8 @@ class PartialMessageAttackTest {
     Liar liar =
         Liar.doing(
             network.startStranger(),
-            (stream, request) -> {
-              open.add(stream.closeHandler(cause -> open.remove(stream)));
+            (stream, _) -> {
+              open.add(stream.closeHandler(_ -> open.remove(stream)));
               stream.write(Buffer.buffer(RequestStream.frame(Liar.telling(List.of()))));
               stream.write(Buffer.buffer(partial(KademliaMessage.MAX_READ)));
             });

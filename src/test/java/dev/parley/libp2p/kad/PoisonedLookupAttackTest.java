@@ -25,7 +25,7 @@ class PoisonedLookupAttackTest {
     List<TableEntry> known = new ArrayList<>(known());
     for (int i = 0; i < 3; i++) {
       PeerId liar = NumberedPeers.near(target, 8, swarm.random);
-      swarm.addLiar(liar, NumberedPeers.everywhere(5_000 + i), any -> phantoms(20));
+      swarm.addLiar(liar, NumberedPeers.everywhere(5_000 + i), _ -> phantoms(20));
       known.add(swarm.contact(liar));
     }
     Lookup lookup = swarm.lookup(name);
@@ -40,7 +40,7 @@ class PoisonedLookupAttackTest {
   @Test
   void a_liar_that_always_knows_a_closer_peer_cannot_prolong_a_lookup() {
     PeerId liar = NumberedPeers.near(target, 8, swarm.random);
-    swarm.addLiar(liar, NumberedPeers.everywhere(5_000), any -> phantoms(2_000));
+    swarm.addLiar(liar, NumberedPeers.everywhere(5_000), _ -> phantoms(2_000));
     List<TableEntry> known = new ArrayList<>(known());
     known.add(swarm.contact(liar));
     Lookup lookup = swarm.lookup(name);
@@ -57,7 +57,7 @@ class PoisonedLookupAttackTest {
     for (int i = 1; i <= 40; i++) {
       PeerId sybil = NumberedPeers.near(target, SHARED_BITS, swarm.random);
       Multiaddr address = NumberedPeers.tcp("198.51.100." + i, 4001);
-      swarm.addLiar(sybil, address, any -> sybils.subList(0, 20));
+      swarm.addLiar(sybil, address, _ -> sybils.subList(0, 20));
       sybils.add(new PeerAddresses(sybil, List.of(address)));
     }
     List<TableEntry> known = new ArrayList<>(known());
@@ -76,7 +76,7 @@ class PoisonedLookupAttackTest {
     for (int i = 1; i <= 40; i++) {
       PeerId sybil = NumberedPeers.near(target, SHARED_BITS, swarm.random);
       Multiaddr real = NumberedPeers.tcp("198.51.100." + i, 4001);
-      swarm.addLiar(sybil, real, any -> sybils.subList(0, 20));
+      swarm.addLiar(sybil, real, _ -> sybils.subList(0, 20));
       sybils.add(new PeerAddresses(sybil, List.of(NumberedPeers.everywhere(6_000 + i), real)));
     }
     List<TableEntry> known = new ArrayList<>(known());
@@ -91,13 +91,13 @@ class PoisonedLookupAttackTest {
 
   @Test
   void wrong_addresses_that_arrive_first_do_not_hide_a_peer() {
-    PeerId victim = swarm.nearest(name).get(0);
+    PeerId victim = swarm.nearest(name).getFirst();
     PeerId liar = NumberedPeers.near(target, 8, swarm.random);
     Multiaddr nowhere = NumberedPeers.tcp("203.0.113.5", 9);
     swarm.addLiar(
         liar,
         NumberedPeers.everywhere(5_000),
-        any -> List.of(new PeerAddresses(victim, List.of(nowhere))));
+        _ -> List.of(new PeerAddresses(victim, List.of(nowhere))));
     List<TableEntry> known = new ArrayList<>();
     known.add(swarm.contact(liar));
     known.addAll(known().subList(18, 20));
@@ -109,7 +109,7 @@ class PoisonedLookupAttackTest {
 
   private List<TableEntry> known() {
     List<TableEntry> known =
-        swarm.table(swarm.peers.get(0)).closest(target, Swarm.K, contact -> true);
+        swarm.table(swarm.peers.getFirst()).closest(target, Swarm.K, _ -> true);
     return known.subList(0, Math.min(20, known.size()));
   }
 

@@ -17,8 +17,8 @@ final class RequestStream {
 
   private RequestStream(Stream stream) {
     this.stream = stream;
-    stream.exceptionHandler(failure -> {});
-    stream.closeHandler(cause -> closed = true);
+    stream.exceptionHandler(_ -> {});
+    stream.closeHandler(_ -> closed = true);
     new FramedStream(stream, FramedStream.Prefix.VARINT, KademliaMessage.MAX_WRITTEN)
         .handler(answer -> answers.add(KademliaMessage.decode(answer.getBytes())));
   }

@@ -75,7 +75,7 @@ class RoutingTableTest {
     }
     bucket.removeIf(contact -> !contact.isSuspect());
     bucket.sort((left, right) -> Long.compare(left.suspectSince(), right.suspectSince()));
-    return bucket.isEmpty() ? null : bucket.get(0);
+    return bucket.isEmpty() ? null : bucket.getFirst();
   }
 
   private static void check(

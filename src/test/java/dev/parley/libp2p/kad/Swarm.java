@@ -137,7 +137,7 @@ final class Swarm {
     if (liars.containsKey(peer)) {
       return liars.get(peer).apply(name);
     }
-    return table(peer).closest(KademliaKey.of(name), K, contact -> true).stream()
+    return table(peer).closest(KademliaKey.of(name), K, _ -> true).stream()
         .map(contact -> new PeerAddresses(contact.peer, contact.addresses()))
         .toList();
   }

@@ -121,7 +121,7 @@ class MultistreamTest {
   @Test
   void data_after_the_negotiation_stays_for_the_next_reader() {
     StringBuilder[] read = {null};
-    answer("/noise").onSuccess(agreed -> read[0] = LinkPair.readText(pair.far));
+    answer("/noise").onSuccess(_ -> read[0] = LinkPair.readText(pair.far));
     pair.near.write(LinkPair.hex(HEADER + NOISE + "6d657373616765206f6e65"));
     pair.settle();
     assertThat(read[0]).hasToString("message one");
@@ -132,7 +132,7 @@ class MultistreamTest {
     Future<String> proposed = propose("/noise");
     Future<String> answered = answer("/noise");
     pair.near.pause();
-    pair.far.reader(bytes -> {});
+    pair.far.reader(_ -> {});
     pair.time.run(TIMEOUT + 1);
     assertThat(reason(proposed)).isEqualTo(Reason.TIMEOUT);
     assertThat(reason(answered)).isEqualTo(Reason.TIMEOUT);
@@ -210,7 +210,7 @@ class MultistreamTest {
     pair.far.end();
     pair.settle();
     assertThat(closings).hasSize(1);
-    assertThat(closings.get(0)).isNotNull();
+    assertThat(closings.getFirst()).isNotNull();
   }
 
   private Future<String> propose(String... protocols) {

@@ -39,6 +39,6 @@ record Dials(VertxLoop loop, Map<String, String> environment, SSLContext tls, lo
 
   Libp2pException failure(String address) {
     return (Libp2pException)
-        catchThrowable(() -> use(address, link -> Future.succeededFuture())).getCause();
+        catchThrowable(() -> use(address, _ -> Future.succeededFuture())).getCause();
   }
 }

@@ -41,12 +41,12 @@ class HostileServerAttackTest {
                 VERTX
                     .createNetServer()
                     .connectHandler(socket -> {
-                      socket.exceptionHandler(reset -> {}).closeHandler(disconnected::tryComplete);
+                      socket.exceptionHandler(_ -> {}).closeHandler(disconnected::tryComplete);
                       socket.handler(
                           RecordParser.newDelimited(
                               "\r\n\r\n",
                               request -> {
-                                socket.handler(frames -> {});
+                                socket.handler(_ -> {});
                                 attack.accept(socket, accepting(request.toString()));
                               }));
                     })
@@ -71,17 +71,17 @@ class HostileServerAttackTest {
   private static Future<Libp2pException> untilClosed(RawConnection link) {
     Promise<Libp2pException> cause = Promise.promise();
     link.closeHandler(why -> cause.complete((Libp2pException) why));
-    link.reader(bytes -> {});
+    link.reader(_ -> {});
     return cause.future();
   }
 
   private static void flood(NetSocket socket, Buffer bytes) {
-    socket.write(bytes).onSuccess(sent -> VERTX.runOnContext(turn -> flood(socket, bytes)));
+    socket.write(bytes).onSuccess(_ -> VERTX.runOnContext(_ -> flood(socket, bytes)));
   }
 
   @Test
   void a_server_that_never_answers_is_left_at_the_timeout() {
-    Libp2pException failure = DIALS.withTimeout(300).failure(server((socket, head) -> {}));
+    Libp2pException failure = DIALS.withTimeout(300).failure(server((_, _) -> {}));
 
     assertThat(failure.reason()).isEqualTo(Reason.TIMEOUT);
   }
@@ -122,7 +122,7 @@ class HostileServerAttackTest {
         "SSH-2.0-forged\r\n"
       })
   void the_server_cannot_write_lines_into_the_log(String answer) {
-    assertThat(DIALS.failure(server((socket, head) -> socket.write(answer))))
+    assertThat(DIALS.failure(server((socket, _) -> socket.write(answer))))
         .hasMessageNotContaining("forged");
   }
 

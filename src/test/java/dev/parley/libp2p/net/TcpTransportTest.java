@@ -113,9 +113,7 @@ class TcpTransportTest {
 
     Listener second =
         onLoop(() ->
-            first
-                .close()
-                .compose(closed -> transport.listen(first.address(), TcpTransportTest::echo)));
+            first.close().compose(_ -> transport.listen(first.address(), TcpTransportTest::echo)));
 
     assertThat(second.address()).isEqualTo(first.address());
   }
@@ -293,12 +291,12 @@ class TcpTransportTest {
     CompletableFuture<String> first = new CompletableFuture<>();
     CompletableFuture<String> second = new CompletableFuture<>();
     loop.execute(() -> {
-      link.closeHandler(cause -> first.complete("closed"));
+      link.closeHandler(_ -> first.complete("closed"));
       link.close(null);
     });
     await(first);
 
-    loop.execute(() -> link.closeHandler(cause -> second.complete("closed")));
+    loop.execute(() -> link.closeHandler(_ -> second.complete("closed")));
 
     assertThat(await(second)).isEqualTo("closed");
   }

@@ -91,7 +91,7 @@ class WebSocketDialTest {
             request.path());
     request
         .toWebSocket()
-        .onSuccess(socket -> socket.handler(frame -> socket.write(Buffer.buffer(seen))));
+        .onSuccess(socket -> socket.handler(_ -> socket.write(Buffer.buffer(seen))));
   }
 
   private static Future<String> ask(RawConnection link) {

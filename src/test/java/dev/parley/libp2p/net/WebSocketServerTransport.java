@@ -100,7 +100,7 @@ public final class WebSocketServerTransport implements Transport {
     protected void channelRead0(ChannelHandlerContext netty, FullHttpRequest request) {
       new WebSocketServerHandshaker13("/", null, false, 0)
           .handshake(netty.channel(), request)
-          .addListener(sent -> loop.execute(() -> takeOver(netty.channel())));
+          .addListener(_ -> loop.execute(() -> takeOver(netty.channel())));
     }
 
     private void takeOver(Channel channel) {

@@ -27,7 +27,7 @@ final class Attacker {
     this.link = link;
     link.reader(this::read);
     link.endHandler(() -> linkEnded = true);
-    link.closeHandler(cause -> linkEnded = true);
+    link.closeHandler(_ -> linkEnded = true);
   }
 
   static X25519.Pair pair(int seed) {
@@ -45,7 +45,7 @@ final class Attacker {
   void listen(TwoNodes nodes, byte[] payload) {
     XxPattern pattern = pattern(XxPattern.NAME, noiseKey, pair(68));
     nodes.run();
-    pattern.readFirst(received.get(0));
+    pattern.readFirst(received.getFirst());
     send(pattern.writeSecond(payload));
     nodes.run();
   }
@@ -55,7 +55,7 @@ final class Attacker {
     XxPattern pattern = pattern(XxPattern.NAME, noiseKey, pair(69));
     send(pattern.writeFirst());
     nodes.run();
-    pattern.readSecond(received.get(0));
+    pattern.readSecond(received.getFirst());
     send(pattern.writeThird(payload));
     nodes.run();
   }

@@ -24,17 +24,15 @@ class BadSignatureAttackTest {
 
   static Stream<Named<Forgery>> forgeries() {
     return Stream.of(
-        Named.of("a changed bit", (attacker, nodes) -> attacker.withSignature(Forging::changed)),
-        Named.of("no bytes", (attacker, nodes) -> attacker.withSignature(signature -> new byte[0])),
+        Named.of("a changed bit", (attacker, _) -> attacker.withSignature(Forging::changed)),
+        Named.of("no bytes", (attacker, _) -> attacker.withSignature(_ -> new byte[0])),
         Named.of(
             "a signature of another text",
-            (attacker, nodes) ->
-                attacker.withSignature(signature -> attacker.identity.sign(new byte[32]))),
+            (attacker, _) -> attacker.withSignature(_ -> attacker.identity.sign(new byte[32]))),
         Named.of(
             "a signature of the Noise key without the domain",
-            (attacker, nodes) ->
-                attacker.withSignature(
-                    signature -> attacker.identity.sign(attacker.noiseKey.publicKey()))),
+            (attacker, _) ->
+                attacker.withSignature(_ -> attacker.identity.sign(attacker.noiseKey.publicKey()))),
         Named.of(
             "the key of a third party with the attacker's signature",
             (attacker, nodes) ->
@@ -45,7 +43,7 @@ class BadSignatureAttackTest {
                     .encoded()),
         Named.of(
             "the whole payload of a third party",
-            (attacker, nodes) ->
+            (_, nodes) ->
                 HandshakePayload.of(nodes.listenKey, Attacker.pair(99).publicKey(), List.of())
                     .encoded()));
   }

@@ -76,7 +76,7 @@ class DowngradeAttackTest {
     XxPattern pattern =
         Attacker.pattern("Noise_NX_25519_ChaChaPoly_SHA256", attacker.noiseKey, Attacker.pair(70));
     nodes.run();
-    pattern.readFirst(attacker.received.get(0));
+    pattern.readFirst(attacker.received.getFirst());
     attacker.send(pattern.writeSecond(attacker.honest().encoded()));
     nodes.run();
 
@@ -101,7 +101,7 @@ class DowngradeAttackTest {
     Attacker between = new Attacker(nodes.accepted);
     XxPattern listener = Attacker.pattern(XxPattern.NAME, between.noiseKey, Attacker.pair(71));
     nodes.run();
-    listener.readFirst(between.received.get(0));
+    listener.readFirst(between.received.getFirst());
     byte[] second = listener.writeSecond(between.honest().encoded());
     second[second.length - 20] ^= 1;
     between.send(second);

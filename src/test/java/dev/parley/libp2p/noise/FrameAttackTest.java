@@ -159,6 +159,6 @@ class FrameAttackTest {
 
   private Reason cause() {
     assertThat(causes).hasSize(1);
-    return ((Libp2pException) causes.get(0)).reason();
+    return ((Libp2pException) causes.getFirst()).reason();
   }
 }

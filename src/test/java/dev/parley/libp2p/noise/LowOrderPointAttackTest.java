@@ -74,7 +74,7 @@ class LowOrderPointAttackTest {
     XxPattern pattern = Attacker.pattern(XxPattern.NAME, new Forged(point), Attacker.pair(74));
     attacker.send(pattern.writeFirst());
     nodes.run();
-    pattern.readSecond(attacker.received.get(0));
+    pattern.readSecond(attacker.received.getFirst());
     attacker.send(pattern.writeThird(attacker.honest().encoded()));
     nodes.run();
 

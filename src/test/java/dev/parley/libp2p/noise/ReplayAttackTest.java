@@ -26,7 +26,7 @@ class ReplayAttackTest {
     byte[] hello = pattern.writeFirst();
     dialler.send(hello);
     nodes.run();
-    pattern.readSecond(dialler.received.get(0));
+    pattern.readSecond(dialler.received.getFirst());
     byte[] proof = pattern.writeThird(dialler.honest().encoded());
     dialler.send(proof);
     nodes.run();
@@ -48,7 +48,7 @@ class ReplayAttackTest {
     dialler.send(
         Attacker.pattern(XxPattern.NAME, dialler.noiseKey, Attacker.pair(73)).writeFirst());
     nodes.run();
-    byte[] answer = dialler.received.get(0);
+    byte[] answer = dialler.received.getFirst();
 
     TwoNodes later = new TwoNodes();
     Future<Secured> dialling =
@@ -63,7 +63,7 @@ class ReplayAttackTest {
     Future<Secured> dialling = nodes.dialNoise.secure(nodes.dialled, true, null);
     Attacker mirror = new Attacker(nodes.accepted);
     nodes.run();
-    mirror.send(Arrays.copyOf(mirror.received.get(0), XxPattern.MAX_OVERHEAD));
+    mirror.send(Arrays.copyOf(mirror.received.getFirst(), XxPattern.MAX_OVERHEAD));
     nodes.run();
 
     assertThat(reason(dialling)).isEqualTo(Reason.VIOLATION);
@@ -108,11 +108,11 @@ class ReplayAttackTest {
   void a_reflected_message_is_refused() {
     Replaying replaying = new Replaying(nodes);
     List<Throwable> causes = new ArrayList<>();
-    replaying.dialler.reader(bytes -> replaying.heard.add("the dialler heard"));
+    replaying.dialler.reader(_ -> replaying.heard.add("the dialler heard"));
     replaying.dialler.closeHandler(causes::add);
     replaying.hold = true;
     replaying.says("one");
-    nodes.accepted.write(Unpooled.copiedBuffer(replaying.sealed.get(0)));
+    nodes.accepted.write(Unpooled.copiedBuffer(replaying.sealed.getFirst()));
     nodes.run();
 
     assertThat(replaying.heard).isEmpty();
@@ -167,7 +167,7 @@ class ReplayAttackTest {
 
     private Reason cause() {
       assertThat(causes).hasSize(1);
-      return ((dev.parley.libp2p.Libp2pException) causes.get(0)).reason();
+      return ((dev.parley.libp2p.Libp2pException) causes.getFirst()).reason();
     }
   }
 }

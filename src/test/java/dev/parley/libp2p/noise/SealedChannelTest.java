@@ -250,7 +250,7 @@ class SealedChannelTest {
   void a_close_handler_set_late_is_called_on_the_next_turn() {
     from.close(null);
     nodes.run();
-    from.closeHandler(cause -> events.add("closed"));
+    from.closeHandler(_ -> events.add("closed"));
     assertThat(events).isEmpty();
     nodes.run();
 
@@ -284,7 +284,7 @@ class SealedChannelTest {
   @Test
   void a_reader_that_fails_ends_its_link_only() {
     List<Throwable> causes = new ArrayList<>();
-    to.reader(bytes -> {
+    to.reader(_ -> {
       throw new IllegalStateException("bug");
     });
     to.closeHandler(causes::add);
@@ -297,7 +297,7 @@ class SealedChannelTest {
   @Test
   void a_reader_that_never_reads_ends_its_link_before_it_costs_much() {
     List<Throwable> causes = new ArrayList<>();
-    to.reader(bytes -> {});
+    to.reader(_ -> {});
     to.closeHandler(causes::add);
     from.write(Unpooled.buffer(1_000_000).writeZero(1_000_000));
     nodes.run();

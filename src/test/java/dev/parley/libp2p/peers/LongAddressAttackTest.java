@@ -24,7 +24,7 @@ class LongAddressAttackTest {
 
     long kept =
         Heap.keptBy(
-            () -> IntStream.range(0, COUNT).mapToObj(i -> Multiaddr.decode(encoded)).toList());
+            () -> IntStream.range(0, COUNT).mapToObj(_ -> Multiaddr.decode(encoded)).toList());
 
     assertThat(kept / COUNT).isLessThan(2 * Multiaddr.MAX_LENGTH);
     assertThat(Multiaddr.decode(encoded)).hasToString(TEXT);

@@ -103,7 +103,7 @@ class PeersFileTest {
 
     assertThat(file.load())
         .hasSize(PeersFile.MAX_ENTRIES)
-        .startsWith(entries.get(entries.size() - 1))
+        .startsWith(entries.getLast())
         .doesNotContain(entry(0, 0));
   }
 

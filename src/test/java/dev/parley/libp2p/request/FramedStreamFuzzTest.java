@@ -57,7 +57,7 @@ class FramedStreamFuzzTest {
     FramedStream framed =
         new FramedStream(new DuplexStream(fed, "/test", null, false), prefix, MAX_LENGTH);
     framed.failureHandler(failure -> read.append(failure.getMessage()));
-    framed.endHandler(end -> read.append("end"));
+    framed.endHandler(_ -> read.append("end"));
     framed.handler(message -> {
       assertThat(message.length()).isLessThanOrEqualTo(MAX_LENGTH);
       read.append(message.length()).append(' ').append(message.hashCode()).append('\n');

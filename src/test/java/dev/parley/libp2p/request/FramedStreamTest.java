@@ -71,7 +71,7 @@ class FramedStreamTest {
       heard.add(message.toString());
       receiver.pause();
     });
-    receiver.endHandler(end -> heard.add("end"));
+    receiver.endHandler(_ -> heard.add("end"));
     near.write(buffer(message(prefix, "one"), message(prefix, "two")));
     near.end();
     pair.settle();
@@ -143,7 +143,7 @@ class FramedStreamTest {
   void a_handler_that_rejects_a_message_resets_the_stream() {
     FramedStream receiver = new FramedStream(far, Prefix.VARINT, 1_000);
     receiver.failureHandler(failure -> heard.add(failure.getMessage()));
-    receiver.handler(message -> {
+    receiver.handler(_ -> {
       throw new MalformedException("what is this");
     });
     near.write(buffer(message(Prefix.VARINT, "one"), message(Prefix.VARINT, "two")));
@@ -169,7 +169,7 @@ class FramedStreamTest {
     long before = allocated();
     for (int i = 0; i < 1_000; i++) {
       ManualDuplex fed = new ManualDuplex();
-      receivers.add(framed(fed).handler(message -> {}));
+      receivers.add(framed(fed).handler(_ -> {}));
       fed.feed(LinkPair.hex("03ffffff00000000"));
     }
     assertThat(allocated() - before).isLessThan(20 << 20);
@@ -188,7 +188,7 @@ class FramedStreamTest {
       fed.feed(Unpooled.wrappedBuffer(new byte[256]));
     }
     assertThat(messages).hasSize(1);
-    assertThat(messages.get(0).length()).isEqualTo(48 << 20);
+    assertThat(messages.getFirst().length()).isEqualTo(48 << 20);
     // The pieces themselves and their copies, and rooms that double: not a room for each piece.
     assertThat(allocated() - before).isLessThan(512L << 20);
   }
@@ -204,7 +204,7 @@ class FramedStreamTest {
   private void framed(Stream stream, Prefix prefix) {
     new FramedStream(stream, prefix, 1_000)
         .failureHandler(failure -> heard.add(failure.getMessage()))
-        .endHandler(end -> heard.add("end"))
+        .endHandler(_ -> heard.add("end"))
         .handler(message -> heard.add(message.toString()));
   }
 

@@ -31,10 +31,10 @@ class MessageBudgetTest {
       FramedStream framed =
           new FramedStream(far, Prefix.INT32, LENGTH)
               .within(shared)
-              .failureHandler(failure -> heard.add(name + " failed"))
-              .handler(message -> heard.add(name + " whole"));
-      far.closeHandler(cause -> framed.reset());
-      near.closeHandler(cause -> closed = true);
+              .failureHandler(_ -> heard.add(name + " failed"))
+              .handler(_ -> heard.add(name + " whole"));
+      far.closeHandler(_ -> framed.reset());
+      near.closeHandler(_ -> closed = true);
     }
 
     Arriving begin() {

@@ -48,7 +48,7 @@ class RequestsTest {
   void start() {
     asker = host(1);
     answerer = host(2);
-    Multiaddr address = answerer.addresses().get(0).withPeer(answerer.peerId());
+    Multiaddr address = answerer.addresses().getFirst().withPeer(answerer.peerId());
     Future<Connection> connecting = asker.connect(address);
     until(connecting::isComplete);
     assertThat(connecting.succeeded()).isTrue();
@@ -69,7 +69,7 @@ class RequestsTest {
 
   @Test
   void an_unanswered_request_times_out() {
-    serve(OPTIONS, question -> Promise.<Buffer>promise().future());
+    serve(OPTIONS, _ -> Promise.<Buffer>promise().future());
     Future<Buffer> answer = ask("hello", OPTIONS);
     until(answer::isComplete);
     assertThat(reason(answer)).isEqualTo(Reason.TIMEOUT);
@@ -80,7 +80,7 @@ class RequestsTest {
 
   @Test
   void a_failed_answer_resets_the_stream() {
-    serve(OPTIONS, question -> Future.failedFuture("no"));
+    serve(OPTIONS, _ -> Future.failedFuture("no"));
     Future<Buffer> failed = ask("hello", OPTIONS);
     until(failed::isComplete);
     assertThat(reason(failed)).isEqualTo(Reason.RESET);
@@ -90,7 +90,7 @@ class RequestsTest {
   void a_handler_that_throws_resets_the_stream() {
     serve(
         OPTIONS,
-        question -> {
+        _ -> {
           throw new IllegalStateException("a fault of an application");
         });
     Future<Buffer> failed = ask("hello", OPTIONS);
@@ -115,7 +115,7 @@ class RequestsTest {
 
   @Test
   void an_answer_that_is_too_long_is_a_violation() {
-    serve(OPTIONS, question -> Future.succeededFuture(Buffer.buffer(new byte[1_000])));
+    serve(OPTIONS, _ -> Future.succeededFuture(Buffer.buffer(new byte[1_000])));
     Future<Buffer> failed = ask("hello", OPTIONS.withMaxLength(999));
     until(failed::isComplete);
     assertThat(reason(failed)).isEqualTo(Reason.VIOLATION);
@@ -124,7 +124,7 @@ class RequestsTest {
   @Test
   void pipelined_requests_are_answered_in_order() {
     List<Promise<Buffer>> open = new ArrayList<>();
-    serve(OPTIONS, question -> later(open));
+    serve(OPTIONS, _ -> later(open));
     List<String> answers = new ArrayList<>();
     FramedStream stream = stream(answers);
     for (int i = 0; i < 3; i++) {
@@ -144,7 +144,7 @@ class RequestsTest {
   @Test
   void the_number_of_concurrent_requests_is_limited() {
     List<Promise<Buffer>> open = new ArrayList<>();
-    serve(OPTIONS, question -> later(open));
+    serve(OPTIONS, _ -> later(open));
     List<String> answers = new ArrayList<>();
     FramedStream stream = stream(answers);
     for (int i = 0; i < 10; i++) {
@@ -165,7 +165,7 @@ class RequestsTest {
     int[] asked = {0};
     serve(
         OPTIONS,
-        question -> {
+        _ -> {
           asked[0]++;
           return Future.succeededFuture(Buffer.buffer(new byte[100_000]));
         });
@@ -185,7 +185,7 @@ class RequestsTest {
   void an_idle_stream_is_reset() {
     serve(OPTIONS, Future::succeededFuture);
     List<String> answers = new ArrayList<>();
-    stream(answers).stream().closeHandler(cause -> answers.add("closed"));
+    stream(answers).stream().closeHandler(_ -> answers.add("closed"));
     time.run(12_000);
     assertThat(answers).containsExactly("closed");
   }
@@ -193,13 +193,13 @@ class RequestsTest {
   @Test
   void answers_may_be_completed_on_another_turn_after_the_stream_is_gone() {
     List<Promise<Buffer>> open = new ArrayList<>();
-    serve(OPTIONS, question -> later(open));
+    serve(OPTIONS, _ -> later(open));
     FramedStream stream = stream(new ArrayList<>());
     stream.write(Buffer.buffer("question"));
     time.run(100);
     stream.reset();
     time.run(100);
-    open.get(0).complete(Buffer.buffer("late"));
+    open.getFirst().complete(Buffer.buffer("late"));
     time.run(100);
     assertThat(answerer.connection(asker.peerId()).isClosed()).isFalse();
   }
@@ -222,7 +222,7 @@ class RequestsTest {
     Future<Stream> opening = asker.open(answerer.peerId(), PROTOCOL);
     until(opening::isComplete);
     return new FramedStream(opening.result(), Prefix.INT32, 1 << 20)
-        .endHandler(end -> answers.add("end"))
+        .endHandler(_ -> answers.add("end"))
         .handler(answer -> answers.add(answer.toString()));
   }
 

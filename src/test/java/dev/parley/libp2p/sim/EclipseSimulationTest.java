@@ -75,7 +75,7 @@ class EclipseSimulationTest {
     startSybils(cluster);
     for (SimSwarm.Node sybil : sybils) {
       IntStream.range(0, 40)
-          .map(i -> cluster.random().nextInt(HONEST))
+          .map(_ -> cluster.random().nextInt(HONEST))
           .forEach(honest -> cluster.connect(sybil, cluster.node(honest)));
     }
     cluster.run(60_000);
@@ -130,7 +130,7 @@ class EclipseSimulationTest {
 
   private void lie(Stream stream, Random random) {
     FramedStream frames = new FramedStream(stream, Prefix.VARINT, 65_536);
-    frames.handler(question -> {
+    frames.handler(_ -> {
       ProtoWriter answer = new ProtoWriter().number(1, 4);
       List<SimSwarm.Node> some = new ArrayList<>(sybils);
       Collections.shuffle(some, random);
@@ -144,6 +144,6 @@ class EclipseSimulationTest {
                       .bytes(2, sybil.address().withoutPeer().encoded())));
       frames.write(Buffer.buffer(answer.toBytes()));
     });
-    stream.endHandler(end -> stream.end());
+    stream.endHandler(_ -> stream.end());
   }
 }

@@ -159,7 +159,7 @@ class GossipSimulationTest {
         SimSwarm.Node back = down.poll();
         settledSince[back.index()] = cluster.time().now() + WARM_UP_MILLIS;
         cluster.restart(back);
-        IntStream.range(0, 8).forEach(i -> cluster.connect(back, cluster.node(world.anyone())));
+        IntStream.range(0, 8).forEach(_ -> cluster.connect(back, cluster.node(world.anyone())));
       }
       int from = settled(world, settledSince);
       world.publish(from, 300, index -> cluster.time().now() >= settledSince[index]);

@@ -39,12 +39,12 @@ final class GossipWorld {
   private final List<PubSub> pubSubs = new ArrayList<>();
   private final List<Topic> topics = new ArrayList<>();
   private UnaryOperator<Host> seam = host -> host;
-  private IntPredicate silent = index -> false;
-  private IntPredicate lying = index -> false;
+  private IntPredicate silent = _ -> false;
+  private IntPredicate lying = _ -> false;
   private int invalidSeen;
 
   GossipWorld(SimSwarm cluster, GossipOptions options) {
-    this(cluster, options, node -> {});
+    this(cluster, options, _ -> {});
   }
 
   /**
@@ -96,10 +96,10 @@ final class GossipWorld {
 
   private Function<PubSubMessage, Future<Validation>> judgement(int index) {
     if (silent.test(index)) {
-      return message -> Future.succeededFuture(Validation.IGNORE);
+      return _ -> Future.succeededFuture(Validation.IGNORE);
     }
     if (lying.test(index)) {
-      return message -> Future.succeededFuture(Validation.ACCEPT);
+      return _ -> Future.succeededFuture(Validation.ACCEPT);
     }
     return message -> {
       boolean valid = message.data().getByte(0) == VALID;
@@ -121,7 +121,7 @@ final class GossipWorld {
 
   /** Publishes what every honest host should get. */
   void publish(int from, int size) {
-    publish(from, size, index -> true);
+    publish(from, size, _ -> true);
   }
 
   /** Publishes what only some hosts can get. */

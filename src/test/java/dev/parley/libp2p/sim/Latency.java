@@ -9,7 +9,7 @@ public interface Latency {
   long millis(Random random);
 
   static Latency fixed(long millis) {
-    return random -> millis;
+    return _ -> millis;
   }
 
   /** Any number of milliseconds in between is as likely as any other. */

@@ -100,7 +100,7 @@ class LinkContractTest {
   void a_reader_set_later_gets_what_is_left(Supplier<Wiring> network) {
     try (Wiring wiring = network.get()) {
       Ends ends = connect(wiring);
-      wiring.run(() -> ends.far.link.reader(bytes -> {}));
+      wiring.run(() -> ends.far.link.reader(_ -> {}));
       wiring.run(() -> ends.near.write("waiting"));
       wiring.settle();
       wiring.run(() -> ends.far.link.reader(ends.far::read));
@@ -116,7 +116,7 @@ class LinkContractTest {
       RawConnection near = link(wiring, accepted);
       wiring.run(() -> near.write(End.text("early")));
       wiring.settle();
-      End far = new End(accepted.get(0));
+      End far = new End(accepted.getFirst());
       wiring.run(far::watch);
       wiring.until("it is read", () -> far.has("early"));
     }
@@ -254,7 +254,7 @@ class LinkContractTest {
       int[] called = {0};
       int inside =
           wiring.on(() -> {
-            ends.near.link.closeHandler(cause -> called[0]++);
+            ends.near.link.closeHandler(_ -> called[0]++);
             return called[0];
           });
       assertThat(inside).isZero();
@@ -307,15 +307,14 @@ class LinkContractTest {
     try (Wiring wiring = network.get()) {
       Transport transport = wiring.transport();
       Transport.Listener first =
-          wiring.await(() -> transport.listen(wiring.somewhere(), link -> {})).result();
+          wiring.await(() -> transport.listen(wiring.somewhere(), _ -> {})).result();
       assertThat(first.address().port()).isPositive();
-      assertThat(wiring.await(() -> transport.listen(first.address(), link -> {})).failed())
-          .isTrue();
+      assertThat(wiring.await(() -> transport.listen(first.address(), _ -> {})).failed()).isTrue();
 
       wiring.await(first::close);
       assertThat(reason(wiring.await(() -> transport.dial(first.address(), 5_000))))
           .isEqualTo(Reason.UNREACHABLE);
-      assertThat(wiring.await(() -> transport.listen(first.address(), link -> {})).succeeded())
+      assertThat(wiring.await(() -> transport.listen(first.address(), _ -> {})).succeeded())
           .isTrue();
     }
   }
@@ -358,7 +357,7 @@ class LinkContractTest {
   private static Ends connect(Wiring wiring) {
     List<RawConnection> accepted = new ArrayList<>();
     End near = new End(link(wiring, accepted));
-    End far = new End(accepted.get(0));
+    End far = new End(accepted.getFirst());
     wiring.run(near::watch);
     wiring.run(far::watch);
     return new Ends(near, far);

@@ -61,7 +61,7 @@ final class LossyStreams {
     Stream stream = (Stream) opened;
     boolean[] begun = {false};
     InvocationHandler handler =
-        (proxy, method, arguments) -> {
+        (_, method, arguments) -> {
           if (!method.getName().equals("write")) {
             return call(stream, method, arguments);
           }
@@ -96,7 +96,7 @@ final class LossyStreams {
 
   private static <T> T wrap(Class<T> type, T target, Change change) {
     return proxy(
-        type, (proxy, method, arguments) -> change.apply(method, call(target, method, arguments)));
+        type, (_, method, arguments) -> change.apply(method, call(target, method, arguments)));
   }
 
   private static <T> T proxy(Class<T> type, InvocationHandler handler) {

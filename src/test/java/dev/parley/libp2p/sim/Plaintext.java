@@ -86,7 +86,7 @@ public final class Plaintext implements Security {
       return;
     }
     // Until the next layer reads, its bytes stay where they are.
-    link.reader(left -> {});
+    link.reader(_ -> {});
     promise.tryComplete(secured);
   }
 

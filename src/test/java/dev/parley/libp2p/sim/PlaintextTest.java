@@ -103,6 +103,6 @@ class PlaintextTest {
         wiring.await(() -> wiring.transport().listen(wiring.somewhere(), accepted::add)).result();
     RawConnection near =
         wiring.await(() -> wiring.dialler().dial(listener.address(), 5_000)).result();
-    return new RawConnection[] {near, accepted.get(0)};
+    return new RawConnection[] {near, accepted.getFirst()};
   }
 }

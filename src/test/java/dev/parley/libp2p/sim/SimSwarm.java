@@ -40,12 +40,11 @@ public final class SimSwarm {
   private final SimNetwork network;
   private final Random random;
   private final List<Node> nodes = new ArrayList<>();
-  private BiFunction<PrivateKey, Loop, Security> security =
-      (key, loop) -> new Plaintext(key, MUXERS);
+  private BiFunction<PrivateKey, Loop, Security> security = (key, _) -> new Plaintext(key, MUXERS);
   private IntFunction<String> addressing = SimSwarm::scattered;
   private KeyType keyType = KeyType.SECP256K1;
   private UnaryOperator<HostOptions> options = given -> given;
-  private Consumer<Node> started = node -> {};
+  private Consumer<Node> started = _ -> {};
 
   /** A host and the machine it runs on; the host changes when the machine is restarted. */
   public static final class Node {

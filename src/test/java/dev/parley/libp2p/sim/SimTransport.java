@@ -26,7 +26,7 @@ final class SimTransport implements Transport {
 
   @Override
   public boolean reaches(Multiaddr address) {
-    AddressProtocol first = address.parts().get(0).protocol();
+    AddressProtocol first = address.parts().getFirst().protocol();
     return address.isTcp() && (first == AddressProtocol.IP4 || first == AddressProtocol.IP6);
   }
 

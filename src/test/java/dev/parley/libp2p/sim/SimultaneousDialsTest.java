@@ -51,7 +51,7 @@ class SimultaneousDialsTest {
         }
         cluster
             .connect(from, to)
-            .compose(connected -> from.host().open(to.peerId(), "/echo"))
+            .compose(_ -> from.host().open(to.peerId(), "/echo"))
             .onFailure(failures::add)
             .onSuccess(stream -> ask(stream, answers, failures));
       }
@@ -62,10 +62,10 @@ class SimultaneousDialsTest {
   }
 
   private static void ask(Stream stream, int[] answers, List<Throwable> failures) {
-    stream.handler(answer -> answers[0]++);
+    stream.handler(_ -> answers[0]++);
     stream.exceptionHandler(failures::add);
     stream.write(Buffer.buffer("?"));
-    stream.endHandler(end -> stream.end());
+    stream.endHandler(_ -> stream.end());
   }
 
   private static SimSwarm start(long seed, SimOptions network) {

@@ -31,7 +31,7 @@ class DuplexStreamTest {
     new YamuxSession(pair.far, false, pair.loop, options).streamHandler(accepted::add);
     near = open();
     pair.settle();
-    far = new DuplexStream(accepted.get(0), "/test", null, false);
+    far = new DuplexStream(accepted.getFirst(), "/test", null, false);
   }
 
   @Test
@@ -51,7 +51,7 @@ class DuplexStreamTest {
     pair.settle();
     StringBuilder read = new StringBuilder();
     far.handler(read::append);
-    far.endHandler(end -> read.append("."));
+    far.endHandler(_ -> read.append("."));
     pair.settle();
     assertThat(read).hasToString("early.");
   }
@@ -81,7 +81,7 @@ class DuplexStreamTest {
     pair.settle();
     Buffer read = Buffer.buffer();
     List<Integer> readAtEnd = new ArrayList<>();
-    far.endHandler(end -> readAtEnd.add(read.length()));
+    far.endHandler(_ -> readAtEnd.add(read.length()));
     far.pause().handler(read::appendBuffer).fetch(1);
     assertThat(read.length()).isBetween(1, 8 << 10);
     far.resume();
@@ -91,9 +91,9 @@ class DuplexStreamTest {
   @Test
   void a_paused_reader_fills_the_write_queue_and_resuming_drains_it() {
     far.pause();
-    far.handler(buffer -> {});
+    far.handler(_ -> {});
     int[] drained = {0};
-    near.drainHandler(room -> drained[0]++);
+    near.drainHandler(_ -> drained[0]++);
     Future<Void> last = Future.succeededFuture();
     int written = 0;
     while (!near.writeQueueFull() && written < 100) {
@@ -114,7 +114,7 @@ class DuplexStreamTest {
   void an_ended_stream_is_read_to_its_end_and_answered() {
     List<String> heard = new ArrayList<>();
     far.handler(buffer -> heard.add(buffer.toString()));
-    far.endHandler(end -> far.end(Buffer.buffer("answer")));
+    far.endHandler(_ -> far.end(Buffer.buffer("answer")));
     near.handler(buffer -> heard.add(buffer.toString()));
     near.closeHandler(cause -> heard.add("closed " + cause));
     near.end(Buffer.buffer("question"));
@@ -131,8 +131,8 @@ class DuplexStreamTest {
     near.reset();
     pair.settle();
     assertThat(failures).hasSize(2);
-    assertThat(((Libp2pException) failures.get(0)).reason()).isEqualTo(Reason.RESET);
-    assertThat(far.write(Buffer.buffer("x")).cause()).isSameAs(failures.get(0));
+    assertThat(((Libp2pException) failures.getFirst()).reason()).isEqualTo(Reason.RESET);
+    assertThat(far.write(Buffer.buffer("x")).cause()).isSameAs(failures.getFirst());
     assertThat(far.end().failed()).isTrue();
   }
 
@@ -158,7 +158,7 @@ class DuplexStreamTest {
 
   @Test
   void a_handler_that_fails_resets_its_stream() {
-    far.handler(buffer -> {
+    far.handler(_ -> {
       throw new IllegalStateException("a fault of an application");
     });
     List<Throwable> causes = new ArrayList<>();
@@ -194,7 +194,7 @@ class DuplexStreamTest {
     Future<Void> piped = source.pipeTo(new DuplexStream(accepted.get(1), "/test", null, false));
     int total = 3 << 20;
     int[] left = {total};
-    near.drainHandler(room -> pump(left));
+    near.drainHandler(_ -> pump(left));
     pump(left);
     long[] read = {0};
     boolean[] ended = {false};
@@ -203,7 +203,7 @@ class DuplexStreamTest {
       next.pause();
       pair.loop.schedule(1, next::resume);
     });
-    next.endHandler(end -> ended[0] = true);
+    next.endHandler(_ -> ended[0] = true);
     pair.until(() -> ended[0]);
     assertThat(read[0]).isEqualTo(total);
     assertThat(piped.succeeded()).isTrue();

@@ -18,10 +18,10 @@ class GoAwayAttackTest {
     RawPeer peer = new RawPeer().open(1).send(Frame.GO_AWAY, 0, 0, Frame.NORMAL).settle();
     assertThat(peer.closings).isEmpty();
     assertThatThrownBy(peer.session::open).isInstanceOf(Libp2pException.class);
-    StringBuilder read = LinkPair.readHex(peer.accepted.get(0));
+    StringBuilder read = LinkPair.readHex(peer.accepted.getFirst());
     peer.data(1, 2).send(Frame.WINDOW_UPDATE, Frame.FIN, 1, 0).settle();
     assertThat(read).hasToString("0000");
-    peer.accepted.get(0).end();
+    peer.accepted.getFirst().end();
     peer.settle();
     assertThat(peer.closings).containsExactly((Throwable) null);
   }
@@ -51,7 +51,7 @@ class GoAwayAttackTest {
   @ValueSource(ints = {Frame.PROTOCOL_ERROR, Frame.INTERNAL_ERROR, 77, -1})
   void go_away_with_an_error_ends_everything_at_once(int code) {
     RawPeer peer = new RawPeer().open(1).settle();
-    var closings = LinkPair.closings(peer.accepted.get(0));
+    var closings = LinkPair.closings(peer.accepted.getFirst());
     peer.send(Frame.GO_AWAY, 0, 0, code).open(3).settle();
     assertThat(reason(peer)).isEqualTo(Reason.CLOSED);
     assertThat(closings).hasSize(1);
@@ -68,6 +68,6 @@ class GoAwayAttackTest {
 
   private static Reason reason(RawPeer peer) {
     assertThat(peer.closings).hasSize(1);
-    return ((Libp2pException) peer.closings.get(0)).reason();
+    return ((Libp2pException) peer.closings.getFirst()).reason();
   }
 }

@@ -47,7 +47,7 @@ class MalformedFrameAttackTest {
   @Test
   void a_frame_that_is_cut_off_by_the_end_ends_the_session_and_its_streams() {
     RawPeer peer = new RawPeer().open(1).settle();
-    List<Throwable> streamClosings = LinkPair.closings(peer.accepted.get(0));
+    List<Throwable> streamClosings = LinkPair.closings(peer.accepted.getFirst());
     peer.send(Frame.DATA, 0, 1, 1_000).hex("c0ffee");
     peer.pair.near.end();
     peer.settle();
@@ -80,8 +80,8 @@ class MalformedFrameAttackTest {
   @Test
   void a_fin_on_a_data_frame_is_delivered_after_its_bytes() {
     RawPeer peer = new RawPeer().open(1).settle();
-    StringBuilder read = LinkPair.readText(peer.accepted.get(0));
-    peer.accepted.get(0).endHandler(() -> read.append("."));
+    StringBuilder read = LinkPair.readText(peer.accepted.getFirst());
+    peer.accepted.getFirst().endHandler(() -> read.append("."));
     peer.hex("000000040000000100000005" + "68656c6c6f").settle();
     assertThat(read).hasToString("hello.");
   }
@@ -93,13 +93,13 @@ class MalformedFrameAttackTest {
       peer.send(Frame.WINDOW_UPDATE, 0, 1, -1);
     }
     peer.settle();
-    peer.accepted.get(0).write(LinkPair.text("fine"));
+    peer.accepted.getFirst().write(LinkPair.text("fine"));
     peer.settle();
     assertThat(peer.frames).contains("DATA 1 4");
   }
 
   private static Reason reason(RawPeer peer) {
     assertThat(peer.closings).hasSize(1);
-    return ((Libp2pException) peer.closings.get(0)).reason();
+    return ((Libp2pException) peer.closings.getFirst()).reason();
   }
 }

@@ -82,7 +82,7 @@ class PingFloodAttackTest {
   void a_ping_is_answered_before_data_that_wait() {
     RawPeer peer = new RawPeer().open(1).settle();
     peer.send(Frame.WINDOW_UPDATE, 0, 1, 16 << 20).settle();
-    Duplex stream = peer.accepted.get(0);
+    Duplex stream = peer.accepted.getFirst();
     stream.write(Unpooled.wrappedBuffer(new byte[4 << 20]));
     peer.send(Frame.PING, Frame.SYN, 0, 42).settle();
     int answered = peer.frames.indexOf("PING ACK 0 42");
@@ -91,6 +91,6 @@ class PingFloodAttackTest {
 
   private static Reason reason(RawPeer peer) {
     assertThat(peer.closings).hasSize(1);
-    return ((Libp2pException) peer.closings.get(0)).reason();
+    return ((Libp2pException) peer.closings.getFirst()).reason();
   }
 }

@@ -38,8 +38,8 @@ class RapidResetAttackTest {
   @Test
   void streams_that_this_side_has_to_reset_end_the_session() {
     RawPeer peer = new RawPeer();
-    peer.session.streamHandler(stream ->
-        stream.reader(bytes -> stream.close(new Libp2pException(Reason.UNSUPPORTED, "no"))));
+    peer.session.streamHandler(
+        stream -> stream.reader(_ -> stream.close(new Libp2pException(Reason.UNSUPPORTED, "no"))));
     for (int i = 0; i < 2_000; i++) {
       peer.open(2 * i + 1).data(2 * i + 1, 3);
     }
@@ -87,6 +87,6 @@ class RapidResetAttackTest {
 
   private static Reason reason(RawPeer peer) {
     assertThat(peer.closings).hasSize(1);
-    return ((Libp2pException) peer.closings.get(0)).reason();
+    return ((Libp2pException) peer.closings.getFirst()).reason();
   }
 }

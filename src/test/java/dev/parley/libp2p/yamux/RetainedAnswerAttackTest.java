@@ -19,7 +19,7 @@ class RetainedAnswerAttackTest {
   @Test
   void a_long_answer_is_released_when_its_writer_may_continue() {
     RawPeer peer = new RawPeer().open(1).settle();
-    Duplex stream = peer.accepted.get(0);
+    Duplex stream = peer.accepted.getFirst();
     ByteBuf answer = Unpooled.wrappedBuffer(new byte[LENGTH]);
     stream.write(answer);
 

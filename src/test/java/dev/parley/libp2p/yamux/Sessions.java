@@ -26,7 +26,7 @@ final class Sessions {
 
   final List<Throwable> nearClosings = new ArrayList<>();
   final List<Throwable> farClosings = new ArrayList<>();
-  Consumer<Duplex> acceptance = stream -> {};
+  Consumer<Duplex> acceptance = _ -> {};
 
   Sessions() {
     this(QUIET);

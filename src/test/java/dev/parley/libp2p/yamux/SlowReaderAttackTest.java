@@ -96,14 +96,14 @@ class SlowReaderAttackTest {
   void a_writer_that_ignores_backpressure_loses_its_stream() {
     RawPeer peer = new RawPeer(Sessions.QUIET.withConnectionMemory(1 << 20)).open(1).settle();
     peer.pair.near.pause();
-    Duplex stream = peer.accepted.get(0);
+    Duplex stream = peer.accepted.getFirst();
     List<Throwable> closings = LinkPair.closings(stream);
     for (int i = 0; i < 100; i++) {
       stream.write(Unpooled.wrappedBuffer(new byte[64 << 10]));
       peer.pair.time.run(1);
       assertThat(peer.session.bufferedBytes()).isLessThan((1 << 20) + (128 << 10));
     }
-    assertThat(((Libp2pException) closings.get(0)).reason()).isEqualTo(Reason.LIMIT);
+    assertThat(((Libp2pException) closings.getFirst()).reason()).isEqualTo(Reason.LIMIT);
   }
 
   @Test
@@ -137,11 +137,11 @@ class SlowReaderAttackTest {
   void a_peer_that_reads_nothing_is_detected_as_dead() {
     RawPeer peer = new RawPeer(YamuxOptions.DEFAULT).open(1).settle();
     peer.pair.near.pause();
-    peer.accepted.get(0).write(Unpooled.wrappedBuffer(new byte[1 << 20]));
+    peer.accepted.getFirst().write(Unpooled.wrappedBuffer(new byte[1 << 20]));
     for (int i = 0; i < 300 && peer.closings.isEmpty(); i++) {
       peer.send(Frame.WINDOW_UPDATE, 0, 1, 1);
       peer.pair.time.run(1_000);
     }
-    assertThat(((Libp2pException) peer.closings.get(0)).reason()).isEqualTo(Reason.TIMEOUT);
+    assertThat(((Libp2pException) peer.closings.getFirst()).reason()).isEqualTo(Reason.TIMEOUT);
   }
 }

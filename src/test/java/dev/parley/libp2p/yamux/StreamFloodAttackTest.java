@@ -30,7 +30,7 @@ class StreamFloodAttackTest {
       peer.open(2 * i + 1);
     }
     peer.settle();
-    assertThat(((Libp2pException) peer.closings.get(0)).reason()).isEqualTo(Reason.VIOLATION);
+    assertThat(((Libp2pException) peer.closings.getFirst()).reason()).isEqualTo(Reason.VIOLATION);
     assertThat(peer.accepted).hasSize(512);
     assertThat(peer.session.streamCount()).isZero();
   }

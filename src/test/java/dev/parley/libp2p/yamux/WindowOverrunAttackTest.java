@@ -29,11 +29,11 @@ class WindowOverrunAttackTest {
   @Test
   void a_paused_reader_sends_no_window_updates() {
     RawPeer peer = new RawPeer().open(1).settle();
-    peer.accepted.get(0).pause();
-    peer.accepted.get(0).reader(bytes -> bytes.skipBytes(bytes.readableBytes()));
+    peer.accepted.getFirst().pause();
+    peer.accepted.getFirst().reader(bytes -> bytes.skipBytes(bytes.readableBytes()));
     peer.data(1, Frame.INITIAL_WINDOW).settle();
     assertThat(peer.frames).containsExactly("WINDOW_UPDATE ACK 1 0");
-    peer.accepted.get(0).resume();
+    peer.accepted.getFirst().resume();
     peer.settle();
     assertThat(peer.frames).hasSize(2).last().asString().startsWith("WINDOW_UPDATE 1 262144");
   }
@@ -41,7 +41,7 @@ class WindowOverrunAttackTest {
   @Test
   void the_window_is_restored_only_by_the_bytes_that_were_read() {
     RawPeer peer = new RawPeer().open(1).settle();
-    peer.accepted.get(0).reader(bytes -> bytes.skipBytes(Math.min(bytes.readableBytes(), 1)));
+    peer.accepted.getFirst().reader(bytes -> bytes.skipBytes(Math.min(bytes.readableBytes(), 1)));
     for (int i = 0; i < 100; i++) {
       peer.data(1, 2_000);
     }
@@ -54,6 +54,6 @@ class WindowOverrunAttackTest {
 
   private static Reason reason(RawPeer peer) {
     assertThat(peer.closings).hasSize(1);
-    return ((Libp2pException) peer.closings.get(0)).reason();
+    return ((Libp2pException) peer.closings.getFirst()).reason();
   }
 }

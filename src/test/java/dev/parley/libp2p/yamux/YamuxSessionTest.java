@@ -67,7 +67,7 @@ class YamuxSessionTest {
     StringBuilder answer = LinkPair.readText(near);
     near.end();
     sessions.settle();
-    Duplex far = sessions.accepted.get(0);
+    Duplex far = sessions.accepted.getFirst();
     far.write(LinkPair.text("still here"));
     sessions.settle();
     assertThat(answer).hasToString("still here");
@@ -81,10 +81,10 @@ class YamuxSessionTest {
   void a_reset_reaches_the_other_side() {
     Duplex near = sessions.near.open();
     sessions.settle();
-    List<Throwable> closings = LinkPair.closings(sessions.accepted.get(0));
+    List<Throwable> closings = LinkPair.closings(sessions.accepted.getFirst());
     near.close(new Libp2pException(Reason.DENIED, "enough"));
     sessions.settle();
-    assertThat(reason(closings.get(0))).isEqualTo(Reason.RESET);
+    assertThat(reason(closings.getFirst())).isEqualTo(Reason.RESET);
     assertThat(sessions.near.streamCount() + sessions.far.streamCount()).isZero();
   }
 
@@ -92,7 +92,7 @@ class YamuxSessionTest {
   void a_reader_failure_affects_only_its_stream() {
     sessions.acceptance =
         stream ->
-            stream.reader(bytes -> {
+            stream.reader(_ -> {
               throw new IllegalStateException("a fault of an application");
             });
     Duplex bad = sessions.near.open();
@@ -104,14 +104,14 @@ class YamuxSessionTest {
     StringBuilder read = LinkPair.readText(good);
     good.write(LinkPair.text("hello"));
     sessions.settle();
-    assertThat(reason(closings.get(0))).isEqualTo(Reason.RESET);
+    assertThat(reason(closings.getFirst())).isEqualTo(Reason.RESET);
     assertThat(read).hasToString("hello");
   }
 
   @Test
   void a_stream_handler_failure_affects_only_its_stream() {
     sessions.acceptance =
-        stream -> {
+        _ -> {
           throw new IllegalStateException("a fault of an application");
         };
     sessions.near.open();
@@ -152,7 +152,7 @@ class YamuxSessionTest {
     List<Throwable> closings = LinkPair.closings(open);
     sessions.far.close(null);
     sessions.settle();
-    assertThat(reason(closings.get(0))).isEqualTo(Reason.CLOSED);
+    assertThat(reason(closings.getFirst())).isEqualTo(Reason.CLOSED);
     assertThat(sessions.farClosings).containsExactly((Throwable) null);
     assertThat(sessions.nearClosings).hasSize(1);
     assertThatThrownBy(sessions.near::open).isInstanceOf(Libp2pException.class);
@@ -183,13 +183,13 @@ class YamuxSessionTest {
   void a_closed_stream_whose_other_side_says_nothing_is_reset_after_a_while() {
     Duplex near = sessions.near.open();
     sessions.settle();
-    List<Throwable> closings = LinkPair.closings(sessions.accepted.get(0));
+    List<Throwable> closings = LinkPair.closings(sessions.accepted.getFirst());
     near.close(null);
     sessions.settle();
     assertThat(sessions.near.streamCount()).isEqualTo(1);
     sessions.pair.time.run(30_000);
     assertThat(sessions.near.streamCount()).isZero();
-    assertThat(reason(closings.get(0))).isEqualTo(Reason.RESET);
+    assertThat(reason(closings.getFirst())).isEqualTo(Reason.RESET);
   }
 
   @Test
@@ -204,7 +204,7 @@ class YamuxSessionTest {
   void a_session_without_a_sign_of_life_ends() {
     RawPeer dead = new RawPeer(YamuxOptions.DEFAULT);
     dead.pair.time.run(30_001);
-    assertThat(reason(dead.closings.get(0))).isEqualTo(Reason.TIMEOUT);
+    assertThat(reason(dead.closings.getFirst())).isEqualTo(Reason.TIMEOUT);
   }
 
   @Test

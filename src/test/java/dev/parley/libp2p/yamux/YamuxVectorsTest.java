@@ -38,14 +38,14 @@ class YamuxVectorsTest {
         .hex(vector("openStream1_windowUpdateSyn_delta0"))
         .hex(vector("data_stream1_len5") + "68656c6c6f")
         .settle();
-    StringBuilder read = LinkPair.readText(js.accepted.get(0));
+    StringBuilder read = LinkPair.readText(js.accepted.getFirst());
     js.settle();
     assertThat(read).hasToString("hello");
     assertThat(js.frames).containsExactly("PING ACK 0 0", "WINDOW_UPDATE ACK 1 0");
 
-    js.accepted.get(0).write(LinkPair.text("world"));
+    js.accepted.getFirst().write(LinkPair.text("world"));
     js.hex(vector("windowUpdateAck_stream1_262144")).hex(vector("fin_stream1")).settle();
-    js.accepted.get(0).end();
+    js.accepted.getFirst().end();
     js.settle();
     assertThat(js.frames).endsWith("DATA 1 5", "WINDOW_UPDATE FIN 1 0");
     assertThat(js.session.streamCount()).isZero();

@@ -114,7 +114,7 @@ class BackupScheduleTest {
     BackupSchedule schedule = new BackupSchedule(options, warnings, () -> false);
     RecoveryNotes notes = new RecoveryNotes(node.data);
     schedule.check();
-    Directories.delete(new BackupDirectory(target).backups().get(0).folder());
+    Directories.delete(new BackupDirectory(target).backups().getFirst().folder());
     assertThat(notes.read(now).backupMs()).isZero();
 
     now = now.plus(Duration.ofMinutes(1));

@@ -116,7 +116,7 @@ class BackupTest {
       Path restored = restore(backups.get(i));
       assertThat(digests.indexOf(digestOf(restored))).isGreaterThanOrEqualTo(acknowledged.get(i));
       Verifier.Summary verified =
-          Verifier.verify(NodeOptions.storeIn(restored), record -> true, (place, what) -> {});
+          Verifier.verify(NodeOptions.storeIn(restored), _ -> true, (_, _) -> {});
       assertThat(verified.disagreements()).isZero();
     }
   }
@@ -126,7 +126,7 @@ class BackupTest {
     node.writeTable(100);
     AtomicBoolean isFirst = new AtomicBoolean(true);
     BackupProgress compactOnce =
-        (done, total) -> {
+        (_, _) -> {
           if (isFirst.getAndSet(false)) {
             node.writeTable(10);
             node.store.database.compact();
@@ -275,7 +275,7 @@ class BackupTest {
         backup,
         null,
         data,
-        (done, total) ->
+        (_, _) ->
             assertThat(data).satisfies(it -> assertThat(Files.getOwner(it)).isNotEqualTo(user)));
 
     assertThat(Files.getOwner(data)).isEqualTo(user);

@@ -42,7 +42,7 @@ class KilledBackupTest {
     if (arguments[0].equals("backup")) {
       SampleNode.job(data, target).run(1, hang);
     } else {
-      Restore.run(new BackupDirectory(target).backups().get(0), null, data, hang);
+      Restore.run(new BackupDirectory(target).backups().getFirst(), null, data, hang);
     }
   }
 

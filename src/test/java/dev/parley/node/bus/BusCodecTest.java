@@ -111,13 +111,13 @@ class BusCodecTest {
             List.of(
                 new Notification.Notice(notification, null),
                 new Notification.Notice(notification, notification.author()))),
-        new Submission(records, Source.DEVICE, false, records.get(0).author()),
+        new Submission(records, Source.DEVICE, false, records.getFirst().author()),
         new Compare(
             List.of(
                 new Compare.Chat(
                     new Query.Messages(
-                        records.get(0).author(),
-                        records.get(0).key(),
+                        records.getFirst().author(),
+                        records.getFirst().key(),
                         null,
                         MessageRange.latest(100)),
                     Bytes.EMPTY))),
@@ -128,18 +128,18 @@ class BusCodecTest {
                 new Compare.Result(List.of(), false, Refusal.REMOVED)),
             47),
         new Query.MissingRecords(
-            records.get(0).author(),
-            List.of(records.get(0).key()),
+            records.getFirst().author(),
+            List.of(records.getFirst().key()),
             List.of(),
             List.of(),
             List.of()),
-        new Query.HasIdentitySuffix(Bytes.of(new byte[32]), records.get(0).author(), 10),
-        new Query.IsFormerPerson(records.get(0).author()),
+        new Query.HasIdentitySuffix(Bytes.of(new byte[32]), records.getFirst().author(), 10),
+        new Query.IsFormerPerson(records.getFirst().author()),
         new Query.NewestMessage(),
         new Query.Arrivals("7-00112233"),
         new Query.Arrivals(null),
         new Query.Arrivals.Page(
-            List.of(new Query.Arrivals.Entry(records.get(0), "8-00112233", true)),
+            List.of(new Query.Arrivals.Entry(records.getFirst(), "8-00112233", true)),
             "9-44556677",
             true),
         new Query.LargestAuthors(50, null),

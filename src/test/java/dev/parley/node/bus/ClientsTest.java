@@ -176,7 +176,7 @@ class ClientsTest {
   /** Within one turn of the clients' context. */
   private <T> T onContext(Callable<T> action) throws Exception {
     FutureTask<T> task = new FutureTask<>(action);
-    context.runOnContext(turn -> task.run());
+    context.runOnContext(_ -> task.run());
     return task.get();
   }
 

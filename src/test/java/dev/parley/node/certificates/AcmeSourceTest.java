@@ -56,7 +56,7 @@ class AcmeSourceTest {
         await(
                 vertx
                     .createHttpServer(new HttpServerOptions().setSsl(true).setKeyCertOptions(pem))
-                    .exceptionHandler(ignored -> {})
+                    .exceptionHandler(_ -> {})
                     .requestHandler(request -> {
                       requests.add(request.path());
                       answer.handle(request);
@@ -244,7 +244,7 @@ class AcmeSourceTest {
     Challenges challenges =
         new Challenges(served, 443, new RedirectServer(vertx, "", FormerUrls.none()), 0);
     AcmeFiles files = new AcmeFiles(directory.resolve("https"), options);
-    source = new AcmeSource(options, files, served, challenges, () -> now, line -> {});
+    source = new AcmeSource(options, files, served, challenges, () -> now, _ -> {});
     source.load();
   }
 

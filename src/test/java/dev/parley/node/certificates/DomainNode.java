@@ -148,7 +148,7 @@ final class DomainNode implements AutoCloseable {
     ParleyClientImpl client =
         ParleyClientImpl.create(vertx, ClientOptions.of(TestNetwork.url(node), root));
     try {
-      return await(NetworkClient.of(client).get()).nodes().get(0).url();
+      return await(NetworkClient.of(client).get()).nodes().getFirst().url();
     } finally {
       await(client.close());
     }

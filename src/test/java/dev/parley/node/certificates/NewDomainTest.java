@@ -156,7 +156,7 @@ class NewDomainTest {
   /** Returns when the name is the first in the file, and so has a certificate. */
   private X509Certificate startAs(String name) throws IOException {
     node.start(name);
-    await().ignoreExceptions().until(() -> publicUrls().get(0).equals(url(name)));
+    await().ignoreExceptions().until(() -> publicUrls().getFirst().equals(url(name)));
     return node.certificate();
   }
 

@@ -41,8 +41,8 @@ class RedirectServerTest {
       for (int i = 0; i <= RedirectServer.MAX_CONNECTIONS; i++) {
         idle.add(new Socket("127.0.0.1", port));
       }
-      idle.get(0).setSoTimeout(9_000);
-      assertThat(idle.get(0).getInputStream().read()).isEqualTo(-1);
+      idle.getFirst().setSoTimeout(9_000);
+      assertThat(idle.getFirst().getInputStream().read()).isEqualTo(-1);
 
       assertThat(get("/.well-known/acme-challenge/token")).endsWith("\r\n\r\nproof");
       assertThat(get("/.well-known/acme-challenge/other")).startsWith("HTTP/1.1 404");

@@ -82,7 +82,7 @@ final class Stranger implements AutoCloseable {
                   seen.write(buffer, 0, count);
                   out.write(buffer, 0, count);
                 }
-              } catch (IOException e) {
+              } catch (IOException _) {
                 // One side has closed its connection.
               }
             })
@@ -94,7 +94,7 @@ final class Stranger implements AutoCloseable {
   static void write(Socket socket, byte[] bytes) {
     try {
       socket.getOutputStream().write(bytes);
-    } catch (IOException e) {
+    } catch (IOException _) {
       // It was refused.
     }
   }
@@ -106,7 +106,7 @@ final class Stranger implements AutoCloseable {
       socket.getInputStream().transferTo(read);
     } catch (SocketTimeoutException e) {
       throw new AssertionError("the connection stays open", e);
-    } catch (IOException e) {
+    } catch (IOException _) {
       // An alert of TLS or a reset ends it too.
     }
     return read.toByteArray();

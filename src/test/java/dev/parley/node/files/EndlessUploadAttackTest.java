@@ -34,7 +34,7 @@ class EndlessUploadAttackTest {
             () -> passed.toNanos());
     try (InlineStore records = store.inline()) {
       FileStore files =
-          new FileStore(directory, new StoreLiveness(store), Durability.NEVER, bytes -> true);
+          new FileStore(directory, new StoreLiveness(store), Durability.NEVER, _ -> true);
       for (int i = 0; i < 5; i++) {
         SampleFile file = SampleFile.of(RecordFactory.user(1), SampleFile.THREE_PIECES, i);
         FileRecord record =

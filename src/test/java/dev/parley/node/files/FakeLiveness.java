@@ -21,7 +21,7 @@ public final class FakeLiveness implements Liveness {
 
   /** A store on a disk that always has room. */
   public FileStore storeIn(FileDirectory directory) {
-    return new FileStore(directory, this, Durability.INTERVAL, bytes -> true);
+    return new FileStore(directory, this, Durability.INTERVAL, _ -> true);
   }
 
   @Override

@@ -108,7 +108,7 @@ class FileStoreTest {
 
     assertThat(fresh).isEqualTo(3);
     assertThat(store.stats().bytes()).isEqualTo(FILE.size());
-    assertThat(FileCheck.of(directory.file(live.ref()), live.ref(), bytes -> {}).bytes())
+    assertThat(FileCheck.of(directory.file(live.ref()), live.ref(), _ -> {}).bytes())
         .isEqualTo(FILE.size());
   }
 
@@ -145,7 +145,7 @@ class FileStoreTest {
     FILE.putInto(store, 0);
     assertThat(synced().isEmpty()).isTrue();
 
-    store = new FileStore(directory, records, Durability.ALWAYS, bytes -> true);
+    store = new FileStore(directory, records, Durability.ALWAYS, _ -> true);
     store.write(live, 1, FILE.piece(1), null);
 
     assertThat(synced().get(1)).isTrue();
@@ -261,7 +261,7 @@ class FileStoreTest {
             directory,
             records,
             Durability.INTERVAL,
-            bytes -> Files.isSymbolicLink(directory.unfinished(live.ref())));
+            _ -> Files.isSymbolicLink(directory.unfinished(live.ref())));
 
     assertThat(refusalOf(() -> FILE.putInto(store))).isEqualTo(Refusal.DISK_LOW);
     assertThat(SampleFile.allIn(directory)).isEmpty();
@@ -290,16 +290,16 @@ class FileStoreTest {
     store.sync();
     FileInspection inspection = new FileInspection(directory);
     List<String> problems = new ArrayList<>();
-    assertThat(inspection.verify((place, what) -> problems.add(what)))
+    assertThat(inspection.verify((_, what) -> problems.add(what)))
         .isEqualTo(new FileInspection.Summary(2, Pieces.PIECE_BYTES + 1_100, 0));
     FILE.damage(directory, 2);
     other.damage(directory, LIST);
 
-    assertThat(inspection.verify((place, what) -> problems.add(what)).damaged()).isEqualTo(2);
+    assertThat(inspection.verify((_, what) -> problems.add(what)).damaged()).isEqualTo(2);
     assertThat(problems).containsExactlyInAnyOrder("piece 2 is damaged", "its list is damaged");
 
-    inspection.repair(line -> {});
-    assertThat(inspection.verify((place, what) -> {}).damaged()).isZero();
+    inspection.repair(_ -> {});
+    assertThat(inspection.verify((_, _) -> {}).damaged()).isZero();
     assertThat(missing()).containsExactly(1, 2);
     assertThat(inspection.usage()).isEqualTo(new Usage(1, Pieces.PIECE_BYTES, 0));
   }

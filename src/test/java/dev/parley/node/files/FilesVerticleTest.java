@@ -114,7 +114,7 @@ class FilesVerticleTest {
   void a_slow_disk_gets_a_bounded_queue() throws IOException {
     file.putInto(store);
     CompletableFuture<Boolean> disk = new CompletableFuture<>();
-    store = new FileStore(directory, records, Durability.INTERVAL, bytes -> disk.join());
+    store = new FileStore(directory, records, Durability.INTERVAL, _ -> disk.join());
     deploy(NEVER, NEVER);
     List<Future<Boolean>> queued = new ArrayList<>();
     for (int i = 0; i < FilesVerticle.MAX_QUEUED_BYTES / Pieces.PIECE_BYTES; i++) {

@@ -48,13 +48,13 @@ class FalseAudienceAttackTest {
     }
     Host stranger = network.stranger();
     own = new RecordSigner(1, NodeId.of(stranger.peerId().bytes()));
-    commands = PeerNetwork.tattle(stranger, RecordGossip.COMMANDS).get(0);
+    commands = PeerNetwork.tattle(stranger, RecordGossip.COMMANDS).getFirst();
     Requests.serve(
         stranger,
         PeerAudiences.PROTOCOL,
         StreamLimits.DEFAULT,
         RequestOptions.DEFAULT,
-        any -> {
+        _ -> {
           asked++;
           return Future.succeededFuture(audience.copy());
         });

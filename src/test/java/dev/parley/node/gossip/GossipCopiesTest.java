@@ -142,7 +142,7 @@ class GossipCopiesTest {
         (network.cluster().network().bytesDelivered() - bytes) / nodes / RECORDS,
         delays.get(delays.size() / 2),
         delays.get(delays.size() * 99 / 100),
-        delays.get(delays.size() - 1));
+        delays.getLast());
   }
 
   /** Writes a record, and returns after how many milliseconds each other node had it. */

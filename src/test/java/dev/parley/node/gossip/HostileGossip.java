@@ -22,7 +22,7 @@ public final class HostileGossip {
     byte[] data =
         form.hasBatches()
             ? GossipCodec.encodeBatch(domain, records)
-            : GossipCodec.encode(RecordCodec.decode(domain, records.get(0)));
+            : GossipCodec.encode(RecordCodec.decode(domain, records.getFirst()));
     Buffer message =
         field(2, data).appendBuffer(field(4, form.topic().getBytes(StandardCharsets.UTF_8)));
     Buffer rpc = withLength(field(2, message.getBytes()).getBytes());

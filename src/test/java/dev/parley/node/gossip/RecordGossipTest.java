@@ -152,7 +152,7 @@ class RecordGossipTest {
   /** A node of which only the mesh is heard. */
   private Topic somebodyElse() {
     Host host = network.stranger();
-    Topic topic = PeerNetwork.tattle(host, RecordGossip.COMMANDS).get(0);
+    Topic topic = PeerNetwork.tattle(host, RecordGossip.COMMANDS).getFirst();
     network.connect(host, first.host());
     network.run(MESH_MILLIS);
     return topic;

@@ -71,7 +71,7 @@ class RecordValidatorTest {
             new RecordVerifier(node, null, failing),
             null,
             new GossipCounters(node.host().loop()),
-            message -> {});
+            _ -> {});
     assertThat(validator.command(null).result()).isEqualTo(Validation.IGNORE);
     assertThat(validator.response(null).result()).isEqualTo(Validation.IGNORE);
     return logged.list.stream().filter(event -> event.getLevel() == Level.WARN).toList();

@@ -72,7 +72,7 @@ class RestampAttackTest {
             .identity("old", attack.network.nowMs() - 60_000)
             .withHlc(Hlc.of(attack.network.nowMs() - 21_000, 0)));
     assertThat(attack.victim.export(Domain.IDENTITY)).hasSize(1);
-    assertThat(attack.victim.export(Domain.IDENTITY).get(0).toHex())
+    assertThat(attack.victim.export(Domain.IDENTITY).getFirst().toHex())
         .contains(HexFormat.of().formatHex("new".getBytes(StandardCharsets.UTF_8)));
   }
 
@@ -81,12 +81,12 @@ class RestampAttackTest {
     long now = attack.network.nowMs();
     attack.victim.write(attack.alice.identity("new", now));
     attack.tell(attack.alice.identity("old", now - 6_000).withHlc(Hlc.of(now + 9_000, 0)));
-    assertThat(attack.victim.export(Domain.IDENTITY).get(0).toHex())
+    assertThat(attack.victim.export(Domain.IDENTITY).getFirst().toHex())
         .contains(HexFormat.of().formatHex("new".getBytes(StandardCharsets.UTF_8)));
   }
 
   private long timestamp() {
-    byte[] held = attack.victim.export(Domain.MESSAGES).get(0).view();
+    byte[] held = attack.victim.export(Domain.MESSAGES).getFirst().view();
     return RecordCodec.decode(Domain.MESSAGES, held).hlc();
   }
 

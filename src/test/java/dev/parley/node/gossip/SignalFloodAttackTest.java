@@ -34,7 +34,7 @@ class SignalFloodAttackTest {
   void connect(@TempDir Path directory) {
     attack = new GossipAttack(directory);
     Host flooder = attack.network.stranger();
-    signals = PeerNetwork.tattle(flooder, SignalGossip.TOPIC).get(0);
+    signals = PeerNetwork.tattle(flooder, SignalGossip.TOPIC).getFirst();
     attack.network.connect(flooder, attack.victim.host());
     attack.network.run(5 * GossipAttack.SECOND);
     attack.behind.peers().gossip().signals().handler(heardBehind::add);

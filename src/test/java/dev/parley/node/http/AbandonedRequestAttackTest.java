@@ -55,8 +55,8 @@ class AbandonedRequestAttackTest {
             .route()
             .handler(routing -> {
               routing.request().pause();
-              routing.addEndHandler(gone ->
-                  vertx.runOnContext(later -> {
+              routing.addEndHandler(_ ->
+                  vertx.runOnContext(_ -> {
                     routing.next();
                     passedOn.complete();
                   }));
@@ -66,7 +66,7 @@ class AbandonedRequestAttackTest {
     String path = method.equals("GET") ? "/events" : "/identities";
     Map<String, String> headers = bob.requestHeaders(method, path, "", bob.ts);
     HttpClientRequest request = await(request(HttpMethod.valueOf(method), "/chat" + path, headers));
-    request.exceptionHandler(reset -> {});
+    request.exceptionHandler(_ -> {});
     if (method.equals("GET")) {
       request.end();
     } else {
@@ -85,13 +85,13 @@ class AbandonedRequestAttackTest {
 
   @Test
   void a_body_that_does_not_arrive_in_time_is_refused_and_frees_its_memory() {
-    mount(router -> {});
+    mount(_ -> {});
     connect(HttpVersion.HTTP_2);
     Map<String, String> headers = bob.requestHeaders("POST", "/identities", "", bob.ts);
     HttpClientRequest request = await(request(HttpMethod.POST, "/chat/identities", headers));
 
     request.putHeader("content-type", "application/json").putHeader("content-length", "9000");
-    request.exceptionHandler(reset -> {}).write("{");
+    request.exceptionHandler(_ -> {}).write("{");
 
     assertThat(await(request.response()).statusCode()).isEqualTo(408);
     await().until(() -> gauge("parley.http.memory") == 0);

@@ -134,7 +134,7 @@ public final class ApiDescription {
     walk(
         "",
         whole(responses),
-        (place, object) ->
+        (_, object) ->
             object
                 .getJsonArray("x-codes", new JsonArray())
                 .forEach(code -> codes.add((String) code)));
@@ -159,7 +159,7 @@ public final class ApiDescription {
     walk(
         place,
         schema,
-        (inner, object) -> {
+        (_, object) -> {
           String reference = object.getString("$ref");
           if (reference != null) {
             addWithReferences(reference, (JsonObject) target(reference), found);

@@ -56,8 +56,7 @@ class CatchingUpTest {
   @Test
   void a_missing_identity_is_fetched_from_the_mesh() {
     SigningKey bob = SigningKey.random();
-    FakeNetwork network =
-        node.network().says(BEHIND).answers(query -> store(identity(bob, "bob's")));
+    FakeNetwork network = node.network().says(BEHIND).answers(_ -> store(identity(bob, "bob's")));
     Reply reply = alice.get("/identity/" + bob.address());
     assertThat(reply.status()).isEqualTo(200);
     assertThat(reply.json().getString("address")).isEqualTo(bob.address().toString());
@@ -68,8 +67,7 @@ class CatchingUpTest {
   @Test
   void only_the_missing_ones_of_several_identities_are_fetched_from_the_mesh() {
     SigningKey bob = SigningKey.random();
-    FakeNetwork network =
-        node.network().says(BEHIND).answers(query -> store(identity(bob, "bob's")));
+    FakeNetwork network = node.network().says(BEHIND).answers(_ -> store(identity(bob, "bob's")));
     alice.publish(new byte[] {1});
     Reply reply = alice.identities(List.of(alice.address(), bob.address()));
     assertThat(reply.json().getJsonArray("identities")).hasSize(2);
@@ -101,7 +99,7 @@ class CatchingUpTest {
 
   @Test
   void an_unanswered_mesh_query_times_out() {
-    node.network().says(BEHIND).answers(query -> Future.future(never -> {}));
+    node.network().says(BEHIND).answers(_ -> Future.future(_ -> {}));
     assertThat(alice.get("/identity/" + stranger()).code()).isEqualTo("not_found");
   }
 

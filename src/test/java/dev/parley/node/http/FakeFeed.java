@@ -67,7 +67,7 @@ public final class FakeFeed {
       for (SignedRecord record : records) {
         String cursor = "c" + (arrived.size() + 1);
         added.add(new Event(cursor, record, ChatKind.GROUP, null, Role.MEMBER));
-        arrived.add(added.get(added.size() - 1));
+        arrived.add(added.getLast());
       }
       listeners.forEach((address, listener) -> tell(address, listener, added));
     });
@@ -122,7 +122,7 @@ public final class FakeFeed {
 
   private FakeFeed run(Runnable step) {
     Promise<Void> done = Promise.promise();
-    context.runOnContext(turn -> {
+    context.runOnContext(_ -> {
       step.run();
       done.complete();
     });
@@ -182,6 +182,6 @@ public final class FakeFeed {
   }
 
   private Listener listener(String address) {
-    return listeners.computeIfAbsent(address, first -> new Listener());
+    return listeners.computeIfAbsent(address, _ -> new Listener());
   }
 }

@@ -31,7 +31,7 @@ public final class FakeNetwork {
 
   private volatile NetworkState state = NetworkState.ALONE;
   private volatile Function<MeshQuery, Future<Outcomes>> mesh =
-      query -> Future.succeededFuture(new Outcomes(List.of()));
+      _ -> Future.succeededFuture(new Outcomes(List.of()));
 
   static FakeNetwork on(Vertx vertx, Addresses addresses) {
     FakeNetwork network = new FakeNetwork();

@@ -43,7 +43,7 @@ class HalfOpenStreamsAttackTest {
     try (TestStream honest = TestStream.open(alice, null)) {
       assertThat(honest.next().kind()).isEqualTo("ready");
       assertThat(alice.send(new HttpTestUser(node).address(), "hi").status()).isEqualTo(202);
-      assertThat(abandoned.get(0).next().data().getString("reason")).isEqualTo("limit");
+      assertThat(abandoned.getFirst().next().data().getString("reason")).isEqualTo("limit");
       await().until(() -> feed.live() == PLACES);
     }
   }

@@ -138,7 +138,7 @@ class HostileNodeAttackTest {
                 .setChunked(true)
                 .putHeader("Content-Type", "application/json")
                 .write("{\"messages\":[")
-                .onSuccess(sent -> request.connection().close()));
+                .onSuccess(_ -> request.connection().close()));
 
     assertThat(get(port, "/node")).contains("{\"messages\":[").doesNotContain("\r\n0\r\n");
   }

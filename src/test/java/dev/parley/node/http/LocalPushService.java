@@ -106,8 +106,8 @@ final class LocalPushService implements AutoCloseable {
   PushNetwork network() {
     return new PushNetwork(
         // The service listens at only one of them.
-        host -> new InetAddress[] {ip("::1"), ip("127.0.0.1")},
-        address -> true,
+        _ -> new InetAddress[] {ip("::1"), ip("127.0.0.1")},
+        _ -> true,
         server.actualPort(),
         certificate);
   }

@@ -203,7 +203,7 @@ class ManyKeysAttackTest {
   /** The answer to the last of five large messages. */
   private Reply flood() {
     return IntStream.range(0, 5)
-        .mapToObj(i -> new HttpTestUser(node).send(operator.address(), LARGE))
+        .mapToObj(_ -> new HttpTestUser(node).send(operator.address(), LARGE))
         .toList()
         .get(4);
   }

@@ -84,7 +84,7 @@ class MountedApiTest {
   @ParameterizedTest
   @EnumSource(names = {"EVENT_LOOP", "WORKER"})
   void several_verticles_serve_the_api_beside_their_own_routes(ThreadingModel threads) {
-    mount(new DeploymentOptions().setInstances(2).setThreadingModel(threads), router -> {});
+    mount(new DeploymentOptions().setInstances(2).setThreadingModel(threads), _ -> {});
 
     assertThat(node.port()).isEqualTo(-1);
     assertThat(get("/hello").body()).isEqualTo("hello");
@@ -101,7 +101,7 @@ class MountedApiTest {
 
   @Test
   void the_prefix_is_not_signed() {
-    mount(router -> {});
+    mount(_ -> {});
     Map<String, String> withPrefix =
         alice.requestHeaders("GET", "/chat/conversations", "", alice.ts);
 
@@ -111,7 +111,7 @@ class MountedApiTest {
 
   @Test
   void paths_that_only_normalize_to_the_prefix_are_refused() {
-    mount(router -> {});
+    mount(_ -> {});
 
     for (String path :
         List.of("/x/../chat/node", "//chat/node", "/ch%61t/node", "/chat//node", "/chat/node/")) {
@@ -121,7 +121,7 @@ class MountedApiTest {
 
   @Test
   void the_prefix_without_a_slash_redirects() {
-    mount(router -> {});
+    mount(_ -> {});
     Reply reply = get("/chat");
 
     assertThat(reply.status()).isEqualTo(307);
@@ -130,7 +130,7 @@ class MountedApiTest {
 
   @Test
   void the_documentation_with_a_final_slash_redirects_below_the_prefix() {
-    mount(router -> {});
+    mount(_ -> {});
     Reply reply = get("/chat/docs/");
 
     assertThat(reply.status()).isEqualTo(307);
@@ -139,7 +139,7 @@ class MountedApiTest {
 
   @Test
   void all_links_of_the_pages_stay_below_the_prefix() {
-    mount(router -> {});
+    mount(_ -> {});
 
     for (String page : List.of("/chat/", "/chat/api", "/chat/docs", "/chat/docs/build/client")) {
       List<String> paths =
@@ -157,7 +157,7 @@ class MountedApiTest {
 
   @Test
   void both_java_transports_and_the_local_web_client_take_an_address_with_a_path() {
-    mount(router -> {});
+    mount(_ -> {});
     ParleyClient eventLoop = ParleyClient.create(vertx, ClientOptions.of(url("/chat"), alice.key));
     ParleyClient blocking = ParleyClient.blocking(ClientOptions.of(url("/chat/"), alice.key));
     WebClientVerticle web = new WebClientVerticle(url("/chat"), 0);
@@ -202,7 +202,7 @@ class MountedApiTest {
   @Test
   void a_handler_that_loses_the_body_is_told_so() {
     mount(router ->
-        router.route().handler(routing -> routing.request().endHandler(end -> routing.next())));
+        router.route().handler(routing -> routing.request().endHandler(_ -> routing.next())));
     Reply reply = alice.send(bob.address(), "hi");
 
     assertThat(reply.status()).isEqualTo(500);
@@ -233,7 +233,7 @@ class MountedApiTest {
 
   @Test
   void a_foreign_host_name_at_a_loopback_address_is_refused() {
-    mount(router -> {});
+    mount(_ -> {});
 
     try (RawConnection connection = new RawConnection(port)) {
       String request = "GET /chat/node HTTP/1.1\r\nhost: evil.example\r\n\r\n";
@@ -245,7 +245,7 @@ class MountedApiTest {
   @EnumSource(names = {"HTTP_1_1", "HTTP_2"})
   void an_event_stream_is_not_compressed_and_its_end_leaves_the_connection_open(HttpVersion version)
       throws InterruptedException {
-    mount(router -> {});
+    mount(_ -> {});
     connect(version);
     BlockingQueue<String> chunks = new LinkedBlockingQueue<>();
     HttpClientResponse events = openEvents(chunks);
@@ -266,7 +266,7 @@ class MountedApiTest {
   @Test
   void a_cancelled_http2_stream_frees_its_place_and_the_connection_still_sends()
       throws InterruptedException {
-    mount(router -> {});
+    mount(_ -> {});
     connect(HttpVersion.HTTP_2);
     BlockingQueue<String> chunks = new LinkedBlockingQueue<>();
     HttpClientResponse events = openEvents(chunks);
@@ -305,7 +305,7 @@ class MountedApiTest {
         Message.dialog(
             bob.address(), 0, "x".repeat(60_000), Bytes.EMPTY, new RandomRecords(1).signed());
     node.feed().add(large, large, large, large, large, large);
-    mount(router -> {});
+    mount(_ -> {});
     connectWithoutReading();
     String path = "/events?after=c0";
     HttpClientRequest unread =
@@ -333,7 +333,7 @@ class MountedApiTest {
             new FaultyStore(),
             HttpTestNode.options().withoutPort().withInstances(1).withLimits(small));
     vertx = node.vertx();
-    mount(router -> {});
+    mount(_ -> {});
     connectWithoutReading();
     AtomicInteger resets = new AtomicInteger();
 
@@ -341,9 +341,9 @@ class MountedApiTest {
       HttpClientRequest unread = await(request(HttpMethod.GET, "/chat/openapi.json", Map.of()));
       unread.headers().remove("accept-encoding");
       unread
-          .exceptionHandler(reset -> {})
+          .exceptionHandler(_ -> {})
           .send()
-          .onSuccess(head -> head.exceptionHandler(reset -> resets.incrementAndGet()));
+          .onSuccess(head -> head.exceptionHandler(_ -> resets.incrementAndGet()));
     }
 
     await().until(() -> resets.get() > 0);
@@ -352,14 +352,14 @@ class MountedApiTest {
 
   @Test
   void undeploying_the_verticle_ends_its_streams_and_the_node_can_be_mounted_again() {
-    mount(router -> {});
+    mount(_ -> {});
     try (TestStream stream = TestStream.open(port, eventsRequest())) {
       assertThat(stream.next().kind()).isEqualTo("ready");
       await(vertx.undeploy(deployment));
       await().until(() -> gauge("parley.http.streams") == 0);
     }
 
-    mount(router -> {});
+    mount(_ -> {});
     assertThat(alice.send(bob.address(), "hi").status()).isEqualTo(202);
   }
 
@@ -373,7 +373,7 @@ class MountedApiTest {
         await(
             vertx.deployVerticle(
                 () ->
-                    context -> {
+                    _ -> {
                       Router router = Router.router(vertx);
                       first.accept(router);
                       router.get("/hello").handler(routing -> routing.end("hello"));
@@ -424,7 +424,7 @@ class MountedApiTest {
         request
             .response()
             .map(head ->
-                head.exceptionHandler(reset -> {}).handler(chunk -> chunks.add(chunk.toString())));
+                head.exceptionHandler(_ -> {}).handler(chunk -> chunks.add(chunk.toString())));
     request.end();
     return await(response);
   }

@@ -42,7 +42,7 @@ class OpenApiTest {
   @Test
   void every_component_is_used() {
     Set<String> used = new HashSet<>();
-    api.walk((place, object) -> used.add(object.getString("$ref", "")));
+    api.walk((_, object) -> used.add(object.getString("$ref", "")));
     List<String> unused = new ArrayList<>();
     for (Map.Entry<String, Object> kind : api.components()) {
       for (String name : ((JsonObject) kind.getValue()).fieldNames()) {
@@ -144,7 +144,7 @@ class OpenApiTest {
         Files.readString(directory.resolve("protocol-v1.json"))
             + Files.readString(directory.resolve("groups.json"));
     Set<Object> signatures = new HashSet<>();
-    api.walk((place, object) -> {
+    api.walk((_, object) -> {
       if (object.getValue("sig") instanceof String signature) {
         signatures.add(signature);
       }

@@ -227,7 +227,7 @@ class PoolAttackTest {
   }
 
   private static void connect(Host from, Host to) {
-    Multiaddr address = on(to.loop(), () -> Future.succeededFuture(to.addresses().get(0)));
+    Multiaddr address = on(to.loop(), () -> Future.succeededFuture(to.addresses().getFirst()));
     on(from.loop(), () -> from.connect(address.withPeer(to.peerId())));
   }
 

@@ -76,7 +76,7 @@ class PushAttackTest {
         OptionsEditor.with(
             service.options(directory),
             "network",
-            new PushNetwork(host -> rebound, PublicAddress::test, real.port(), real.trust())));
+            new PushNetwork(_ -> rebound, PublicAddress::test, real.port(), real.trust())));
     HttpTestUser attacker = new HttpTestUser(node);
     HttpTestUser helper = new HttpTestUser(node);
     Notified.subscribe(attacker, Notified.ENDPOINT + "/x");

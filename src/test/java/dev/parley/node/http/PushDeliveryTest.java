@@ -62,7 +62,7 @@ class PushDeliveryTest {
             .distinct()
             .toList();
     assertThat(tokens).hasSize(1);
-    byte[] claims = Base64.getUrlDecoder().decode(tokens.get(0).split("\\.")[1]);
+    byte[] claims = Base64.getUrlDecoder().decode(tokens.getFirst().split("\\.")[1]);
     assertThat(new JsonObject(new String(claims, StandardCharsets.UTF_8)).getString("sub"))
         .startsWith("mailto:");
     assertThat(service.notifications.peek().headers().get("Topic").length() % 4)
@@ -92,7 +92,7 @@ class PushDeliveryTest {
 
     await().until(() -> !node.warnings().isEmpty());
     assertThat(service.failures).hasSizeGreaterThan(80);
-    assertThat(node.warnings().get(0).detail()).contains(LocalPushService.HOST, "503");
+    assertThat(node.warnings().getFirst().detail()).contains(LocalPushService.HOST, "503");
     service.failures.clear();
     alice.write();
     await().until(() -> node.warnings().isEmpty());
@@ -129,7 +129,7 @@ class PushDeliveryTest {
     assertThat(refused.getString("result")).isEqualTo("refused");
     assertThat(refused.getInteger("status")).isEqualTo(403);
     assertThat(refused.getString("reason")).contains("BadJwtToken").matches("[ -~]{1,120}");
-    assertThat(node.warnings().get(0).detail()).contains("403", "BadJwtToken");
+    assertThat(node.warnings().getFirst().detail()).contains("403", "BadJwtToken");
     assertThat(service.count("/alice")).isEqualTo(2);
   }
 

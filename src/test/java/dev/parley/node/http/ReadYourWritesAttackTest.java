@@ -69,13 +69,13 @@ class ReadYourWritesAttackTest {
 
   @BeforeEach
   void forgetQueries() {
-    network.answers(query -> Future.succeededFuture(new Outcomes(List.of()))).asked.clear();
+    network.answers(_ -> Future.succeededFuture(new Outcomes(List.of()))).asked.clear();
   }
 
   @Test
   void a_read_waits_until_the_named_write_has_arrived() {
     Message message = atSibling(alice, "late");
-    network.answers(query -> {
+    network.answers(_ -> {
       CompletableFuture.runAsync(() -> node.store(List.of(message), Source.REPLICA));
       return Future.succeededFuture(new Outcomes(List.of()));
     });

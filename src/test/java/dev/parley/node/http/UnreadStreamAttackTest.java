@@ -44,7 +44,7 @@ class UnreadStreamAttackTest {
   private Message[] messages(int count, int textBytes) {
     String text = "x".repeat(textBytes);
     return IntStream.range(0, count)
-        .mapToObj(i -> Message.dialog(peer, 0, text, Bytes.EMPTY, random.signed()))
+        .mapToObj(_ -> Message.dialog(peer, 0, text, Bytes.EMPTY, random.signed()))
         .toArray(Message[]::new);
   }
 
@@ -84,7 +84,7 @@ class UnreadStreamAttackTest {
       }
       HttpTestUser alice = new HttpTestUser(node);
       try (TestStream read = TestStream.open(alice, "c40")) {
-        IntStream.range(0, 10).forEach(i -> read.next());
+        IntStream.range(0, 10).forEach(_ -> read.next());
         assertThat(read.next().kind()).isEqualTo("ready");
         assertThat(alice.send(peer, "x".repeat(60_000)).status()).isEqualTo(202);
         await().until(() -> ended(node) == 30);

@@ -56,7 +56,7 @@ class ForeignGossipIT {
                   client.recordPage(
                       new Recipient.Peer(users.ann.address()), MessageFilter.latest(10)))
               .records()
-              .get(0);
+              .getFirst();
       assertThat(read.text()).isEqualTo("from far away");
       assertThat(read.key().toHex()).isEqualTo(key);
       assertThat(read.signed().origin().toString()).isEqualTo(foreigner.id());

@@ -117,7 +117,7 @@ class ForeignSyncIT {
 
       eventually(
           () -> assertThat(foreigner.answered()).contains(new JsonObject().put("Digests", 1)));
-      JsonObject first = foreigner.answered().get(0);
+      JsonObject first = foreigner.answered().getFirst();
       assertThat(first.fieldNames()).containsExactlyInAnyOrder("Digests", "Sketch", "Fetch");
       assertThat(first.getInteger("Digests")).isGreaterThan(1);
       // The node pushes only after several sessions in which the peer has not pulled.
@@ -147,12 +147,12 @@ class ForeignSyncIT {
     int records = 1_100;
     long ts = System.currentTimeMillis() - HOUR;
     try (JsNode foreigner = JsNode.responder(JsStack.JS3)) {
-      foreigner.hold(Domain.MESSAGES, messages("number ", records, i -> ts));
+      foreigner.hold(Domain.MESSAGES, messages("number ", records, _ -> ts));
       foreigner.dial(node);
 
       eventually(() -> assertThat(foreigner.answered()).isNotEmpty());
       // The foreigner cuts its answers after 500 records.
-      assertThat(foreigner.answered().get(0).getInteger("Scan")).isEqualTo(3);
+      assertThat(foreigner.answered().getFirst().getInteger("Scan")).isEqualTo(3);
       eventually(() -> assertThat(node.records(Domain.MESSAGES)).hasSize(records));
       assertThat(node.records(Domain.MESSAGES))
           .isEqualTo(foreigner.records(Domain.MESSAGES, records));

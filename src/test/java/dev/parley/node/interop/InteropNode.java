@@ -74,7 +74,7 @@ final class InteropNode implements AutoCloseable {
 
   /** Where peers reach it, with its id at the end. */
   Multiaddr address() {
-    return Multiaddr.parse(parley.peerAddresses().get(0));
+    return Multiaddr.parse(parley.peerAddresses().getFirst());
   }
 
   PeerId libp2pId() {
@@ -142,7 +142,7 @@ final class InteropNode implements AutoCloseable {
 
   /** How the last session ended that the node had with its only peer. */
   String lastSession() {
-    return network().peers().get(0).lastSession();
+    return network().peers().getFirst().lastSession();
   }
 
   private <T> T ask(Query<T> query) {

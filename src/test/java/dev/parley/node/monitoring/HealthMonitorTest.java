@@ -59,7 +59,7 @@ class HealthMonitorTest {
     observe();
     now += HOUR;
     observe();
-    Problem problem = monitor.problems().get(0);
+    Problem problem = monitor.problems().getFirst();
     assertThat(problem.code()).isEqualTo(Code.NO_PEERS);
     assertThat(problem.sinceMs()).isEqualTo(began);
     assertThat(monitor.state()).isEqualTo("attention");
@@ -104,8 +104,9 @@ class HealthMonitorTest {
     peers = List.of(peer("a", 0, 0, 0, Peer.NOT_STORED + refusal));
     observe();
     assertThat(codes()).containsExactly(Code.NOT_WRITABLE);
-    assertThat(monitor.problems().get(0).reason()).contains("100 MB are free, and 250 MB must be");
-    assertThat(monitor.peers().get(0).state()).isEqualTo(PeerView.State.AHEAD);
+    assertThat(monitor.problems().getFirst().reason())
+        .contains("100 MB are free, and 250 MB must be");
+    assertThat(monitor.peers().getFirst().state()).isEqualTo(PeerView.State.AHEAD);
     assertThat(monitor.diskFullInMs()).isZero();
   }
 
@@ -120,7 +121,7 @@ class HealthMonitorTest {
     observe();
     assertThat(codes()).containsExactly(Code.DISK_FILLING);
     assertThat(monitor.diskFullInMs() / HOUR).isBetween(50L, 51L);
-    assertThat(monitor.problems().get(0).reason())
+    assertThat(monitor.problems().getFirst().reason())
         .isEqualTo("26 GB are free, and used up in 2 days at the current rate.");
   }
 
@@ -191,7 +192,7 @@ class HealthMonitorTest {
     peers = List.of(peer("a", now - HOUR, 120, 3, "differs"));
     observe();
     assertThat(codes()).containsExactly(Code.PEERS_DIFFER);
-    assertThat(monitor.problems().get(0).values()).containsEntry("records", 123L);
+    assertThat(monitor.problems().getFirst().values()).containsEntry("records", 123L);
   }
 
   @Test
@@ -205,7 +206,7 @@ class HealthMonitorTest {
             peer("new", 0));
     observe();
     assertThat(monitor.peers()).allMatch(view -> view.peer().id().equals(view.state().toString()));
-    assertThat(monitor.peers().get(0).peer().id()).isEqualTo("silent");
+    assertThat(monitor.peers().getFirst().peer().id()).isEqualTo("silent");
   }
 
   @Test
@@ -213,7 +214,7 @@ class HealthMonitorTest {
     silentMs = MINUTE;
     peers = List.of(peer("a", now));
     observe();
-    assertThat(monitor.peers().get(0).state()).isEqualTo(PeerView.State.SILENT);
+    assertThat(monitor.peers().getFirst().state()).isEqualTo(PeerView.State.SILENT);
   }
 
   @Test
@@ -224,8 +225,8 @@ class HealthMonitorTest {
     peers = List.of();
     observe();
     assertThat(monitor.peers()).hasSize(1);
-    assertThat(monitor.peers().get(0).lostMs()).isEqualTo(now);
-    assertThat(monitor.peers().get(0).state()).isEqualTo(PeerView.State.SILENT);
+    assertThat(monitor.peers().getFirst().lostMs()).isEqualTo(now);
+    assertThat(monitor.peers().getFirst().state()).isEqualTo(PeerView.State.SILENT);
     now += 7 * HOUR;
     observe();
     assertThat(monitor.peers()).isEmpty();

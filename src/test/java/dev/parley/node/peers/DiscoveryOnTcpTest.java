@@ -88,7 +88,7 @@ class DiscoveryOnTcpTest {
   @Tag("slow")
   void when_a_bootstrap_peer_has_lost_its_key_both_sides_say_so() throws Exception {
     Host before = host();
-    Multiaddr address = before.addresses().get(0);
+    Multiaddr address = before.addresses().getFirst();
     String oldId = before.peerId().toString();
     await(before.close());
     Host after = host(LOCAL.withListen(List.of(address)));
@@ -118,7 +118,7 @@ class DiscoveryOnTcpTest {
   void reached_peers_are_saved_on_close() throws Exception {
     Host first = host();
     Host second = host();
-    Multiaddr entry = first.addresses().get(0).withPeer(first.peerId());
+    Multiaddr entry = first.addresses().getFirst().withPeer(first.peerId());
     Promise<Connection> connected = Promise.promise();
     Path data = directory.resolve("data");
     Discovery discovery =

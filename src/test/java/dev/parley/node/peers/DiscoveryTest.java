@@ -82,7 +82,7 @@ class DiscoveryTest {
 
   @Test
   void nodes_on_one_machine_find_each_other() {
-    cluster.withAddresses(index -> "127.0.0.1");
+    cluster.withAddresses(_ -> "127.0.0.1");
     start(5, options -> options);
 
     cluster.until("all know all", MINUTE, this::allKnowAll);
@@ -138,7 +138,7 @@ class DiscoveryTest {
     cluster.start(1).run(3 * MINUTE);
 
     assertThat(warnings(1)).containsExactly(Code.NO_PEERS);
-    assertThat(discoveries.get(1).warnings().get(0).detail())
+    assertThat(discoveries.get(1).warnings().getFirst().detail())
         .contains("p2p.allow_peers lists " + peer(1));
     assertThat(lines).singleElement().asString().contains(peer(1).toString(), "p2p.allow_peers");
 
@@ -195,7 +195,7 @@ class DiscoveryTest {
   @Test
   void a_full_bootstrap_peer_is_rarely_dialled_by_nodes_with_other_peers() {
     start(2, options -> OptionsEditor.with(options, "kademlia", false).withRememberPeers(false));
-    cluster.onStart(other -> {}).start(ConnectionSummary.ENOUGH);
+    cluster.onStart(_ -> {}).start(ConnectionSummary.ENOUGH);
     for (int i = 2; i < cluster.size(); i++) {
       cluster.connect(cluster.node(1), cluster.node(i));
     }
@@ -352,7 +352,7 @@ class DiscoveryTest {
   void a_node_with_only_inbound_peers_keeps_dialling_others() {
     start(10, options -> options.withRememberPeers(false));
     cluster.run(MINUTE);
-    cluster.onStart(crowd -> {}).start(ConnectionSummary.ENOUGH);
+    cluster.onStart(_ -> {}).start(ConnectionSummary.ENOUGH);
     for (int i = 10; i < cluster.size(); i++) {
       cluster.connect(cluster.node(i), cluster.node(9));
     }
@@ -386,7 +386,7 @@ class DiscoveryTest {
         .onStart(node ->
             discoveries.put(
                 node.index(),
-                Discovery.start(node.host(), NetworkOptions.DEFAULT, directory, hanging -> {})))
+                Discovery.start(node.host(), NetworkOptions.DEFAULT, directory, _ -> {})))
         .start(1);
 
     cluster.await(discoveries.get(0).close());

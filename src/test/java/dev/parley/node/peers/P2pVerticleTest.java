@@ -105,7 +105,7 @@ class P2pVerticleTest {
     SyncQuery.Digests all = new SyncQuery.Digests(Domain.MESSAGES, List.of(Range.ALL));
     Future<io.vertx.core.eventbus.Message<SyncResponse.Digests>> root =
         vertx.eventBus().request(Addresses.of(reader.peerId()).reader(), all);
-    return await(root).body().digests().get(0).count() > 0;
+    return await(root).body().digests().getFirst().count() > 0;
   }
 
   @Test

@@ -51,7 +51,7 @@ class PeerCommandsTest {
   void an_added_peer_is_dialled_at_once_and_after_a_restart() {
     Parley one = node("one");
     Parley other = node("other");
-    String address = other.peerAddresses().get(0);
+    String address = other.peerAddresses().getFirst();
     assertThat(this.<String>ask(one, new PeerCommand.AddBootstrap(address)))
         .isEqualTo(other.peerId().toString());
     untilConnected(one, 1);
@@ -81,7 +81,7 @@ class PeerCommandsTest {
     Parley one = node("one");
     Parley other = node("other");
     String peer = other.peerId().toString();
-    ask(one, new PeerCommand.AddBootstrap(other.peerAddresses().get(0)));
+    ask(one, new PeerCommand.AddBootstrap(other.peerAddresses().getFirst()));
     untilConnected(one, 1);
     ask(one, new PeerCommand.Block(peer));
     untilConnected(one, 0);
@@ -89,7 +89,7 @@ class PeerCommandsTest {
     Parley again = node("one");
     assertThat(state(again).discovery().blocked())
         .containsExactly(new NetworkState.Blocked(peer, false));
-    await().until(() -> state(again).discovery().bootstrap().get(0).failure().equals("denied"));
+    await().until(() -> state(again).discovery().bootstrap().getFirst().failure().equals("denied"));
     ask(again, new PeerCommand.Unblock(peer));
     untilConnected(again, 1);
   }
@@ -100,7 +100,8 @@ class PeerCommandsTest {
     assertRefused(one, new PeerCommand.Block("x"), Refused.INVALID);
     assertRefused(one, new PeerCommand.AddBootstrap("/ip4/1.2.3.4/tcp/1"), Refused.INVALID);
     assertRefused(one, new PeerCommand.Block(one.peerId().toString()), Refused.INVALID);
-    assertRefused(one, new PeerCommand.AddBootstrap(one.peerAddresses().get(0)), Refused.INVALID);
+    assertRefused(
+        one, new PeerCommand.AddBootstrap(one.peerAddresses().getFirst()), Refused.INVALID);
   }
 
   @Test
@@ -119,7 +120,7 @@ class PeerCommandsTest {
 
     Parley local = node(options("one", network()).withAccess(Access.LOCAL));
 
-    await().until(() -> state(local).discovery().bootstrap().get(0).failure().equals("denied"));
+    await().until(() -> state(local).discovery().bootstrap().getFirst().failure().equals("denied"));
   }
 
   @Test

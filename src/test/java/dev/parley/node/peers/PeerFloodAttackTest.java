@@ -50,7 +50,7 @@ class PeerFloodAttackTest {
 
   private long stored() {
     SyncQuery.Digests all = new SyncQuery.Digests(Domain.MESSAGES, List.of(Range.ALL));
-    return node.<SyncResponse.Digests>answer(all).digests().get(0).count();
+    return node.<SyncResponse.Digests>answer(all).digests().getFirst().count();
   }
 
   @Test

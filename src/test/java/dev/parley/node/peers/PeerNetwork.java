@@ -137,7 +137,7 @@ public final class PeerNetwork implements AutoCloseable {
   }
 
   public void connect(Host from, Host to) {
-    cluster.await(from.connect(to.addresses().get(0).withPeer(to.peerId())));
+    cluster.await(from.connect(to.addresses().getFirst().withPeer(to.peerId())));
   }
 
   /** Connects each node with each other. */

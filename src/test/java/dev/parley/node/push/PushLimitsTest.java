@@ -68,7 +68,7 @@ class PushLimitsTest {
     recent.add(
         new Notification(
             Cause.MENTION, honest.chat(), false, RecordFactory.user(2), random.hash(), 2));
-    IntStream.range(0, 100).forEach(i -> recent.add(by(2, Cause.TEXT)));
+    IntStream.range(0, 100).forEach(_ -> recent.add(by(2, Cause.TEXT)));
 
     assertThat(recent.list()).hasSize(RecentNotifications.MAX).contains(honest);
   }

@@ -123,7 +123,7 @@ class SharedSubscriptionsTest {
     Node b = new Node("b", SECRET);
     connect(a, b);
 
-    b.subscriptions.remove(user, b.subscriptions.of(user).get(0).id());
+    b.subscriptions.remove(user, b.subscriptions.of(user).getFirst().id());
     exchange(a, b);
 
     assertThat(List.of(a.keys(), b.keys())).containsOnly(Map.of());

@@ -27,7 +27,7 @@ class AccessPolicyTest {
       AccessPolicy exposure, MembershipOptions options, Access remembered) {
     try {
       return exposure.decide(options, remembered).name();
-    } catch (CannotStartException e) {
+    } catch (CannotStartException _) {
       return "stop";
     }
   }

@@ -265,7 +265,7 @@ class NetworkBootstrapTest {
   @Test
   void a_lost_database_brings_the_same_create_and_no_new_first_link() throws IOException {
     network.join(network.first(), network.first().firstLink());
-    Hash add = await(reader().roster()).nodes().get(0).add();
+    Hash add = await(reader().roster()).nodes().getFirst().add();
     network.stop("first");
     Files.move(data.resolve("db"), directory.resolve("lost"));
 
@@ -273,7 +273,7 @@ class NetworkBootstrapTest {
 
     assertThat(node.networkId()).isEqualTo(network.id());
     assertThat(node.firstLink()).isNull();
-    assertThat(await(reader().roster()).nodes().get(0).add()).isEqualTo(add);
+    assertThat(await(reader().roster()).nodes().getFirst().add()).isEqualTo(add);
   }
 
   @Test

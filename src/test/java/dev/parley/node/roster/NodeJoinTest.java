@@ -86,7 +86,7 @@ class NodeJoinTest {
                 "/ip4/127.0.0.1/tcp/%d/ws/p2p/%s",
                 network.first().httpPort(),
                 network.first().peerId()),
-            network.first().peerAddresses().get(0));
+            network.first().peerAddresses().getFirst());
     network.stop("second");
     assertThat(network.start("second").networkId()).isEqualTo(network.id());
   }

@@ -24,7 +24,6 @@ public final class Upkeep extends VerticleBase {
     ListedGroupMaintenance upkeep = new ListedGroupMaintenance(node, network, key);
     return upkeep
         .start()
-        .compose(
-            started -> new RosterWatch(vertx, node.addresses(), upkeep::rosterChanged).refresh());
+        .compose(_ -> new RosterWatch(vertx, node.addresses(), upkeep::rosterChanged).refresh());
   }
 }

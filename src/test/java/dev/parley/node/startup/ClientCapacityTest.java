@@ -71,7 +71,7 @@ class ClientCapacityTest {
     NodeOptions fitted = fit(4_096, LARGE_HEAP, options(10_000).withExtensions(List.of(demos)));
 
     int http = fitted.http().limits().connections();
-    assertThat(http).isEqualTo(fitted.extensions().get(0).connections());
+    assertThat(http).isEqualTo(fitted.extensions().getFirst().connections());
     assertThat(2 * http).isBetween(2_000, 4_096 - 2 * 512 - 300);
   }
 

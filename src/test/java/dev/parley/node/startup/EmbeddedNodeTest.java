@@ -105,7 +105,7 @@ class EmbeddedNodeTest {
     write(List.of("before"));
     ReadStream<SignedMessage> stream = collect(node.committed().pause());
     AtomicInteger flowing = new AtomicInteger();
-    node.committed().handler(message -> flowing.incrementAndGet());
+    node.committed().handler(_ -> flowing.incrementAndGet());
     List<String> severalPages =
         IntStream.range(0, 300).mapToObj(i -> i + "x".repeat(4_000)).toList();
 
@@ -187,7 +187,7 @@ class EmbeddedNodeTest {
 
   private static Throwable failureOf(ReadStream<MessageWithCursor> stream) {
     Promise<Throwable> failure = Promise.promise();
-    stream.exceptionHandler(failure::complete).handler(item -> {});
+    stream.exceptionHandler(failure::complete).handler(_ -> {});
     return await(failure.future());
   }
 

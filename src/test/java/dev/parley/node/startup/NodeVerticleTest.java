@@ -44,7 +44,7 @@ class NodeVerticleTest {
 
   @Test
   void a_part_that_fails_to_start_closes_those_before_it(Vertx vertx) {
-    NodePart taken = closers -> Future.failedFuture("the port is taken");
+    NodePart taken = _ -> Future.failedFuture("the port is taken");
 
     assertThatThrownBy(() -> await(deploy(vertx, part("store"), taken, part("http"))))
         .hasMessageContaining("the port is taken");

@@ -87,7 +87,7 @@ class DamagedDatabaseTest {
     List<String> problems = new ArrayList<>();
     Verifier.verify(
         StoreOptions.at(directory),
-        record -> true,
+        _ -> true,
         (place, problem) -> problems.add(place + " " + problem));
     return problems;
   }
@@ -149,7 +149,7 @@ class DamagedDatabaseTest {
   @Test
   void eight_changed_bytes_in_the_log_cost_one_write() {
     fill().kill();
-    Path log = DamagedFiles.files(directory, ".*\\.log").get(0);
+    Path log = DamagedFiles.files(directory, ".*\\.log").getFirst();
     DamagedFiles.alter(log, (int) (log.toFile().length() / 3));
 
     assertThat(verify(directory)).singleElement().asString().contains("lacks writes");
@@ -175,7 +175,7 @@ class DamagedDatabaseTest {
     byte[] noise = new byte[43];
     Arrays.fill(noise, (byte) 0x31);
     noise[6] = (byte) recordType;
-    DamagedFiles.append(DamagedFiles.files(directory, ".*\\.log").get(0), noise);
+    DamagedFiles.append(DamagedFiles.files(directory, ".*\\.log").getFirst(), noise);
 
     try (Store again = open(directory)) {
       assertThat(messages(again)).isEqualTo(MESSAGES);
@@ -213,9 +213,9 @@ class DamagedDatabaseTest {
   @Test
   void a_truncated_manifest_is_refused_before_tables_are_deleted() throws IOException {
     open(directory).close();
-    Path manifest = DamagedFiles.files(directory, "MANIFEST-.*").get(0);
+    Path manifest = DamagedFiles.files(directory, "MANIFEST-.*").getFirst();
     fill().close();
-    Path now = DamagedFiles.files(directory, "MANIFEST-.*").get(0);
+    Path now = DamagedFiles.files(directory, "MANIFEST-.*").getFirst();
     long whole = Files.size(now);
     assertThat(now).isNotEqualTo(manifest);
 
@@ -297,7 +297,7 @@ class DamagedDatabaseTest {
     assertThat(verify(directory))
         .anyMatch(problem -> problem.contains("run `parley repair --data"));
 
-    assertThat(Store.repair(StoreOptions.at(directory), false, line -> {})).isTrue();
+    assertThat(Store.repair(StoreOptions.at(directory), false, _ -> {})).isTrue();
     try (Store store = open(directory)) {
       assertThat(messages(store)).isEqualTo(MESSAGES);
     }

@@ -123,9 +123,8 @@ class EventHistoriesTest {
       learnsHisRoles(stream, roles);
       getsWhatIsAddressedToHim(stream, step);
     }
-    appeared(now, chat -> true)
-        .forEach(
-            message -> appearances.computeIfAbsent(message, first -> new ArrayList<>()).add(step));
+    appeared(now, _ -> true)
+        .forEach(message -> appearances.computeIfAbsent(message, _ -> new ArrayList<>()).add(step));
     visible = now;
   }
 
@@ -205,7 +204,7 @@ class EventHistoriesTest {
       for (Hash message : chats.contains(chat.getKey()) ? chat.getValue() : Set.<Hash>of()) {
         appearances.get(message).stream()
             .filter(step -> step >= from)
-            .forEach(step -> expected.add(message));
+            .forEach(_ -> expected.add(message));
       }
     }
     List<Hash> told = new ArrayList<>(messages(stream));
@@ -255,7 +254,7 @@ class EventHistoriesTest {
         Message message = MessageValue.decode(rows.key(), rows.value());
         if (!isAddressed(message)
             && (message.kind() == ChatKind.DM || Visibility.isVisible(store.database, message))) {
-          readable.computeIfAbsent(message.chat(), absent -> new HashSet<>()).add(message.key());
+          readable.computeIfAbsent(message.chat(), _ -> new HashSet<>()).add(message.key());
         }
       }
     }

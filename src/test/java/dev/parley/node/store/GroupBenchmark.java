@@ -80,7 +80,7 @@ final class GroupBenchmark {
         replays.interrupt();
         replays.join();
       }
-      large.measure("replay", 3, i -> GroupReplay.of(store.database, large.group));
+      large.measure("replay", 3, _ -> GroupReplay.of(store.database, large.group));
     }
     slow(20_000);
     long start = cpuNanos();
@@ -127,7 +127,7 @@ final class GroupBenchmark {
   }
 
   private void measurePages() {
-    measure("page", TIMES, i -> store.reads.answer(new Query.Members(admin, group, 10, null)));
+    measure("page", TIMES, _ -> store.reads.answer(new Query.Members(admin, group, 10, null)));
   }
 
   private void measureWrites() {
@@ -151,7 +151,7 @@ final class GroupBenchmark {
       while (!Thread.interrupted()) {
         GroupReplay.of(store.database, chat);
       }
-    } catch (CancellationException e) {
+    } catch (CancellationException _) {
       // The measurement is over.
     }
   }

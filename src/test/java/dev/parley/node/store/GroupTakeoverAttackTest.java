@@ -98,7 +98,7 @@ class GroupTakeoverAttackTest {
     MemberOp gone = stored(remove(carol, user(4), dave));
     stored(add(carol, mallory, Role.ADMIN, gone));
     assertThat(store.members(alice, group)).containsOnlyKeys(alice, bob, carol, mallory);
-    assertThat(store.apply(List.of(remove(alice, carol, dave)), Source.UNDO).get(0).refusal())
+    assertThat(store.apply(List.of(remove(alice, carol, dave)), Source.UNDO).getFirst().refusal())
         .isNull();
     assertThat(store.members(alice, group)).containsOnlyKeys(alice, bob, user(4));
   }
@@ -111,7 +111,7 @@ class GroupTakeoverAttackTest {
       head = stored(add(alice, user(10 + i), Role.MEMBER, head));
     }
 
-    Outcome leave = store.apply(List.of(remove(mallory, mallory, joined)), Source.UNDO).get(0);
+    Outcome leave = store.apply(List.of(remove(mallory, mallory, joined)), Source.UNDO).getFirst();
 
     assertThat(leave.refusal()).isEqualTo(Refusal.STALE_PREV);
   }

@@ -73,7 +73,7 @@ class InboxFloodAttackTest {
     Hash group = RecordFactory.group(bob, 1);
     store.local(RecordFactory.create(bob, 1, ChatKind.GROUP, "friends", store.nowMs));
     store.local(add(bob, group, alice));
-    assertThat(page(alice, InboxFilter.ALL, 50, null).conversations().get(0))
+    assertThat(page(alice, InboxFilter.ALL, 50, null).conversations().getFirst())
         .returns(group, Conversation::chat)
         .returns(false, Conversation::accepted);
     assertThat(list(alice, InboxFilter.ALL, 500)).hasSize(4_101).doesNotHaveDuplicates();
@@ -86,7 +86,7 @@ class InboxFloodAttackTest {
     store.local(RecordFactory.dialog(alice, carol, "hi", NOW));
     strangers(15_000);
     store.local(RecordFactory.dialog(bob, alice, "where are you?", store.nowMs));
-    assertThat(page(alice, InboxFilter.ALL, 10, null).conversations().get(0))
+    assertThat(page(alice, InboxFilter.ALL, 10, null).conversations().getFirst())
         .returns(bob, Conversation::peer)
         .returns(1, Conversation::unread);
     assertThat(list(alice, InboxFilter.ACCEPTED, 500))
@@ -125,7 +125,7 @@ class InboxFloodAttackTest {
       ConversationsPage page = page(mallory, InboxFilter.ALL, 500, after);
       page.conversations().forEach(line -> listed.add(line.chat()));
       after = page.next();
-      Hash seen = listed.get(listed.size() - 1);
+      Hash seen = listed.getLast();
       store.local(
           RecordFactory.op(
               mallory, seen, OpType.REMOVE, mallory, Role.MEMBER, ChatKind.GROUP, NOW));
@@ -165,7 +165,7 @@ class InboxFloodAttackTest {
   @Test
   void a_page_does_not_hold_long_messages() {
     store.local(RecordFactory.dialog(mallory, alice, "ä".repeat(30_000), NOW));
-    assertThat(store.inbox(alice).get(0).last().message()).isNull();
+    assertThat(store.inbox(alice).getFirst().last().message()).isNull();
   }
 
   @Test

@@ -190,7 +190,7 @@ class MessageDaysTest {
     store.replica(message(100));
     configure(30);
     store.close();
-    Store.repair(options(), true, line -> {});
+    Store.repair(options(), true, _ -> {});
     store = new TestStore(options(), store.nowMs);
     assertThat(store.retention.cutoffMs(Domain.MESSAGES)).isZero();
   }

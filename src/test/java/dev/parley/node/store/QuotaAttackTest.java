@@ -75,12 +75,12 @@ class QuotaAttackTest {
 
   @Test
   void large_messages_end_at_the_quota_also_within_one_write() {
-    List<Message> flood = IntStream.range(0, 10).mapToObj(i -> text(mallory, 60_000)).toList();
+    List<Message> flood = IntStream.range(0, 10).mapToObj(_ -> text(mallory, 60_000)).toList();
     assertThat(store.apply(flood, Source.LOCAL))
         .extracting(Outcome::refusal)
         .startsWith(null, null, null, Refusal.QUOTA_EXCEEDED)
         .endsWith(Refusal.QUOTA_EXCEEDED);
-    assertThat(store.local(flood.get(0)).status()).isEqualTo(Status.KNOWN);
+    assertThat(store.local(flood.getFirst()).status()).isEqualTo(Status.KNOWN);
     assertThat(store.local(text(ben, 60_000)).status()).isEqualTo(Status.STORED);
   }
 
@@ -108,7 +108,7 @@ class QuotaAttackTest {
 
   @Test
   void short_texts_go_on_at_a_low_rate() {
-    flood(i -> text(mallory, 1_000));
+    flood(_ -> text(mallory, 1_000));
     store.nowMs += 3_600_000;
     assertThat(store.local(text(mallory, 1_000)).status()).isEqualTo(Status.STORED);
   }
@@ -150,7 +150,7 @@ class QuotaAttackTest {
     ScriptedGroup other =
         new ScriptedGroup(store, RecordFactory.create(ben, 1, ChatKind.GROUP, "", NOW));
     MemberOp link = other.accepted(other.add(ben, user(9), Role.INVITATION, NONE));
-    flood(i -> text(mallory, 1));
+    flood(_ -> text(mallory, 1));
     assertThat(store.local(other.join(link, mallory)).refusal())
         .isEqualTo(Refusal.TOO_FAST_ABOVE_QUOTA);
   }
@@ -160,7 +160,7 @@ class QuotaAttackTest {
     roster.accepted(roster.add(root, mallory, Role.ADMIN, NONE));
     group.accepted(group.add(mallory, ben, Role.MEMBER, NONE));
     group.accepted(group.add(mallory, user(9), Role.INVITATION, NONE));
-    flood(i -> text(mallory, 1));
+    flood(_ -> text(mallory, 1));
     group.accepted(group.remove(mallory, ben, Role.MEMBER, List.of()));
     group.accepted(group.remove(mallory, user(9), Role.INVITATION, List.of()));
     group.accepted(group.remove(mallory, mallory, Role.MEMBER, List.of()));
@@ -197,7 +197,7 @@ class QuotaAttackTest {
   /** Uses up the quota and all but 20 kB of a day's bytes, then sends until a record is refused. */
   private void flood(IntFunction<SignedRecord> records) {
     fillQuota(mallory);
-    store.apply(IntStream.range(0, 40).mapToObj(i -> text(mallory, 24_000)).toList(), Source.LOCAL);
+    store.apply(IntStream.range(0, 40).mapToObj(_ -> text(mallory, 24_000)).toList(), Source.LOCAL);
     int stored = 0;
     Refusal refusal;
     while ((refusal = store.local(records.apply(stored)).refusal()) == null && stored < 100) {

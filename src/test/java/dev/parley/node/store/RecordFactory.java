@@ -97,7 +97,7 @@ public final class RecordFactory {
 
   /** The delete of messages by the author of the first, in its chat. */
   public static Message erasing(List<Message> messages, long ts) {
-    Message first = messages.get(0);
+    Message first = messages.getFirst();
     return Message.checked(
         first.chat(),
         first.kind(),
@@ -222,7 +222,7 @@ public final class RecordFactory {
    * find them: among some hundred thousand there is such a pair.
    */
   public static List<Message> colliding(Address from, Address to, long hlc) {
-    return COLLISIONS.computeIfAbsent(List.of(from, to, hlc), key -> findCollision(from, to, hlc));
+    return COLLISIONS.computeIfAbsent(List.of(from, to, hlc), _ -> findCollision(from, to, hlc));
   }
 
   private static List<Message> findCollision(Address from, Address to, long hlc) {

@@ -84,7 +84,7 @@ class ReplayedRecordAttackTest {
     List<Identity> identities = Stream.generate(this::identity).limit(100).toList();
     store.apply(identities, Source.LOCAL);
 
-    assertThat(store.local(identities.get(0)).status()).isEqualTo(Outcome.Status.KNOWN);
+    assertThat(store.local(identities.getFirst()).status()).isEqualTo(Outcome.Status.KNOWN);
     assertThat(store.local(identity()).refusal()).isEqualTo(Refusal.TOO_MANY_UPDATES);
   }
 

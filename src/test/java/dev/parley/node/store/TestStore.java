@@ -142,11 +142,11 @@ public final class TestStore implements AutoCloseable {
   }
 
   public Outcome local(SignedRecord record) {
-    return apply(List.of(record), Source.LOCAL).get(0);
+    return apply(List.of(record), Source.LOCAL).getFirst();
   }
 
   public Outcome replica(SignedRecord record) {
-    return apply(List.of(record), Source.REPLICA).get(0);
+    return apply(List.of(record), Source.REPLICA).getFirst();
   }
 
   /** Applies all in one batch. */
@@ -269,8 +269,7 @@ public final class TestStore implements AutoCloseable {
 
   public List<String> verify() {
     List<String> problems = new ArrayList<>();
-    Verifier.verify(
-        database, record -> true, (place, problem) -> problems.add(place + " " + problem));
+    Verifier.verify(database, _ -> true, (place, problem) -> problems.add(place + " " + problem));
     return problems;
   }
 

@@ -42,22 +42,22 @@ class EndlessPagingAttackTest {
 
   @Test
   void the_same_records_over_and_over_end_the_session() {
-    List<byte[]> same = List.of(RecordCodec.encode(attack.messages.get(0)));
-    meet((request, truth) -> more(truth, same));
+    List<byte[]> same = List.of(RecordCodec.encode(attack.messages.getFirst()));
+    meet((_, truth) -> more(truth, same));
     theSessionsEnd();
   }
 
   @Test
   void answers_without_records_end_the_session() {
-    meet((request, truth) -> more(truth, List.of()));
+    meet((_, truth) -> more(truth, List.of()));
     theSessionsEnd();
   }
 
   @Test
   void a_stream_that_continues_forever_ends_the_session() {
     int[] written = {0};
-    long ts = attack.messages.get(0).signed().originTs();
-    meet((request, truth) -> {
+    long ts = attack.messages.getFirst().signed().originTs();
+    meet((_, truth) -> {
       byte[] next = RecordCodec.encode(attack.message("more " + written[0]++, ts + written[0]));
       return more(truth, List.of(next));
     });

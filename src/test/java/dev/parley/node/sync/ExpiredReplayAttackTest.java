@@ -46,7 +46,7 @@ class ExpiredReplayAttackTest {
     Impostor liar =
         attack.impostor(
             dated(-35 * DAY),
-            Impostor.Lie.of((request, truth) ->
+            Impostor.Lie.of((_, truth) ->
                 truth instanceof SyncResponse.Hello hello
                     ? new SyncResponse.Hello(hello.nonce(), 0, hello.edgeMs())
                     : truth));
@@ -60,7 +60,7 @@ class ExpiredReplayAttackTest {
     Impostor liar =
         attack.impostor(
             dated(DAY),
-            Impostor.Lie.of((request, truth) ->
+            Impostor.Lie.of((_, truth) ->
                 truth instanceof SyncResponse.Hello hello
                     ? new SyncResponse.Hello(hello.nonce(), 0, hello.edgeMs() + 10 * DAY)
                     : truth));

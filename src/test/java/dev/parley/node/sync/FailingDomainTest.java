@@ -64,7 +64,7 @@ class FailingDomainTest {
     breakOps(() -> Future.succeededFuture(new SyncResponse.Error("malformed", "no ops here")));
     attack.network.run(SyncAttack.MINUTE);
     assertThat(warnings()).extracting(Warning::code).containsExactly(Warning.Code.SYNC_FAILING);
-    assertThat(warnings().get(0).detail()).contains(Domain.MEMBERS.kind(), "no ops here");
+    assertThat(warnings().getFirst().detail()).contains(Domain.MEMBERS.kind(), "no ops here");
     broken = false;
     attack.network.run(SyncAttack.MINUTE);
     assertThat(warnings()).isEmpty();

@@ -45,7 +45,7 @@ public final class HostileAsker {
       HostOptions options =
           HostOptions.of(PrivateKey.generate(KeyType.ED25519, new SecureRandom()));
       attacks.add(
-          Libp2p.host(vertx, options, host -> {})
+          Libp2p.host(vertx, options, _ -> {})
               .compose(host -> attack(host, Multiaddr.parse(address), reads)));
     }
     return Future.all(attacks).mapEmpty();
@@ -111,7 +111,7 @@ public final class HostileAsker {
   private static Future<Void> askWithoutReading(Stream stream) {
     FramedStream frames = new FramedStream(stream, Prefix.INT32, SyncCodec.MAX_FRAME);
     frames.pause();
-    frames.write(Buffer.buffer(SyncCodec.encode(requests().get(0))));
+    frames.write(Buffer.buffer(SyncCodec.encode(requests().getFirst())));
     for (int i = 0; i < 4; i++) {
       frames.write(
           Buffer.buffer(SyncCodec.encode(new SyncRequest.Scan(Domain.MESSAGES, Range.ALL))));

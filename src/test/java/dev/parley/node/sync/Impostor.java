@@ -25,7 +25,7 @@ final class Impostor {
   /** What is answered instead of the truth, at once or late. */
   interface Lie extends BiFunction<SyncRequest<?>, SyncResponse, Future<SyncResponse>> {
 
-    Lie NONE = (request, truth) -> Future.succeededFuture(truth);
+    Lie NONE = (_, truth) -> Future.succeededFuture(truth);
 
     static Lie of(BiFunction<SyncRequest<?>, SyncResponse, SyncResponse> lie) {
       return (request, truth) -> Future.succeededFuture(lie.apply(request, truth));

@@ -122,7 +122,7 @@ final class MemoryReplica implements Replica {
     SignedRecord record;
     try {
       record = RecordCodec.decode(domain, encoded);
-    } catch (MalformedException e) {
+    } catch (MalformedException _) {
       return new Stored(0, 0, 1, 0);
     }
     return switch (Admission.of(record, nowMs, cutoffMs(domain), isPrivate())) {

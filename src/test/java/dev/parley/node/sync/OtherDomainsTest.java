@@ -103,7 +103,7 @@ class OtherDomainsTest {
   @Test
   void a_peer_without_any_domain_does_not_count_as_equal() {
     SyncResponse unknown = new SyncResponse.Error("unknown_domain", "");
-    connect(Impostor.Lie.of((request, truth) -> unknown));
+    connect(Impostor.Lie.of((_, _) -> unknown));
     attack.network.run(SyncAttack.MINUTE);
     assertThat(sync.isCatchingUp()).isTrue();
     assertThat(sync.domainsOf(peer.peerId())).isEmpty();

@@ -50,7 +50,7 @@ class PoisonedAnswerAttackTest {
 
   @Test
   void forged_records_are_not_stored() {
-    byte[] forged = RecordCodec.encode(RecordSigner.forged(attack.messages.get(0)));
+    byte[] forged = RecordCodec.encode(RecordSigner.forged(attack.messages.getFirst()));
     attack.impostor(records(truth -> Collections.nCopies(truth.size(), forged)));
     attack.network.run(10 * SyncAttack.SECOND);
     assertThat(attack.held()).isZero();
@@ -60,7 +60,7 @@ class PoisonedAnswerAttackTest {
 
   @Test
   void valid_records_among_forged_ones_are_kept() {
-    byte[] forged = RecordCodec.encode(RecordSigner.forged(attack.messages.get(0)));
+    byte[] forged = RecordCodec.encode(RecordSigner.forged(attack.messages.getFirst()));
     attack.impostor(records(truth -> with(truth.subList(1, truth.size()), forged)));
     attack.network.run(2 * SyncAttack.SECOND);
     assertThat(attack.held()).isEqualTo(MESSAGES - 1);
@@ -125,8 +125,8 @@ class PoisonedAnswerAttackTest {
     attack.victim.hold(attack.messages);
     Impostor liar =
         attack.impostor(
-            Impostor.Lie.of((request, truth) ->
-                truth instanceof SyncResponse.Digests found ? lie(found) : truth));
+            Impostor.Lie.of(
+                (_, truth) -> truth instanceof SyncResponse.Digests found ? lie(found) : truth));
     attack.network.run(10 * SyncAttack.MINUTE);
     assertThat(attack.held()).isEqualTo(MESSAGES);
     assertThat(liar.sessions()).hasSizeLessThan(SyncAttack.SESSIONS_IN_TEN_MINUTES);
@@ -137,7 +137,7 @@ class PoisonedAnswerAttackTest {
   void impossible_counts_do_no_harm(long count) {
     attack.victim.hold(attack.messages.subList(0, 1));
     attack.impostor(
-        Impostor.Lie.of((request, truth) ->
+        Impostor.Lie.of((_, truth) ->
             truth instanceof SyncResponse.Digests found
                 ? new SyncResponse.Digests(
                     Collections.nCopies(found.digests().size(), new RangeDigest(count, digest())))
@@ -150,7 +150,7 @@ class PoisonedAnswerAttackTest {
   @ValueSource(longs = {0, Long.MAX_VALUE})
   void an_impossible_hello_does_no_harm(long moment) {
     attack.impostor(
-        Impostor.Lie.of((request, truth) ->
+        Impostor.Lie.of((_, truth) ->
             truth instanceof SyncResponse.Hello hello
                 ? new SyncResponse.Hello(hello.nonce(), moment, moment)
                 : truth));
@@ -166,7 +166,7 @@ class PoisonedAnswerAttackTest {
   }
 
   private static Impostor.Lie records(UnaryOperator<List<byte[]>> poison) {
-    return Impostor.Lie.of((request, truth) -> poisoned(truth, poison));
+    return Impostor.Lie.of((_, truth) -> poisoned(truth, poison));
   }
 
   private static SyncResponse poisoned(SyncResponse truth, UnaryOperator<List<byte[]>> poison) {

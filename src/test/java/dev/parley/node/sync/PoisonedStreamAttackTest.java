@@ -55,14 +55,14 @@ class PoisonedStreamAttackTest {
     List<SyncResponse.Records> first = new ArrayList<>();
     caught(answer -> {
       first.add(answer);
-      return first.get(0);
+      return first.getFirst();
     });
     assertThat(asked).isLessThanOrEqualTo(SyncContext.MAX_IN_FLIGHT);
   }
 
   @Test
   void an_empty_answer_that_promises_more_ends_the_session() {
-    caught(answer -> new SyncResponse.Records(List.of(), true));
+    caught(_ -> new SyncResponse.Records(List.of(), true));
     assertThat(asked).isEqualTo(1);
   }
 
@@ -82,7 +82,7 @@ class PoisonedStreamAttackTest {
     byte[] aged = RecordCodec.encode(message(YESTERDAY - 2));
     caught(answer -> {
       List<byte[]> records = new ArrayList<>(answer.records());
-      records.add(0, aged);
+      records.addFirst(aged);
       return new SyncResponse.Records(records, answer.more());
     });
   }
@@ -91,7 +91,7 @@ class PoisonedStreamAttackTest {
   void an_answer_above_the_batch_limit_ends_the_session() {
     byte[] record = RecordCodec.encode(message(YESTERDAY));
     List<byte[]> flood = Collections.nCopies((6 << 20) / record.length, record);
-    caught(answer -> new SyncResponse.Records(flood, true));
+    caught(_ -> new SyncResponse.Records(flood, true));
     assertThat(asked).isEqualTo(1);
   }
 
@@ -108,7 +108,7 @@ class PoisonedStreamAttackTest {
   @Test
   void an_endless_stream_is_stopped_at_its_expected_end() {
     Future<SyncReport> session =
-        session(answer -> {
+        session(_ -> {
           List<byte[]> records = new ArrayList<>();
           for (int i = 0; i < 5_000; i++) {
             records.add(RecordCodec.encode(message(YESTERDAY + written)));

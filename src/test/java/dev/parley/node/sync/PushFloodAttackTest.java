@@ -138,7 +138,7 @@ class PushFloodAttackTest {
             frames.write(push.copy());
           }
         };
-    stream.drainHandler(room -> more.run());
+    stream.drainHandler(_ -> more.run());
     more.run();
   }
 }

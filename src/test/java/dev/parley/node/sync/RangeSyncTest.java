@@ -244,7 +244,7 @@ class RangeSyncTest {
     SyncQuery.Digests older =
         new SyncQuery.Digests(Domain.MESSAGES, List.of(Range.ofMs(0, NOW - 6 * Hlc.DAY_MS)));
     assertThat(ann.size(Domain.MESSAGES)).isGreaterThan(3);
-    assertThat(ann.ask(older).result().digests().get(0).count()).isEqualTo(2);
+    assertThat(ann.ask(older).result().digests().getFirst().count()).isEqualTo(2);
   }
 
   @ParameterizedTest

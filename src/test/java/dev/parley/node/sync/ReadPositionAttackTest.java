@@ -61,14 +61,14 @@ class ReadPositionAttackTest {
 
   @Test
   void a_client_cannot_write_a_future_read_position() {
-    Outcome outcome = attack.victim.write(mark(Long.MAX_VALUE, attack.network.nowMs())).get(0);
+    Outcome outcome = attack.victim.write(mark(Long.MAX_VALUE, attack.network.nowMs())).getFirst();
     assertThat(outcome.refusal()).isEqualTo(Refusal.NOT_YET_READ);
     assertThat(attack.victim.export(Domain.READS)).isEmpty();
   }
 
   private Verdict verdict(ReadMark mark) {
     List<Verified> verified = attack.victim.verifier().verify(List.of(RecordSigner.stamped(mark)));
-    return verified.get(0).verdict();
+    return verified.getFirst().verdict();
   }
 
   private ReadMark mark(long position, long ts) {

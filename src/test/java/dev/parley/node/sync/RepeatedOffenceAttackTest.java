@@ -76,7 +76,7 @@ class RepeatedOffenceAttackTest {
   }
 
   private void offend(int times) {
-    byte[] forged = RecordCodec.encode(RecordSigner.forged(attack.messages.get(0)));
+    byte[] forged = RecordCodec.encode(RecordSigner.forged(attack.messages.getFirst()));
     SyncRequest<?> push = new SyncRequest.Push(Domain.MESSAGES, List.of(forged));
     for (int i = 0; i < times; i++) {
       Future<Stream> opening = offender.open(victim.peerId(), SyncProtocol.ID);
@@ -91,7 +91,7 @@ class RepeatedOffenceAttackTest {
 
   /** Whether there is a connection that lasts. */
   private boolean reconnect() {
-    Future<?> dial = offender.connect(victim.addresses().get(0).withPeer(victim.peerId()));
+    Future<?> dial = offender.connect(victim.addresses().getFirst().withPeer(victim.peerId()));
     attack.network.run(30 * SyncAttack.SECOND);
     return dial.succeeded() && victim.connection(offender.peerId()) != null;
   }

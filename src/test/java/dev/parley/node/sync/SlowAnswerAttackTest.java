@@ -77,12 +77,12 @@ class SlowAnswerAttackTest {
   }
 
   private static Impostor.Lie never() {
-    return (request, truth) -> Promise.<SyncResponse>promise().future();
+    return (_, _) -> Promise.<SyncResponse>promise().future();
   }
 
   /** One record after the other, each after a while. */
   private Impostor.Lie trickle(long millis) {
-    return (request, truth) -> {
+    return (_, truth) -> {
       if (truth instanceof SyncResponse.Records found && !found.records().isEmpty()) {
         return later(millis, new SyncResponse.Records(first(found.records()), true));
       }

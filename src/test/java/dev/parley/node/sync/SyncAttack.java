@@ -91,7 +91,7 @@ final class SyncAttack implements AutoCloseable {
       for (int i = 0; i < SyncProtocol.SERVED; i++) {
         Stream stream =
             network.cluster().await(stranger.open(victim.host().peerId(), SyncProtocol.ID));
-        stream.closeHandler(cause -> open.remove(stream));
+        stream.closeHandler(_ -> open.remove(stream));
         open.add(stream);
         abuse.accept(stream);
       }

@@ -108,7 +108,7 @@ class SyncBombAttackTest {
       Stream stream = open(attack);
       int[] answers = {0};
       FramedStream frames = new FramedStream(stream, Prefix.INT32, SyncCodec.MAX_FRAME);
-      frames.handler(frame -> answers[0]++);
+      frames.handler(_ -> answers[0]++);
       // As much as this side sends at once.
       int length = SyncCodec.MAX_FRAME / 2;
       frames.write(Buffer.buffer(array(request("Push", 2), "records", EMPTY_BYTES, length)));
@@ -124,7 +124,7 @@ class SyncBombAttackTest {
     try (SyncAttack attack = new SyncAttack(directory, 1)) {
       Stream stream = open(attack);
       boolean[] closed = {false};
-      stream.closeHandler(cause -> closed[0] = true);
+      stream.closeHandler(_ -> closed[0] = true);
       stream.write(Buffer.buffer().appendInt(length));
       attack.network.run(SyncAttack.SECOND);
       assertThat(closed[0]).isTrue();

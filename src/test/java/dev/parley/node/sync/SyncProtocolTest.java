@@ -143,7 +143,7 @@ class SyncProtocolTest {
 
   @Test
   void a_peer_that_never_answers_fails_the_session_in_time() {
-    bobHost.handle(SyncProtocol.ID, StreamLimits.DEFAULT, stream -> stream.handler(bytes -> {}));
+    bobHost.handle(SyncProtocol.ID, StreamLimits.DEFAULT, stream -> stream.handler(_ -> {}));
     Future<SyncReport> session = compare();
     cluster.run(2 * MINUTE);
     assertThat(reason(session)).isEqualTo(Reason.TIMEOUT);
@@ -178,7 +178,7 @@ class SyncProtocolTest {
             annSync
                 .sync(channel, Domain.MESSAGES, TestSessions.PUSHING)
                 .run()
-                .onComplete(done -> channel.end()));
+                .onComplete(_ -> channel.end()));
   }
 
   private Reason failure(Future<?> future) {
@@ -192,6 +192,6 @@ class SyncProtocolTest {
   }
 
   private static SyncProtocol protocol(Host host, Replica replica) {
-    return new SyncProtocol(host, replica, WorkerPool.INLINE, (peer, records) -> {});
+    return new SyncProtocol(host, replica, WorkerPool.INLINE, (_, _) -> {});
   }
 }

@@ -137,7 +137,7 @@ class SyncTest {
         Proxy.newProxyInstance(
             getClass().getClassLoader(),
             new Class<?>[] {RecordStore.class},
-            (proxy, method, arguments) -> {
+            (_, method, arguments) -> {
               if (!method.getName().equals("submit")) {
                 return method.invoke(store, arguments);
               }
@@ -145,7 +145,7 @@ class SyncTest {
               first.host().loop().schedule(800, written::complete);
               List<SignedRecord> records =
                   ((List<?>) arguments[0]).stream().map(SignedRecord.class::cast).toList();
-              return written.future().compose(done -> store.submit(records));
+              return written.future().compose(_ -> store.submit(records));
             });
   }
 
@@ -173,7 +173,7 @@ class SyncTest {
         Proxy.newProxyInstance(
             getClass().getClassLoader(),
             new Class<?>[] {RecordStore.class},
-            (proxy, method, arguments) -> {
+            (_, method, arguments) -> {
               if (!method.getName().equals("submit")) {
                 return method.invoke(store, arguments);
               }
@@ -215,7 +215,7 @@ class SyncTest {
     first.hold(List.of(message));
     network.run(MINUTE);
     Host stranger = network.stranger();
-    Topic topic = PeerNetwork.tattle(stranger, RecordGossip.COMMANDS).get(0);
+    Topic topic = PeerNetwork.tattle(stranger, RecordGossip.COMMANDS).getFirst();
     network.connect(stranger, second.host());
     network.run(5_000);
     network.connect(second.host(), first.host());

@@ -58,7 +58,7 @@ class SyncVectorsTest {
       RangeDigest digest = ReferenceDigest.of(itemsOf(set), Range.ALL);
       assertThat(digest.count()).isEqualTo(set.getLong("count"));
       assertThat(digest.hash().toHex()).isEqualTo(set.getString("digest"));
-      RangeDigest sent = ShortDigests.of(List.of(digest), bytes("asker")).get(0);
+      RangeDigest sent = ShortDigests.of(List.of(digest), bytes("asker")).getFirst();
       assertThat(sent.hash().toHex()).isEqualTo(set.getString("short"));
     }
   }

@@ -32,7 +32,7 @@ final class TestSessions {
   }
 
   static SyncServer.Shared shared(int maxRecordBytes) {
-    return SyncServer.Shared.of(WorkerPool.INLINE, () -> maxRecordBytes, (peer, records) -> {});
+    return SyncServer.Shared.of(WorkerPool.INLINE, () -> maxRecordBytes, (_, _) -> {});
   }
 
   static RangeSync asker(Replica replica, SyncChannel channel, Random random) {

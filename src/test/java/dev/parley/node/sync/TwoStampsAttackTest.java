@@ -94,7 +94,7 @@ class TwoStampsAttackTest {
         new Impostor(
             host,
             worse,
-            Impostor.Lie.of((request, truth) ->
+            Impostor.Lie.of((_, truth) ->
                 truth instanceof SyncResponse.Push ? new SyncResponse.Push(1, 0, 0) : truth));
     network.connect(victim.host(), host);
     network.run(MINUTE);

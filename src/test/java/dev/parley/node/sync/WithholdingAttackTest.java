@@ -41,7 +41,7 @@ class WithholdingAttackTest {
 
   @Test
   void what_one_peer_claims_and_withholds_comes_from_another() {
-    attack.impostor(Impostor.Lie.of((request, truth) -> withheld(truth)));
+    attack.impostor(Impostor.Lie.of((_, truth) -> withheld(truth)));
     attack.network.run(10 * SyncAttack.SECOND);
     assertThat(attack.held()).isZero();
     attack.meetHonest();
@@ -58,7 +58,7 @@ class WithholdingAttackTest {
 
   @Test
   void false_claims_do_not_make_the_node_sync_more_often() {
-    Impostor liar = attack.impostor(Impostor.Lie.of((request, truth) -> withheld(truth)));
+    Impostor liar = attack.impostor(Impostor.Lie.of((_, truth) -> withheld(truth)));
     attack.network.run(10 * SyncAttack.MINUTE);
     assertThat(liar.sessions()).hasSizeBetween(20, SyncAttack.SESSIONS_IN_TEN_MINUTES);
   }
@@ -68,7 +68,7 @@ class WithholdingAttackTest {
     int[] claimed = {100_000};
     Impostor liar =
         attack.impostor(
-            Impostor.Lie.of((request, truth) -> {
+            Impostor.Lie.of((_, truth) -> {
               if (truth instanceof SyncResponse.Digests found) {
                 return digests(found.digests().size(), --claimed[0]);
               }
@@ -88,7 +88,8 @@ class WithholdingAttackTest {
             Impostor.Lie.of((request, truth) -> {
               if (request instanceof SyncRequest.Hello) {
                 int number = sessions[0]++;
-                replica.add(attack.message("spam " + number, attack.messages.get(0).hlc() >>> 16));
+                replica.add(
+                    attack.message("spam " + number, attack.messages.getFirst().hlc() >>> 16));
               }
               return truth;
             }));
@@ -106,7 +107,7 @@ class WithholdingAttackTest {
         Impostor.Lie.of((request, truth) -> {
           for (int i = 0; i < 20 && request instanceof SyncRequest.Hello; i++) {
             replica.add(
-                attack.message("spam " + written[0]++, attack.messages.get(0).hlc() >>> 16));
+                attack.message("spam " + written[0]++, attack.messages.getFirst().hlc() >>> 16));
           }
           return truth;
         }));

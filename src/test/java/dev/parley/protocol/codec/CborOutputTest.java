@@ -46,7 +46,7 @@ class CborOutputTest {
     CborOutput out = new CborOutput(0);
     out.array(Collections.nCopies(length, 300L), out::uint).map(length);
     RawCbor expected = new RawCbor(0).array(length);
-    IntStream.range(0, length).forEach(i -> expected.uint(300));
+    IntStream.range(0, length).forEach(_ -> expected.uint(300));
     expected.map(length);
     for (int i = 0; i < length; i++) {
       out.key("k").nil();

@@ -300,7 +300,7 @@ public final class GroupOracle {
     if (counts(op) || op.prev().size() != 1) {
       return false;
     }
-    MemberOp add = all.get(op.prev().get(0));
+    MemberOp add = all.get(op.prev().getFirst());
     return isLimitedAdd(add)
         && add.target().equals(op.author())
         && (counts(add) || isLimitedOp(add))
@@ -368,7 +368,7 @@ public final class GroupOracle {
       return false;
     }
     if (!create.terms().has(Term.LISTED)) {
-      return !isAfter(all.get(join.prev().get(0)), removal);
+      return !isAfter(all.get(join.prev().getFirst()), removal);
     }
     return !removal.author().equals(create.author())
         && ops.stream()

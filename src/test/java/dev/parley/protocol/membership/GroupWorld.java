@@ -88,8 +88,8 @@ public final class GroupWorld {
     while (hasLinks && limited.size() < 4) {
       limited.add(user(100 + limited.size()));
     }
-    limited.stream().filter(key -> chance(40)).forEach(hostile::add);
-    users.stream().skip(1).filter(user -> chance(35)).forEach(hostile::add);
+    limited.stream().filter(_ -> chance(40)).forEach(hostile::add);
+    users.stream().skip(1).filter(_ -> chance(35)).forEach(hostile::add);
     for (int i = 2 + random.nextInt(3); i > 0; i--) {
       nodes.add(new Node(random.nextInt(60) - 30));
     }
@@ -136,7 +136,7 @@ public final class GroupWorld {
   }
 
   public Address creator() {
-    return users.get(0);
+    return users.getFirst();
   }
 
   /** All that was signed and not withheld for good, in the order of signing. */
@@ -247,7 +247,7 @@ public final class GroupWorld {
   private void exchange(boolean parted) {
     Node from = pick(nodes);
     Node to = pick(nodes);
-    if (!parted || (from == nodes.get(0)) == (to == nodes.get(0))) {
+    if (!parted || (from == nodes.getFirst()) == (to == nodes.getFirst())) {
       to.known.addAll(from.known);
       to.clock = Math.max(to.clock, from.clock);
     }
@@ -309,7 +309,7 @@ public final class GroupWorld {
       Node node, GroupState state, Address user, OpType type, Address target, Role role) {
     Set<Hash> prev = new TreeSet<>(state.heads());
     if (!limited.isEmpty() && chance(70)) {
-      state.limitedOps().stream().sorted().filter(op -> chance(85)).limit(8).forEach(prev::add);
+      state.limitedOps().stream().sorted().filter(_ -> chance(85)).limit(8).forEach(prev::add);
     }
     // Some nodes tell their clients of old heads.
     if (chance(3)) {

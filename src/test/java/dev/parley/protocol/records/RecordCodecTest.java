@@ -120,7 +120,7 @@ class RecordCodecTest {
     SignedRecord decoded;
     try {
       decoded = RecordCodec.decode(domain, input);
-    } catch (MalformedException e) {
+    } catch (MalformedException _) {
       return;
     }
     assertThat(RecordCodec.encode(decoded)).isEqualTo(input);

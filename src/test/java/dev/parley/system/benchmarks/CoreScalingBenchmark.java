@@ -83,7 +83,7 @@ final class CoreScalingBenchmark {
           rate,
           cpuMicros / count,
           loopCpu.getSum() / count,
-          busiest(times, "writer", 1).get(0).cpuMicros() / count,
+          busiest(times, "writer", 1).getFirst().cpuMicros() / count,
           report.ownMicros().orElseThrow(),
           100.0 * loopCpu.getMin() / loopCpu.getSum(),
           100.0 * loopCpu.getMax() / loopCpu.getSum(),

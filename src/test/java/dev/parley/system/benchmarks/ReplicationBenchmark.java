@@ -186,7 +186,7 @@ final class ReplicationBenchmark {
               }
             }
           }
-          vertx.setTimer(20, passed -> watch(reader, to, sent, done, seen));
+          vertx.setTimer(20, _ -> watch(reader, to, sent, done, seen));
         });
   }
 
@@ -269,7 +269,7 @@ final class ReplicationBenchmark {
             Benchmarks.load(LoadPlan.Mode.READS, URI.create("http://127.0.0.1:" + port), first);
         printCosts(network, "balanced read", reads, rate);
         int seconds = Benchmarks.SECONDS / 3;
-        vertx.setTimer(seconds * 1_000L / 2, timer -> first.process().destroyForcibly());
+        vertx.setTimer(seconds * 1_000L / 2, _ -> first.process().destroyForcibly());
         LoadReport report = reads.measure(rate, seconds);
         System.out.printf(
             Locale.ROOT,

@@ -126,14 +126,14 @@ final class WaitReplicatedBenchmark {
     for (int i = 0; i < atOnce; i++) {
       long start = System.nanoTime();
       running.add(
-          action.get().andThen(done -> micros.recordValue((System.nanoTime() - start) / 1_000)));
+          action.get().andThen(_ -> micros.recordValue((System.nanoTime() - start) / 1_000)));
     }
     await(Future.all(running));
   }
 
   private Future<Void> ping() {
     Promise<Void> back = Promise.promise();
-    echo.handler(bytes -> back.complete()).write("x");
+    echo.handler(_ -> back.complete()).write("x");
     return back.future();
   }
 

@@ -48,7 +48,7 @@ public final class FetchText {
               now.chats()));
     }
     if (!now.missing().isEmpty()) {
-      lines.add(missing(now.missing().get(now.missing().size() - 1)));
+      lines.add(missing(now.missing().getLast()));
     }
     return lines;
   }

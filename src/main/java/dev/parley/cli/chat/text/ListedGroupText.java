@@ -37,7 +37,7 @@ public final class ListedGroupText {
       throw new MalformedException(
           found.size() + " groups have this title: give the id of one of them");
     }
-    return found.get(0);
+    return found.getFirst();
   }
 
   public static List<GroupListing> byTitle(List<GroupListing> all) {

@@ -46,7 +46,7 @@ public record TypedText(Markup markup, List<String> warnings) {
     int at = text.indexOf('@');
     while (at >= 0 && mentions.size() < Markup.MAX_MENTIONS) {
       List<Label> found = isWordAt(text, at - 1) ? List.of() : longest(text, at + 1, labels);
-      int end = at + 1 + (found.isEmpty() ? 0 : found.get(0).text().length());
+      int end = at + 1 + (found.isEmpty() ? 0 : found.getFirst().text().length());
       if (found.size() > 1) {
         warnings.add(
             String.format(
@@ -55,7 +55,7 @@ public record TypedText(Markup markup, List<String> warnings) {
                 text.substring(at, end),
                 found.size()));
       } else if (found.size() == 1) {
-        Mention mention = new Mention(at, end, found.get(0).user());
+        Mention mention = new Mention(at, end, found.getFirst().user());
         if (mention.isAll() && members.get(self) != Role.ADMIN) {
           warnings.add("@all is not a mention: only admins can mention everybody.");
         } else {

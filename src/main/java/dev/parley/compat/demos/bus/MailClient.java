@@ -139,7 +139,7 @@ public final class MailClient {
     changes.add(change);
     promises.add(promise);
     if (changes.size() == 1) {
-      context.runOnContext(turn -> send());
+      context.runOnContext(_ -> send());
     }
     return promise.future();
   }
@@ -174,6 +174,6 @@ public final class MailClient {
         .eventBus()
         .<T>request(MailBus.reader(addresses), query, HERE)
         .map(Message::body)
-        .onComplete(answer -> inFlight--);
+        .onComplete(_ -> inFlight--);
   }
 }

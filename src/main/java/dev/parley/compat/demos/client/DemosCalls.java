@@ -132,13 +132,13 @@ final class DemosCalls {
 
     Pending(DemosCall<T> call) {
       this.call = call;
-      timer = vertx.setTimer(options.callTimeout().toMillis(), id -> expire());
+      timer = vertx.setTimer(options.callTimeout().toMillis(), _ -> expire());
     }
 
     void settle() {
       vertx.cancelTimer(timer);
       settling = true;
-      timer = vertx.setTimer(STRAGGLER.toMillis(), id -> expire());
+      timer = vertx.setTimer(STRAGGLER.toMillis(), _ -> expire());
     }
 
     void expire() {

@@ -25,7 +25,7 @@ final class DemosFrameReader {
   static Optional<JsonObject> parse(String frame) {
     try {
       return isWithinLimits(frame) ? Optional.of(new JsonObject(frame)) : Optional.empty();
-    } catch (IOException | DecodeException e) {
+    } catch (IOException | DecodeException _) {
       return Optional.empty();
     }
   }

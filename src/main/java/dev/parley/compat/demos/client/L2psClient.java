@@ -226,7 +226,7 @@ public final class L2psClient {
       return register(registration, options.network() + ":")
           .recover(failure ->
               failure instanceof DemosException error && error.code().equals("INVALID_PROOF")
-                  ? register(registration, "").onSuccess(done -> older = true)
+                  ? register(registration, "").onSuccess(_ -> older = true)
                   : WrongServerException.recognize(failure, false));
     }
 

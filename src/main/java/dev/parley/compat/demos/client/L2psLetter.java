@@ -76,7 +76,7 @@ public record L2psLetter(String text, boolean signed) {
       return new Sealed(
           Bytes.of(decoder.decode(encrypted.nonce())),
           Bytes.of(decoder.decode(encrypted.ciphertext())));
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return new Sealed(Bytes.EMPTY, Bytes.EMPTY);
     }
   }
@@ -92,7 +92,7 @@ public record L2psLetter(String text, boolean signed) {
               HexFormat.of().parseHex(from),
               message,
               HexFormat.of().parseHex(DemosFrameReader.text(envelope, "signature")));
-    } catch (InvalidProof | IllegalArgumentException e) {
+    } catch (InvalidProof | IllegalArgumentException _) {
       return false;
     }
   }

@@ -100,7 +100,7 @@ final class PeerKeys {
     }
     return knownKeys
         .remember(peer, named.key())
-        .compose(done ->
+        .compose(_ ->
             session.onLoop(() -> {
               if (!named.away() && confirmed.size() < MAX_CONFIRMED) {
                 confirmed.add(peer);

@@ -103,7 +103,7 @@ final class ReconnectingSession implements ServerConnection.Owner {
         throw new IllegalStateException("a client connects once");
       }
       started = true;
-      return dial().onFailure(failure -> started = false);
+      return dial().onFailure(_ -> started = false);
     });
   }
 
@@ -135,7 +135,7 @@ final class ReconnectingSession implements ServerConnection.Owner {
    */
   <T> Future<T> onLoop(Supplier<Future<T>> action) {
     Promise<T> promise = Promise.promise();
-    context.runOnContext(go -> {
+    context.runOnContext(_ -> {
       try {
         action.get().onComplete(promise);
       } catch (RuntimeException e) {
@@ -177,7 +177,7 @@ final class ReconnectingSession implements ServerConnection.Owner {
     connection = opened;
     return protocol
         .register(new Registration(opened))
-        .onFailure(failure -> opened.close())
+        .onFailure(_ -> opened.close())
         .map(concurrent -> {
           if (connection != opened) {
             throw lostConnection();
@@ -203,7 +203,7 @@ final class ReconnectingSession implements ServerConnection.Owner {
     }
     String id = DemosFrameReader.text(DemosFrameReader.payload(frame), "ackId");
     Future<Void> done = protocol.pushed(frame);
-    return id.isEmpty() ? done : done.onSuccess(taken -> from.write(acknowledgement(id)));
+    return id.isEmpty() ? done : done.onSuccess(_ -> from.write(acknowledgement(id)));
   }
 
   private static String acknowledgement(String id) {
@@ -269,7 +269,7 @@ final class ReconnectingSession implements ServerConnection.Owner {
     long delay = backoff.jittered(failures++, ThreadLocalRandom.current());
     vertx.setTimer(
         Math.max(1, Math.max(least.toMillis(), delay)),
-        timer -> {
+        _ -> {
           if (!closed) {
             dial()
                 .onFailure(failure -> {

@@ -59,9 +59,9 @@ final class ServerConnection {
     this.socket = socket;
     this.owner = owner;
     socket.textMessageHandler(this::received);
-    socket.pongHandler(pong -> silentTicks = 0);
+    socket.pongHandler(_ -> silentTicks = 0);
     socket.exceptionHandler(failure -> owner.failed(this, failure));
-    socket.closeHandler(end -> {
+    socket.closeHandler(_ -> {
       closed = true;
       owner.closed(this);
       finishIfIdle();
@@ -80,7 +80,7 @@ final class ServerConnection {
     if (!done.isComplete()) {
       busy = true;
       socket.pause();
-      done.onComplete(end -> context.runOnContext(go -> resumeReading()));
+      done.onComplete(_ -> context.runOnContext(_ -> resumeReading()));
     }
   }
 
@@ -100,7 +100,7 @@ final class ServerConnection {
   private void finishIfIdle() {
     if (closed) {
       int resumesBefore = resumes;
-      context.runOnContext(go -> {
+      context.runOnContext(_ -> {
         if (!busy && resumes == resumesBefore) {
           drained.tryComplete();
         }
@@ -118,7 +118,7 @@ final class ServerConnection {
   private void keepAlive() {
     vertx.setTimer(
         options.keepAlive().toMillis(),
-        timer -> {
+        _ -> {
           if (closing || closed) {
             return;
           }
@@ -152,7 +152,7 @@ final class ServerConnection {
     long timer =
         vertx.setTimer(
             DRAIN_MS,
-            late -> {
+            _ -> {
               if (more > 0 && (busy || progress)) {
                 drain(more - 1);
               } else {
@@ -160,6 +160,6 @@ final class ServerConnection {
                 drained.tryComplete();
               }
             });
-    drained.future().onComplete(done -> vertx.cancelTimer(timer));
+    drained.future().onComplete(_ -> vertx.cancelTimer(timer));
   }
 }

@@ -73,7 +73,7 @@ public final class SignalingClient {
     ReconnectingSession session = new ReconnectingSession(vertx, server, visit);
     return session
         .connect()
-        .map(done -> visit.answer())
+        .map(_ -> visit.answer())
         .recover(failure -> WrongServerException.recognize(failure, true))
         .eventually(session::close);
   }

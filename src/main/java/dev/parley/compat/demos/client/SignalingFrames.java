@@ -103,7 +103,7 @@ final class SignalingFrames {
                   decoded(message, "serializedCipherText"),
                   decoded(message, "serializedEncryptedData")))
           : Optional.empty();
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return Optional.empty();
     }
   }

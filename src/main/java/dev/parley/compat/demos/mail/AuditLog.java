@@ -70,7 +70,7 @@ public final class AuditLog implements AutoCloseable {
   private static void pause() {
     try {
       Thread.sleep(Duration.ofMillis(100).toMillis());
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
@@ -153,7 +153,7 @@ public final class AuditLog implements AutoCloseable {
       AuditEntry entry;
       try {
         entry = AuditEntry.decode(key, value);
-      } catch (RuntimeException e) {
+      } catch (RuntimeException _) {
         report("entry " + sequence + " was altered: it cannot be read");
         last = new Head(sequence, Bytes.of(new byte[AuditEntry.HASH]));
         return;
@@ -174,7 +174,7 @@ public final class AuditLog implements AutoCloseable {
       SignedCheckpoint checkpoint;
       try {
         checkpoint = SignedCheckpoint.decode(value);
-      } catch (RuntimeException e) {
+      } catch (RuntimeException _) {
         report("the signature at entry " + sequence + " was altered: it cannot be read");
         return;
       }

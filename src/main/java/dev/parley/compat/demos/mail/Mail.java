@@ -100,12 +100,12 @@ public final class Mail implements AutoCloseable {
     return vertx
         .deployVerticle(writer, Workers.options(MailBus.writer(addresses), 1))
         .onSuccess(deployments::add)
-        .compose(id ->
+        .compose(_ ->
             vertx.deployVerticle(
                 () -> new MailVerticle.Reader(addresses, reads),
                 Workers.options(MailBus.reader(addresses), options.store().readers())))
         .onSuccess(deployments::add)
-        .compose(id ->
+        .compose(_ ->
             vertx.deployVerticle(
                 new IntegrityVerticle(database, null, 0, IntegrityVerticle.FIRST_ROUND_MS),
                 Workers.options(MailBus.reader(addresses) + ".integrity", 1)))
@@ -121,7 +121,7 @@ public final class Mail implements AutoCloseable {
   /** Undeploys the verticles, after the writer has finished accepted changes. */
   public Future<Void> undeploy(Vertx vertx) {
     Future<Void> silent = clocks == null ? Future.succeededFuture() : clocks.unregister();
-    return silent.compose(done -> Store.undeploy(vertx, deployments));
+    return silent.compose(_ -> Store.undeploy(vertx, deployments));
   }
 
   @Override

@@ -55,7 +55,7 @@ final class MailSalvage implements Salvage {
   private static @Nullable Database openIfPossible(StoreOptions damaged) {
     try {
       return Database.openReadOnly(damaged, MailColumn.LAYOUT);
-    } catch (StoreException e) {
+    } catch (StoreException _) {
       return null;
     }
   }
@@ -94,7 +94,7 @@ final class MailSalvage implements Salvage {
     if (old != null) {
       try {
         return Arrays.equals(old.get(family, key), value);
-      } catch (StoreException e) {
+      } catch (StoreException _) {
         return true;
       }
     }

@@ -70,7 +70,7 @@ final class MailVerticle extends VerticleBase {
   @Override
   public Future<?> start() {
     disk.start(vertx);
-    vertx.setTimer(EXPIRY_SOON_MS, timer -> expire());
+    vertx.setTimer(EXPIRY_SOON_MS, _ -> expire());
     queue = new WriteQueue<>(context, bounds(), queued, disk, health, this::commit);
     consumer =
         vertx
@@ -84,11 +84,11 @@ final class MailVerticle extends VerticleBase {
   public Future<?> stop() {
     return consumer
         .unregister()
-        .onComplete(silent -> {
+        .onComplete(_ -> {
           queue.stop();
           writes.close();
         })
-        .compose(closed -> Workers.afterQueuedTasks(context));
+        .compose(_ -> Workers.afterQueuedTasks(context));
   }
 
   private WriteQueue.Bounds<MailChange.Batch> bounds() {
@@ -150,9 +150,9 @@ final class MailVerticle extends VerticleBase {
       writes.reset();
     }
     if (more) {
-      context.runOnContext(turn -> expire());
+      context.runOnContext(_ -> expire());
     } else {
-      vertx.setTimer(EXPIRY_MS, timer -> expire());
+      vertx.setTimer(EXPIRY_MS, _ -> expire());
     }
   }
 

@@ -39,7 +39,7 @@ public final class KemKey {
       Cipher cipher = cipher(Cipher.DECRYPT_MODE, shared, sealed);
       int start = SealedMessage.NONCE_BYTES;
       return cipher.doFinal(sealed, start, sealed.length - start);
-    } catch (AEADBadTagException e) {
+    } catch (AEADBadTagException _) {
       throw new Undecryptable("not encrypted to this key, or changed on its way");
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException(e);

@@ -48,7 +48,7 @@ public final class NetworkKey {
     try {
       Cipher cipher = KemKey.cipher(Cipher.DECRYPT_MODE, key, sealed.nonce().view());
       return cipher.doFinal(sealed.ciphertext().view());
-    } catch (AEADBadTagException e) {
+    } catch (AEADBadTagException _) {
       throw new Undecryptable("not encrypted with this network's key");
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException(e);

@@ -84,7 +84,7 @@ public enum ProofAlgorithm {
     }
     try {
       return holds(publicKey, message, signature);
-    } catch (IllegalArgumentException | IllegalStateException | IndexOutOfBoundsException e) {
+    } catch (IllegalArgumentException | IllegalStateException | IndexOutOfBoundsException _) {
       return false;
     }
   }

@@ -51,8 +51,7 @@ final class ClientsByIp {
   @Nullable Visitor enter(String ip, long now) {
     Object key = ip.indexOf(':') < 0 ? ip : network(ip);
     Visitor visitor =
-        visitors.computeIfAbsent(
-            key, absent -> new Visitor(Socket.messageBucket(limits.ipRate(), now)));
+        visitors.computeIfAbsent(key, _ -> new Visitor(Socket.messageBucket(limits.ipRate(), now)));
     if (visitor.sockets >= limits.socketsPerIp()) {
       return null;
     }

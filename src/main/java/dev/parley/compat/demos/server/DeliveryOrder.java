@@ -23,13 +23,13 @@ public final class DeliveryOrder {
   /** Marks a message as not yet routed until the future completes. */
   public <T> Future<T> decide(String to, Future<T> way) {
     add(undecided, to);
-    return way.onComplete(done -> decided(to));
+    return way.onComplete(_ -> decided(to));
   }
 
   /** Marks a message as moving to the queue until the future completes. */
   public <T> Future<T> move(String to, Future<T> move) {
     add(moving, to);
-    return decide(to, move.onComplete(done -> remove(moving, to)));
+    return decide(to, move.onComplete(_ -> remove(moving, to)));
   }
 
   /** Whether direct sends to a recipient must wait. */
@@ -43,9 +43,7 @@ public final class DeliveryOrder {
       return reading.get();
     }
     Promise<T> read = Promise.promise();
-    readers
-        .computeIfAbsent(to, first -> new ArrayList<>(1))
-        .add(() -> reading.get().onComplete(read));
+    readers.computeIfAbsent(to, _ -> new ArrayList<>(1)).add(() -> reading.get().onComplete(read));
     return read.future();
   }
 
@@ -55,7 +53,7 @@ public final class DeliveryOrder {
       return removal;
     }
     removals.put(to, removal);
-    return removal.onComplete(done -> removals.remove(to, removal));
+    return removal.onComplete(_ -> removals.remove(to, removal));
   }
 
   /** Completes when all messages that a recipient has received are removed from its queue. */
@@ -78,6 +76,6 @@ public final class DeliveryOrder {
   }
 
   private static void remove(Map<String, Integer> counts, String to) {
-    counts.computeIfPresent(to, (name, count) -> count == 1 ? null : count - 1);
+    counts.computeIfPresent(to, (_, count) -> count == 1 ? null : count - 1);
   }
 }

@@ -31,7 +31,7 @@ public final class DeliveryReceipts {
     this.pushes = pushes;
     socket
         .ended()
-        .onComplete(gone -> {
+        .onComplete(_ -> {
           List<Promise<Void>> never = List.copyOf(awaited.values());
           awaited.clear();
           never.forEach(promise -> promise.fail("the client is gone"));
@@ -67,8 +67,8 @@ public final class DeliveryReceipts {
     addUnconfirmed(letter.length);
     return pushes
         .push(letter)
-        .compose(sent -> confirmed())
-        .onComplete(settled -> addUnconfirmed(-letter.length));
+        .compose(_ -> confirmed())
+        .onComplete(_ -> addUnconfirmed(-letter.length));
   }
 
   private void addUnconfirmed(int bytes) {
@@ -83,12 +83,12 @@ public final class DeliveryReceipts {
     if (ping == null) {
       ping = socket.confirm();
       Future<Void> sent = ping;
-      sent.onComplete(answered -> ping = null);
+      sent.onComplete(_ -> ping = null);
       return sent;
     }
     if (nextPing == null) {
       nextPing =
-          ping.transform(answered -> {
+          ping.transform(_ -> {
             nextPing = null;
             return confirmed();
           });
@@ -108,7 +108,7 @@ public final class DeliveryReceipts {
     List<Future<Void>> sent = new ArrayList<>(letters.size());
     letters.forEach(letter -> sent.add(pushes.push(letter)));
     if (!acknowledged) {
-      Future<Void> arrived = Future.join(sent).compose(all -> socket.confirm());
+      Future<Void> arrived = Future.join(sent).compose(_ -> socket.confirm());
       return Collections.nCopies(letters.size(), arrived);
     }
     List<Future<Void>> acknowledged = new ArrayList<>(letters.size());

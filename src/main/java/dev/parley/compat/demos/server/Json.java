@@ -76,9 +76,9 @@ public final class Json {
         throw new InvalidJson("Unexpected character after the value at byte " + value.to);
       }
       return value;
-    } catch (StreamConstraintsException e) {
+    } catch (StreamConstraintsException _) {
       throw new InvalidJson("Nested deeper than " + MAX_DEPTH);
-    } catch (JsonEOFException e) {
+    } catch (JsonEOFException _) {
       throw new InvalidJson("Unexpected end");
     } catch (JsonProcessingException e) {
       throw new InvalidJson("Unexpected character at byte " + e.getLocation().getCharOffset());

@@ -57,7 +57,7 @@ public final class OrderedReplies {
 
   /** Runs a task after all earlier replies, and before later ones. */
   public <T> Future<T> behind(Supplier<Future<T>> work) {
-    return whenEmpty().compose(done -> work.get());
+    return whenEmpty().compose(_ -> work.get());
   }
 
   private Future<Void> whenEmpty() {

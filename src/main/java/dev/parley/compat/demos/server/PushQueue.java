@@ -82,7 +82,7 @@ public final class PushQueue {
     open++;
     requests++;
     calm = false;
-    return answered.onComplete(done -> {
+    return answered.onComplete(_ -> {
       open--;
       answeredAt = System.nanoTime();
       if (open == 0 && overdue) {
@@ -98,7 +98,7 @@ public final class PushQueue {
       return Future.failedFuture("the client is gone");
     }
     if (held.isEmpty()) {
-      timer = vertx.setTimer(LONGEST_MS, late -> heldTooLong());
+      timer = vertx.setTimer(LONGEST_MS, _ -> heldTooLong());
     }
     Held waiting = new Held(frame, Promise.promise());
     held.add(waiting);
@@ -126,8 +126,8 @@ public final class PushQueue {
     long before = requests;
     socket
         .confirm()
-        .compose(received -> pause())
-        .compose(paused -> socket.confirm())
+        .compose(_ -> pause())
+        .compose(_ -> socket.confirm())
         .onComplete(turned -> {
           awaiting = false;
           if (turned.failed() || requests == before && open == 0) {
@@ -140,7 +140,7 @@ public final class PushQueue {
 
   private Future<Void> pause() {
     Promise<Void> over = Promise.promise();
-    vertx.setTimer(PAUSE_MS, done -> over.complete());
+    vertx.setTimer(PAUSE_MS, _ -> over.complete());
     return over.future();
   }
 

@@ -133,7 +133,7 @@ public final class QueueDelivery {
     // First removes messages delivered on an earlier connection, or they would be sent again.
     Future<Void> removal =
         firstRead.future().isComplete() ? Future.succeededFuture() : order.removal(name);
-    return removal.transform(done -> mail.waiting(realm, name, sentTo, MOST_UNPROVEN - unproven));
+    return removal.transform(_ -> mail.waiting(realm, name, sentTo, MOST_UNPROVEN - unproven));
   }
 
   private void found(AsyncResult<List<WaitingLetter>> letters) {
@@ -142,12 +142,12 @@ public final class QueueDelivery {
     if (letters.failed()) {
       more = true;
       LOG.debug("demos queue not read reason=\"{}\"", letters.cause().getMessage());
-      vertx.setTimer(RETRY_MS, again -> read());
+      vertx.setTimer(RETRY_MS, _ -> read());
       return;
     }
     if (!letters.result().isEmpty()) {
       more = true;
-      sentTo = letters.result().get(letters.result().size() - 1).sequence();
+      sentTo = letters.result().getLast().sequence();
       send(letters.result().stream().filter(letter -> sent.add(letter.sequence())).toList());
     } else if (!more) {
       late = 0;
@@ -176,7 +176,7 @@ public final class QueueDelivery {
       proven.add(sequence);
       if (proven.size() == 1) {
         // Batch the dequeues, since confirmations arrive in bursts.
-        vertx.getOrCreateContext().runOnContext(turn -> remove());
+        vertx.getOrCreateContext().runOnContext(_ -> remove());
       }
     } else {
       // Delivery failed, so resend the message: the recipient may have another connection.
@@ -192,7 +192,7 @@ public final class QueueDelivery {
     proven = new ArrayList<>();
     order
         .remove(name, mail.delivered(realm, name, taken))
-        .onSuccess(done -> removed.addAll(taken))
+        .onSuccess(_ -> removed.addAll(taken))
         .onFailure(
             failure -> LOG.debug("demos letters not removed reason=\"{}\"", failure.getMessage()));
   }

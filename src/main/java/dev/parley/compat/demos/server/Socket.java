@@ -307,7 +307,7 @@ public final class Socket {
       return false;
     }
     unsent(bytes);
-    place.write(frame).addListener(written -> unsent(-bytes));
+    place.write(frame).addListener(_ -> unsent(-bytes));
     flush();
     return true;
   }
@@ -353,11 +353,11 @@ public final class Socket {
       byte[] message = waiting.poll();
       handling = true;
       Handled handled = server.handle(this, message);
-      handled.released().onComplete(done -> handled(message.length));
+      handled.released().onComplete(_ -> handled(message.length));
       if (handled.next().isComplete()) {
         handling = false;
       } else {
-        handled.next().onComplete(done -> handleNext());
+        handled.next().onComplete(_ -> handleNext());
       }
     }
     if (finishing) {
@@ -396,7 +396,7 @@ public final class Socket {
       closing = true;
       CloseWebSocketFrame goodbye =
           closeCode < 0 ? new CloseWebSocketFrame() : new CloseWebSocketFrame(closeCode, "");
-      place.writeAndFlush(goodbye).addListener(said -> place.close());
+      place.writeAndFlush(goodbye).addListener(_ -> place.close());
     }
   }
 

@@ -113,13 +113,11 @@ public final class SocketServer {
     stopping = true;
     vertx.cancelTimer(looking);
     Promise<Void> all = Promise.promise();
-    long timeoutTimer = vertx.setTimer(GOODBYE_MILLIS, late -> all.tryComplete());
+    long timeoutTimer = vertx.setTimer(GOODBYE_MILLIS, _ -> all.tryComplete());
     List<Socket> open = List.copyOf(sockets);
     open.forEach(socket -> socket.finish(GOING_AWAY));
-    Future.join(open.stream().map(Socket::ended).toList()).onComplete(done -> all.tryComplete());
-    return all.future()
-        .onComplete(done -> vertx.cancelTimer(timeoutTimer))
-        .eventually(server::close);
+    Future.join(open.stream().map(Socket::ended).toList()).onComplete(_ -> all.tryComplete());
+    return all.future().onComplete(_ -> vertx.cancelTimer(timeoutTimer)).eventually(server::close);
   }
 
   SocketLimits limits() {
@@ -190,7 +188,7 @@ public final class SocketServer {
     return listenFrom(options.port())
         .map(listening -> {
           server = listening;
-          looking = vertx.setPeriodic(checkIntervalMillis(), timer -> checkTimeouts());
+          looking = vertx.setPeriodic(checkIntervalMillis(), _ -> checkTimeouts());
           return this;
         });
   }
@@ -245,7 +243,7 @@ public final class SocketServer {
       newcomers.put(channel, visitor);
     }
     connections++;
-    channel.closeFuture().addListener(closed -> disconnected(channel));
+    channel.closeFuture().addListener(_ -> disconnected(channel));
     channel
         .config()
         .setRecvByteBufAllocator(
@@ -300,7 +298,7 @@ public final class SocketServer {
         .putHeader(HttpHeaders.CONTENT_TYPE, "text/plain;charset=utf-8")
         .putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE)
         .end(plain.text())
-        .onComplete(answered -> request.connection().close());
+        .onComplete(_ -> request.connection().close());
   }
 
   private void checkTimeouts() {
@@ -324,7 +322,7 @@ public final class SocketServer {
     MultiMap headers = socket.headers();
     List<String> values = headers.getAll("x-forwarded-for");
     if (!values.isEmpty()) {
-      String last = values.get(values.size() - 1);
+      String last = values.getLast();
       String ip = last.substring(last.lastIndexOf(',') + 1).trim();
       if (NetUtil.isValidIpV4Address(ip) || NetUtil.isValidIpV6Address(ip)) {
         return ip;

@@ -35,7 +35,7 @@ public final class SignalClient {
     inFlight++;
     return bus.<Boolean>request(addresses.events(), new EventQuery.Relay(signal), timeout)
         .map(Message::body)
-        .onComplete(answer -> inFlight--);
+        .onComplete(_ -> inFlight--);
   }
 
   /**

@@ -104,6 +104,6 @@ public final class FilesClient {
     inFlight++;
     return bus.<T>request(addresses.files(), request, timeout)
         .map(Message::body)
-        .onComplete(answer -> inFlight--);
+        .onComplete(_ -> inFlight--);
   }
 }

@@ -62,8 +62,7 @@ public final class P2pClient {
     }
     // Assign the pending request before adding its callback, which may run synchronously.
     asking =
-        currentState(STATE_TIMEOUT_MS)
-            .otherwise(busy -> known == null ? NetworkState.ALONE : known);
+        currentState(STATE_TIMEOUT_MS).otherwise(_ -> known == null ? NetworkState.ALONE : known);
     return asking.onSuccess(this::remember);
   }
 
@@ -119,7 +118,7 @@ public final class P2pClient {
             .map(P2pClient::isStored)
             .otherwise(false);
     fetches.put(keys, fetch);
-    return fetch.onSuccess(came -> fetches.remove(keys));
+    return fetch.onSuccess(_ -> fetches.remove(keys));
   }
 
   private static boolean isStored(Outcomes answer) {

@@ -95,7 +95,7 @@ public final class GroupKindCache {
     ChatKind cached = known.getIfPresent(chat);
     List<ChatKind> kinds = new ArrayList<>(possible);
     if (kinds.remove(cached)) {
-      kinds.add(0, cached);
+      kinds.addFirst(cached);
     }
     return kinds;
   }
@@ -127,7 +127,7 @@ public final class GroupKindCache {
   private void refuse(AuthenticatedCall call, Hash chat, HttpError forMembers) {
     call.then(
         reader.ask(new Query.Members(call.user(), chat, 1, null)),
-        member -> {
+        _ -> {
           throw forMembers;
         });
   }

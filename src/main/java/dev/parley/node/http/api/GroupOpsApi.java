@@ -126,7 +126,7 @@ public final class GroupOpsApi {
         isSigned[i] = signatures.verify(ops.get(i));
       }
       if (end < ops.size()) {
-        context.runOnContext(turn -> call.run(() -> verifyFrom(end)));
+        context.runOnContext(_ -> call.run(() -> verifyFrom(end)));
       } else {
         submitAll();
       }

@@ -100,13 +100,13 @@ public final class NodeApi {
     if (!withDetails) {
       call.then(
           Future.all(state, kept),
-          both -> call.answer(200, forStrangers(state.result(), kept.result())));
+          _ -> call.answer(200, forStrangers(state.result(), kept.result())));
       return;
     }
     Future<List<Warning>> known = warnings.latest();
     call.then(
         Future.all(state, kept, known),
-        all -> call.answer(200, answer(state.result(), kept.result(), known.result(), withPeers)));
+        _ -> call.answer(200, answer(state.result(), kept.result(), known.result(), withPeers)));
   }
 
   /**

@@ -119,8 +119,7 @@ public final class PiecesApi {
         target,
         file ->
             call.then(
-                upload(file, target.index(), bytes, call.bodyHash()),
-                isNew -> call.answerNothing()));
+                upload(file, target.index(), bytes, call.bodyHash()), _ -> call.answerNothing()));
   }
 
   /**
@@ -132,7 +131,7 @@ public final class PiecesApi {
         .upload(file, index, bytes, hash)
         .recover(failure ->
             isBalanced && Refusal.of(failure) == Refusal.LIST_MISSING
-                ? files.await(file, LIST).compose(list -> files.upload(file, index, bytes, hash))
+                ? files.await(file, LIST).compose(_ -> files.upload(file, index, bytes, hash))
                 : Future.failedFuture(failure));
   }
 

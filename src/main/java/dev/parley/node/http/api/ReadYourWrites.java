@@ -150,7 +150,7 @@ public final class ReadYourWrites implements AccessControl {
             call.then(
                 isStranger.apply(user),
                 stranger ->
-                    call.then(await(call, missing, stranger), done -> next.enter(call, handler)));
+                    call.then(await(call, missing, stranger), _ -> next.enter(call, handler)));
           }
         });
   }
@@ -174,7 +174,7 @@ public final class ReadYourWrites implements AccessControl {
       written.removeIf(earlier -> op.prev().contains(earlier.key()));
     }
     if (written.size() == WriteTokens.MAX_IN_RESPONSE) {
-      written.remove(0);
+      written.removeFirst();
     }
     Query.Write write = Query.Write.of(record);
     written.add(write);
@@ -213,10 +213,10 @@ public final class ReadYourWrites implements AccessControl {
     waitingByIp.merge(ip, 1, Integer::sum);
     return new Wait(call.user())
         .pause(missing, 0)
-        .andThen(ended -> {
+        .andThen(_ -> {
           waiting--;
           waitingStrangers -= strangers;
-          waitingByIp.compute(ip, (key, count) -> count == 1 ? null : count - 1);
+          waitingByIp.compute(ip, (_, count) -> count == 1 ? null : count - 1);
         });
   }
 
@@ -251,7 +251,7 @@ public final class ReadYourWrites implements AccessControl {
     Future<Void> pause(List<Query.Write> writes, int polls) {
       return vertx
           .timer(BACKOFF.delay(polls))
-          .compose(paused -> missing(user, writes))
+          .compose(_ -> missing(user, writes))
           .compose(missing ->
               missing.isEmpty()
                   ? Future.succeededFuture()

@@ -119,7 +119,7 @@ public final class RecordsApi {
     Future<?> done = Future.succeededFuture();
     for (LiveFile file : missing.live()) {
       done =
-          done.compose(before -> files.state(file))
+          done.compose(_ -> files.state(file))
               .andThen(state -> {
                 if (state.succeeded() && !state.result().complete()) {
                   lacking.add(file.ref().id());

@@ -37,7 +37,7 @@ public final class ReplayWaiter {
   }
 
   Future<Outcome> submitOne(Supplier<Future<Outcome>> submit) {
-    return submit(() -> submit.get().map(List::of)).map(outcomes -> outcomes.get(0));
+    return submit(() -> submit.get().map(List::of)).map(outcomes -> outcomes.getFirst());
   }
 
   /** Submits records together, and all of them again while one of them waits for a replay. */
@@ -49,7 +49,7 @@ public final class ReplayWaiter {
             return Future.succeededFuture(first);
           }
           waiting++;
-          return poll(submit, first, 0).andThen(done -> waiting--);
+          return poll(submit, first, 0).andThen(_ -> waiting--);
         });
   }
 
@@ -58,7 +58,7 @@ public final class ReplayWaiter {
     long pauseMs = BACKOFF.delay(polls);
     return vertx
         .timer(pauseMs)
-        .compose(paused -> submit.get())
+        .compose(_ -> submit.get())
         .map(now ->
             IntStream.range(0, now.size()).mapToObj(i -> merge(before.get(i), now.get(i))).toList())
         .compose(outcomes ->

@@ -68,7 +68,7 @@ public final class ReplicationWaiter {
         Future.all(storedCopies)
             .map(all -> all.<SignedRecord>list().stream().filter(Objects::nonNull).toList())
             .compose(this::confirm);
-    return writer.sync().compose(durable -> confirmed);
+    return writer.sync().compose(_ -> confirmed);
   }
 
   private Future<Set<Hash>> confirm(List<SignedRecord> records) {

@@ -27,7 +27,7 @@ public interface Guard extends AccessControl {
         @Override
         public Future<Predicate<SignedRecord>> mayReupload(
             AuthenticatedCall call, List<SignedRecord> records) {
-          return Future.succeededFuture(record -> true);
+          return Future.succeededFuture(_ -> true);
         }
       };
 

@@ -147,7 +147,7 @@ public final class EventStreams {
       @Nullable Duration poll,
       @Nullable Duration lifetime) {
     ServerSentEvents stream = new ServerSentEvents(this, exchange, user, cursor, maxMissed);
-    stream.slot(quota.take(ip, user, reason -> context.runOnContext(lost -> stream.end(reason))));
+    stream.slot(quota.take(ip, user, reason -> context.runOnContext(_ -> stream.end(reason))));
     visits.accept(user);
     // Free the request's slot, so that thousands of reconnecting clients queue instead of failing.
     exchange.free();
@@ -258,7 +258,7 @@ public final class EventStreams {
     // Refresh the node's status first, since a new stream starts with it.
     Future<?> prepared = stream.hasBegun() ? Future.succeededFuture() : refreshStatus();
     prepared
-        .compose(known -> feed.read(number, stream.user(), stream.cursor(), stream.maxMissed()))
+        .compose(_ -> feed.read(number, stream.user(), stream.cursor(), stream.maxMissed()))
         .onComplete(answer -> {
           reads--;
           answered(stream, number, answer);
@@ -275,7 +275,7 @@ public final class EventStreams {
       readsPaused = true;
       vertx.setTimer(
           1,
-          timer -> {
+          _ -> {
             readsPaused = false;
             serve();
           });

@@ -61,7 +61,7 @@ final class FanOut {
       if (receivers.hasNext()) {
         if (writes++ == MAX_WRITES) {
           writes = 0;
-          vertx.setTimer(1, timer -> run());
+          vertx.setTimer(1, _ -> run());
           return;
         }
         ServerSentEvents stream = streams.get(receivers.next());

@@ -79,7 +79,7 @@ public record NodeStatus(
       Future<StoreCondition.Limits> kept = limits.latest();
       Future<Long> newest = newestMessage.latest();
       return Future.all(state, kept, newest)
-          .map(all ->
+          .map(_ ->
               new NodeStatus(
                   node.version(),
                   state.result().catchingUp(),

@@ -42,7 +42,7 @@ public final class StreamProbe {
     }
     HttpExchange exchange = call.exchange();
     open++;
-    long timer = vertx.setTimer(DURATION_MS, due -> exchange.endStream(Buffer.buffer()));
+    long timer = vertx.setTimer(DURATION_MS, _ -> exchange.endStream(Buffer.buffer()));
     exchange.onClose(() -> {
       open--;
       vertx.cancelTimer(timer);

@@ -91,7 +91,7 @@ public final class StreamQuota {
         free(lost);
       }
       users.merge(user, 1, Integer::sum);
-      ips.computeIfAbsent(ip, first -> new LinkedHashSet<>(2)).add(slot);
+      ips.computeIfAbsent(ip, _ -> new LinkedHashSet<>(2)).add(slot);
       size++;
     }
     if (lost != null) {
@@ -110,7 +110,7 @@ public final class StreamQuota {
     if (same.isEmpty()) {
       ips.remove(slot.ip);
     }
-    users.computeIfPresent(slot.user, (user, count) -> count == 1 ? null : count - 1);
+    users.computeIfPresent(slot.user, (_, count) -> count == 1 ? null : count - 1);
   }
 
   /** Records that a user's poll ends regularly, so that another will follow. */

@@ -103,7 +103,7 @@ final class StreamedResponse {
   private void await(Future<Void> sent, int bytes) {
     unsent++;
     unsentBytes.accept(bytes);
-    sent.onComplete(done -> taken(bytes));
+    sent.onComplete(_ -> taken(bytes));
   }
 
   private void taken(int bytes) {
@@ -131,11 +131,11 @@ final class StreamedResponse {
   void end(Buffer last, Vertx vertx, long timeoutMs) {
     Future<Void> sent = exchange.endStream(last);
     if (!sent.isComplete()) {
-      long timer = vertx.setTimer(timeoutMs, late -> exchange.abort());
-      sent.onComplete(done -> vertx.cancelTimer(timer));
+      long timer = vertx.setTimer(timeoutMs, _ -> exchange.abort());
+      sent.onComplete(_ -> vertx.cancelTimer(timer));
     }
     if (socket != null) {
-      sent.onComplete(done -> exchange.request().connection().close());
+      sent.onComplete(_ -> exchange.request().connection().close());
     }
   }
 }

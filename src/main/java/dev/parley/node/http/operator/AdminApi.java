@@ -103,7 +103,7 @@ public final class AdminApi {
     SmallBody.empty(call);
     call.then(
         vertx.eventBus().request(addresses.integrity(), new StoreCondition.CheckTables()),
-        begun -> call.answer(202, new JsonWriter(32).object().field("running", true).end()));
+        _ -> call.answer(202, new JsonWriter(32).object().field("running", true).end()));
   }
 
   private void deletePurged(AuthenticatedCall call) {
@@ -113,7 +113,7 @@ public final class AdminApi {
     call.validateQuery();
     call.then(
         vertx.eventBus().request(addresses.purged(), null),
-        done -> call.answer(200, new JsonWriter(32).object().field("purged", 0).end()));
+        _ -> call.answer(200, new JsonWriter(32).object().field("purged", 0).end()));
   }
 
   private void changeLogLevel(AuthenticatedCall call) {

@@ -55,7 +55,7 @@ public final class BlockedUsers {
   private static void read(String line, Path file, Set<Address> users) {
     try {
       users.add(Address.parse(line.strip()));
-    } catch (MalformedException e) {
+    } catch (MalformedException _) {
       LOG.warn("a line of {} is no address", file);
     }
   }

@@ -102,7 +102,7 @@ public final class BlockedUsersApi {
     }
     disconnectIfBlocked(user);
     // Disconnect again later, in case a request raced with the block on another event loop.
-    vertx.setTimer(1_000, later -> disconnectIfBlocked(user));
+    vertx.setTimer(1_000, _ -> disconnectIfBlocked(user));
     call.answer(200, new JsonWriter(64).object().field("address", user).end());
   }
 

@@ -125,7 +125,7 @@ public final class DataApi {
     try {
       Domain domain = Domain.ofKind(entry.substring(0, Math.max(0, colon)));
       return RecordCodec.decode(domain, Base64.getDecoder().decode(entry.substring(colon + 1)));
-    } catch (MalformedException | IllegalArgumentException e) {
+    } catch (MalformedException | IllegalArgumentException _) {
       throw new MalformedException("is not a well-formed record");
     }
   }

@@ -164,7 +164,7 @@ public final class HealthVerticle extends VerticleBase {
         reader.recovery().timeout(TIMEOUT_MS, TimeUnit.MILLISECONDS).otherwiseEmpty();
     refreshing =
         Future.all(peers, stats, ofFiles, condition, recovery)
-            .map(all -> {
+            .map(_ -> {
               monitor.observe(
                   new Observation(
                       clock.millis(),

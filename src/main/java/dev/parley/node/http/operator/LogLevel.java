@@ -39,7 +39,7 @@ public final class LogLevel {
     }
     requireNonNull(control).level(level);
     untilMs = nowMs + durationMs;
-    timer = vertx.setTimer(durationMs, done -> restore());
+    timer = vertx.setTimer(durationMs, _ -> restore());
   }
 
   /** Restores the normal level. Also called when the node stops. */

@@ -80,7 +80,7 @@ public final class MonitoringApi {
     actions.put(Endpoint.READY, call -> ready(call, !isPrivate, showPeers));
     actions.put(
         Endpoint.METRICS,
-        call -> {
+        _ -> {
           throw HttpError.because(
               ErrorCode.NOT_FOUND, "metrics are served only at the address in http.metrics_listen");
         });
@@ -140,7 +140,7 @@ public final class MonitoringApi {
     Future<RecoveryState> recovery = reader.recovery().otherwiseEmpty();
     Future<String> text =
         Future.all(stats, condition, recovery, networkState, ofFiles)
-            .compose(known ->
+            .compose(_ ->
                 vertx.executeBlocking(() ->
                     scraper.scrape(
                         stats.result(),

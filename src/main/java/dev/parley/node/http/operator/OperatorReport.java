@@ -90,7 +90,7 @@ final class OperatorReport {
     String withoutPeers =
         PEER.matcher(withoutUsers)
             .replaceAll(
-                peer -> peers.computeIfAbsent(peer.group(), first -> "peer-" + (peers.size() + 1)));
+                peer -> peers.computeIfAbsent(peer.group(), _ -> "peer-" + (peers.size() + 1)));
     return IP.matcher(PATH.matcher(withoutPeers).replaceAll("PATH")).replaceAll("ADDRESS");
   }
 }

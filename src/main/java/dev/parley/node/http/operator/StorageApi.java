@@ -62,7 +62,7 @@ public final class StorageApi {
     call.then(
         reader.rosterStatuses(List.of(call.user())),
         rosterStatuses -> {
-          if (rosterStatuses.get(0) != RosterStatus.ADMIN) {
+          if (rosterStatuses.getFirst() != RosterStatus.ADMIN) {
             throw HttpError.because(ErrorCode.NOT_ADMIN, "this is for the network's admins");
           }
           answer.run();
@@ -107,8 +107,7 @@ public final class StorageApi {
     Future<Storage> storage = reader.ask(asked);
     Future<NetworkState> state = network.state();
     call.then(
-        Future.all(storage, state),
-        all -> call.answer(200, json(storage.result(), state.result())));
+        Future.all(storage, state), _ -> call.answer(200, json(storage.result(), state.result())));
   }
 
   private static JsonWriter json(Storage storage, NetworkState state) {

@@ -136,7 +136,7 @@ public final class GuestMailboxes {
             .filter(other -> requireNonNull(mailboxes.get(other)).member().equals(member))
             .toList();
     if (own.size() >= MAX_MAILBOXES_PER_MEMBER) {
-      mailboxes.remove(own.get(0));
+      mailboxes.remove(own.getFirst());
     }
     if (mailboxes.size() >= MAX_MAILBOXES) {
       return false;

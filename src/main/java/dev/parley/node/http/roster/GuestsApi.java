@@ -55,7 +55,7 @@ public final class GuestsApi {
       throw HttpError.because(ErrorCode.OVERLOADED, "too many devices are being linked: try again");
     }
     JsonWriter json = new JsonWriter(64).object().field("address", address).end();
-    call.then(guests.share(address), shared -> call.answer(200, json));
+    call.then(guests.share(address), _ -> call.answer(200, json));
   }
 
   /** Serves the call of a key outside the roster. False if it concerns no mailbox. */
@@ -123,8 +123,7 @@ public final class GuestsApi {
     }
     JsonWriter json = new JsonWriter(320).object();
     MessagesApi.sent(message).accept(json, Outcome.stored(message.key(), hlc));
-    call.then(
-        guests.share(mailbox), shared -> call.answer(202, json.field("status", "accepted").end()));
+    call.then(guests.share(mailbox), _ -> call.answer(202, json.field("status", "accepted").end()));
     return true;
   }
 }

@@ -99,7 +99,7 @@ public final class InvitationsApi {
     }
     Destination live = known.stream().filter(InvitationsApi::isLive).findFirst().orElse(null);
     if (live == null) {
-      Invitation link = known.get(0).invitation();
+      Invitation link = known.getFirst().invitation();
       LinkRefusal reason = LinkRefusal.of(link.state().refusal());
       call.then(inviters.of(link), inviter -> requireNonNull(reason).refuse(call, inviter));
       return;
@@ -123,7 +123,7 @@ public final class InvitationsApi {
   private Future<Consumer<JsonWriter>> nodesFor(Offer offer) {
     return isLive(offer.network()) && offer.network().invitation().forNodes()
         ? reader.roster().compose(nodes::of)
-        : Future.succeededFuture(json -> {});
+        : Future.succeededFuture(_ -> {});
   }
 
   /**
@@ -132,7 +132,7 @@ public final class InvitationsApi {
   private Future<Consumer<JsonWriter>> search(
       AuthenticatedCall call, @Nullable Destination network, @Nullable Bytes suffix) {
     if (suffix == null || !isLive(network) || network.invitation().forNodes()) {
-      return Future.succeededFuture(json -> {});
+      return Future.succeededFuture(_ -> {});
     }
     rateLimits.chargeBatch(
         call, SEARCH_TOKENS + Math.min(network.members(), MAX_SEARCHED) / MEMBERS_PER_TOKEN);
@@ -145,7 +145,7 @@ public final class InvitationsApi {
   private Future<Consumer<JsonWriter>> replacedBy(@Nullable Destination network) {
     Address lost = isLive(network) ? network.invitation().replaces() : null;
     if (lost == null) {
-      return Future.succeededFuture(json -> {});
+      return Future.succeededFuture(_ -> {});
     }
     return reader
         .identityOf(new Query.IdentityOf(lost))

@@ -122,11 +122,11 @@ public final class JoinApi {
       call.then(
           reader.rosterStatuses(List.of(newcomer)),
           found -> {
-            RosterStatus rosterStatus = found.get(0);
+            RosterStatus rosterStatus = found.getFirst();
             if (rosterStatus.isPerson()) {
               call.then(
                   body.roster() == null ? Future.succeededFuture() : listener.joined(),
-                  told -> joinGroup());
+                  _ -> joinGroup());
             } else if (body.group() == null
                 && (rosterStatus == RosterStatus.NODE || rosterStatus == RosterStatus.WAITING)) {
               answer();

@@ -37,7 +37,7 @@ enum LinkRefusal {
   }
 
   void refuse(AuthenticatedCall call) {
-    refuse(call, json -> {});
+    refuse(call, _ -> {});
   }
 
   /**

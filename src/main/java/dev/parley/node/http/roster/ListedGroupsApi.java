@@ -99,7 +99,7 @@ public final class ListedGroupsApi {
   private void create(AuthenticatedCall call) {
     call.validateQuery();
     List<MemberOp> chain = chainFor(call);
-    Query.ListedGroupOf created = new Query.ListedGroupOf(call.user(), chain.get(0).chat());
+    Query.ListedGroupOf created = new Query.ListedGroupOf(call.user(), chain.getFirst().chat());
     call.then(
         reader.listedGroup(created),
         known -> {
@@ -172,7 +172,7 @@ public final class ListedGroupsApi {
     call.then(
         reader.rosterStatuses(List.of(caller)),
         statuses -> {
-          if (statuses.get(0) != RosterStatus.ADMIN) {
+          if (statuses.getFirst() != RosterStatus.ADMIN) {
             throw HttpError.because(
                 ErrorCode.NOT_ADMIN, "only an admin of the network may join another user");
           }

@@ -58,7 +58,7 @@ public final class NodeOrigins {
       this.members = members;
       reader = new ReaderClient(vertx, addresses, 1);
       alarm = Alarm.of(vertx, this::refresh);
-      vertx.eventBus().consumer(addresses.roster(), changed -> alarm.within(REFRESH_MS));
+      vertx.eventBus().consumer(addresses.roster(), _ -> alarm.within(REFRESH_MS));
     }
 
     Future<?> start() {

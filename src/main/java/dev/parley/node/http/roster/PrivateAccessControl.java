@@ -79,11 +79,11 @@ public final class PrivateAccessControl implements AccessControl {
     call.then(
         reader.rosterStatuses(List.of(call.user())),
         found -> {
-          if (!found.get(0).isPerson()) {
+          if (!found.getFirst().isPerson()) {
             refuseOutsider(call);
             return;
           }
-          if (found.get(0) == RosterStatus.ADMIN && !call.credentials().isForSibling()) {
+          if (found.getFirst() == RosterStatus.ADMIN && !call.credentials().isForSibling()) {
             call.exchange().markAsOperator();
           }
           handler.run();
@@ -150,7 +150,7 @@ public final class PrivateAccessControl implements AccessControl {
     call.then(
         reader.rosterStatuses(List.of(call.user())),
         found -> {
-          if (found.get(0) != RosterStatus.WAITING) {
+          if (found.getFirst() != RosterStatus.WAITING) {
             refuseOutsider(call);
           } else if (isForApplicants(call.endpoint()) && members.hasNode()) {
             handler.run();

@@ -122,7 +122,7 @@ public final class RosterVerticle extends VerticleBase {
   private void endReplayedStreams() {
     if (clock.millis() > endStreamsAtMs) {
       endStreamsAtMs = Long.MAX_VALUE;
-      streams.endAll(user -> true);
+      streams.endAll(_ -> true);
     }
   }
 
@@ -131,7 +131,7 @@ public final class RosterVerticle extends VerticleBase {
       return;
     }
     if (!members.hasNode()) {
-      streams.endAll(user -> true);
+      streams.endAll(_ -> true);
     }
     isChecking = true;
     checkedRemoval = members.roster().lastRemoval();
@@ -141,8 +141,8 @@ public final class RosterVerticle extends VerticleBase {
             .distinct()
             .toList();
     checkFrom(0, unknown)
-        .onFailure(failure -> checkOften())
-        .onComplete(done -> {
+        .onFailure(_ -> checkOften())
+        .onComplete(_ -> {
           isChecking = false;
           changed(members.roster());
         });
@@ -156,7 +156,7 @@ public final class RosterVerticle extends VerticleBase {
     return members
         .outsiders(reader, List.copyOf(users.subList(first, end)))
         .compose(this::disconnect)
-        .compose(done -> checkFrom(end, users));
+        .compose(_ -> checkFrom(end, users));
   }
 
   private Future<?> disconnect(Set<Address> outsiders) {

@@ -106,8 +106,8 @@ public final class BodyReader {
                     "the upload is too slow while other requests wait for memory")));
     Body body = new Body(exchange, endpoint, whenComplete);
     request.handler(body::add);
-    request.endHandler(end -> body.complete());
-    request.exceptionHandler(gone -> exchange.abandon());
+    request.endHandler(_ -> body.complete());
+    request.exceptionHandler(_ -> exchange.abandon());
     if (!exchange.ownsConnection()) {
       // Time the body here, since this connection has no RequestTimeoutHandler.
       body.startTimer();
@@ -179,7 +179,7 @@ public final class BodyReader {
     }
 
     void startTimer() {
-      timer = vertx.setTimer(timeoutMs, late -> expire());
+      timer = vertx.setTimer(timeoutMs, _ -> expire());
     }
 
     void cancelTimer() {

@@ -77,7 +77,7 @@ public final class ClientIp {
     if (values.isEmpty()) {
       return null;
     }
-    String last = values.get(values.size() - 1);
+    String last = values.getLast();
     String ip = last.substring(last.lastIndexOf(',') + 1).trim();
     return NetUtil.isValidIpV4Address(ip) || NetUtil.isValidIpV6Address(ip) ? ip : null;
   }

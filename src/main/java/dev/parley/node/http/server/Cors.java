@@ -63,7 +63,7 @@ public final class Cors {
     URI uri;
     try {
       uri = new URI(url.toLowerCase(Locale.ROOT));
-    } catch (URISyntaxException e) {
+    } catch (URISyntaxException _) {
       return null;
     }
     boolean isHttps = "https".equals(uri.getScheme());

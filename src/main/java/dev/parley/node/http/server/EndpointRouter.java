@@ -48,7 +48,7 @@ public final class EndpointRouter {
     this.hasDocs = endpoints.contains(Endpoint.DOCS);
     Map<String, List<Endpoint>> byPath = new LinkedHashMap<>();
     for (Endpoint endpoint : endpoints) {
-      byPath.computeIfAbsent(endpoint.template(), first -> new ArrayList<>()).add(endpoint);
+      byPath.computeIfAbsent(endpoint.template(), _ -> new ArrayList<>()).add(endpoint);
     }
     router.route().handler(this::check);
     byPath.forEach(this::add);

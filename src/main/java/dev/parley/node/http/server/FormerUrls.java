@@ -74,7 +74,7 @@ public final class FormerUrls {
           .filter(Objects::nonNull)
           .distinct()
           .toList();
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return List.of();
     } catch (IOException | MalformedException e) {
       LOG.warn("ignoring {}: {}", file, e.toString());

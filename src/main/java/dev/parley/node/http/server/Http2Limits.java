@@ -123,7 +123,7 @@ public final class Http2Limits implements ConnectionActivity {
     codec.decoder().frameListener(heads);
     codec.decoder().frameListener(new SmallFrames());
     schedule(idleNanos);
-    context.channel().closeFuture().addListener(closed -> check.cancel(false));
+    context.channel().closeFuture().addListener(_ -> check.cancel(false));
   }
 
   /**

@@ -47,7 +47,7 @@ public final class HttpExchange {
   private MemoryBudget.@Nullable Lease memory;
   private @Nullable Runnable onEnd;
   private @Nullable Consumer<ErrorCode> onError;
-  private Consumer<SignedRecord> onWrite = record -> {};
+  private Consumer<SignedRecord> onWrite = _ -> {};
   private @Nullable Hash bodyHash;
   private boolean isOfOperator;
   private boolean ended;
@@ -105,7 +105,7 @@ public final class HttpExchange {
    * disconnect that has already happened, which {@link #run} rules out for a GET.
    */
   public void onClose(Runnable action) {
-    routed().routing().addEndHandler(closed -> action.run());
+    routed().routing().addEndHandler(_ -> action.run());
   }
 
   /** Ends a streamed response. */

@@ -154,7 +154,7 @@ public final class MemoryBudget {
     serve();
     for (Address address : turns.stream().limit(MAX_TRIED).toList()) {
       if (address.waiting > 0) {
-        displaceFor(address.turns.peek().waiting.get(0), now);
+        displaceFor(address.turns.peek().waiting.getFirst(), now);
       }
     }
   }
@@ -224,7 +224,7 @@ public final class MemoryBudget {
       turns.add(address);
       User user = address.turns.poll();
       address.turns.add(user);
-      Lease first = user.waiting.get(0);
+      Lease first = user.waiting.getFirst();
       if (fits(first)) {
         dequeue(first);
         first.grant();
@@ -245,7 +245,7 @@ public final class MemoryBudget {
     if (worst == asking) {
       return false;
     }
-    Lease last = worst.waiting.get(worst.waiting.size() - 1);
+    Lease last = worst.waiting.getLast();
     dequeue(last);
     last.refuse();
     return true;

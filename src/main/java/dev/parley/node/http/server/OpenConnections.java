@@ -58,7 +58,7 @@ public final class OpenConnections {
       if (all.contains(this) && byOwner.getOrDefault(member, Set.of()).size() < MAX_OF_MEMBER) {
         leaveOwner();
         owner = member;
-        byOwner.computeIfAbsent(member, first -> new LinkedHashSet<>()).add(this);
+        byOwner.computeIfAbsent(member, _ -> new LinkedHashSet<>()).add(this);
         Channels.of(connection).attr(ANONYMOUS).set(null);
       }
     }
@@ -84,7 +84,7 @@ public final class OpenConnections {
    */
   public void opened(HttpConnection connection, Object ip, ConnectionActivity activity) {
     Client client = new Client(connection, ip, activity);
-    Set<Client> same = byOwner.computeIfAbsent(ip, first -> new LinkedHashSet<>());
+    Set<Client> same = byOwner.computeIfAbsent(ip, _ -> new LinkedHashSet<>());
     Client replaced = client;
     if (same.size() >= maxPerIp) {
       replaced = idle(same);
@@ -99,7 +99,7 @@ public final class OpenConnections {
     same.add(client);
     metrics.connections().incrementAndGet();
     Channels.of(connection).attr(ANONYMOUS).set(client);
-    connection.closeHandler(closed -> forget(client));
+    connection.closeHandler(_ -> forget(client));
     if (replaced == client) {
       return;
     }

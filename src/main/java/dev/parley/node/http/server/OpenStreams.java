@@ -87,7 +87,7 @@ public final class OpenStreams {
     void subtract(Http2Limits connection, long amount) {
       if (shares.containsKey(connection)) {
         total -= amount;
-        shares.compute(connection, (same, share) -> share == amount ? null : share - amount);
+        shares.compute(connection, (_, share) -> share == amount ? null : share - amount);
       }
     }
 

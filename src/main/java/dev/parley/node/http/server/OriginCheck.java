@@ -46,7 +46,7 @@ public final class OriginCheck {
    * requests that a proxy or an application's server has forwarded from another machine.
    */
   public static OriginCheck ofApi(boolean isLocalNode, Cors cors, String pageCode) {
-    return new OriginCheck(isLocalNode, request -> isLocalNode, cors, pageCode);
+    return new OriginCheck(isLocalNode, _ -> isLocalNode, cors, pageCode);
   }
 
   private OriginCheck(

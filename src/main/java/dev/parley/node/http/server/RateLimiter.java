@@ -65,7 +65,7 @@ public final class RateLimiter {
       return 0;
     }
     long now = nanoTime.getAsLong();
-    AtomicLong bucket = fullAt.get(key, absent -> new AtomicLong(now));
+    AtomicLong bucket = fullAt.get(key, _ -> new AtomicLong(now));
     long cost = tokenNanos * Math.min(tokens, burst);
     while (true) {
       long known = bucket.get();
@@ -94,7 +94,7 @@ public final class RateLimiter {
     }
     long now = nanoTime.getAsLong();
     fullAt
-        .get(key, absent -> new AtomicLong(now))
+        .get(key, _ -> new AtomicLong(now))
         .updateAndGet(known ->
             now + Math.min(2 * bucketNanos, Math.max(0, known - now) + tokenNanos * tokens));
   }

@@ -121,7 +121,7 @@ public final class RequestPipeline {
     if (response.writeQueueFull()) {
       // The client sends requests without reading the responses.
       pause(routed);
-      response.drainHandler(drained -> {
+      response.drainHandler(_ -> {
         response.drainHandler(null);
         resume(routed);
         handle(routed);
@@ -336,7 +336,7 @@ public final class RequestPipeline {
             // many others.
             () -> {
               unreadBytes -= unread;
-              context.runOnContext(turn -> granted(exchange, next));
+              context.runOnContext(_ -> granted(exchange, next));
             },
             () -> {
               unreadBytes -= unread;

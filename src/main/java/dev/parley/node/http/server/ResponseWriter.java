@@ -144,10 +144,10 @@ public final class ResponseWriter {
   private void finish(
       HttpServerRequest request, Future<Void> sent, MemoryBudget.@Nullable Lease memory) {
     if (memory != null) {
-      sent.onComplete(taken -> memory.release());
+      sent.onComplete(_ -> memory.release());
     }
     if (isOwnHttp2(request)) {
-      inTime(request, sent).onSuccess(taken -> endUnfinished(request));
+      inTime(request, sent).onSuccess(_ -> endUnfinished(request));
     }
   }
 
@@ -156,8 +156,8 @@ public final class ResponseWriter {
    */
   private Future<Void> inTime(HttpServerRequest request, Future<Void> sent) {
     if (!sent.isComplete() && isOwnHttp2(request)) {
-      long timer = vertx.setTimer(idleMs, late -> abort(request));
-      sent.onComplete(taken -> vertx.cancelTimer(timer));
+      long timer = vertx.setTimer(idleMs, _ -> abort(request));
+      sent.onComplete(_ -> vertx.cancelTimer(timer));
     }
     return sent;
   }
@@ -168,8 +168,8 @@ public final class ResponseWriter {
       Http2Limits connection = Http2Limits.of(request);
       long timer =
           vertx.setTimer(
-              LINGER_MS, late -> requireNonNull(connection).reset(request, Http2Error.NO_ERROR));
-      request.endHandler(end -> vertx.cancelTimer(timer));
+              LINGER_MS, _ -> requireNonNull(connection).reset(request, Http2Error.NO_ERROR));
+      request.endHandler(_ -> vertx.cancelTimer(timer));
     }
   }
 
@@ -183,7 +183,7 @@ public final class ResponseWriter {
       response.putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(last.length()));
     }
     // Write before ending, since Vert.x cannot reset an HTTP/2 stream after end().
-    return response.write(last).compose(written -> response.end());
+    return response.write(last).compose(_ -> response.end());
   }
 
   /** Aborts a response, and discards its unsent data. With HTTP/1, this closes the connection. */
@@ -241,8 +241,8 @@ public final class ResponseWriter {
         connection.close();
       }
     });
-    request.exceptionHandler(gone -> {});
-    vertx.setTimer(LINGER_MS, late -> connection.close());
+    request.exceptionHandler(_ -> {});
+    vertx.setTimer(LINGER_MS, _ -> connection.close());
   }
 
   private CharSequence date() {

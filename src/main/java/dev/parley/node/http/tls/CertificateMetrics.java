@@ -13,7 +13,7 @@ public final class CertificateMetrics {
 
   public static void register(MeterRegistry registry, Certificates served, InstantSource clock) {
     Gauge.builder(
-            "parley.certificate.remaining.seconds", () -> untilEnd(served, any -> clock.millis()))
+            "parley.certificate.remaining.seconds", () -> untilEnd(served, _ -> clock.millis()))
         .description("Time until the certificate for HTTPS expires; NaN without one")
         .register(registry);
     Gauge.builder(

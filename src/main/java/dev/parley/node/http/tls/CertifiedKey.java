@@ -23,7 +23,7 @@ public record CertifiedKey(PrivateKey key, List<X509Certificate> chain) {
   }
 
   public X509Certificate certificate() {
-    return chain.get(0);
+    return chain.getFirst();
   }
 
   /** Who signed the certificate, for people: the organisation, or else the common name. */

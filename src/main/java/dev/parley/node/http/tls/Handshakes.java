@@ -80,7 +80,7 @@ final class Handshakes {
     Runnable close = channel::close;
     Future<?> timeout = channel.eventLoop().schedule(close, timeoutMs, TimeUnit.MILLISECONDS);
     Channel replaced = add(channel, new Pending(ip, timeout));
-    channel.closeFuture().addListener(closed -> end(channel));
+    channel.closeFuture().addListener(_ -> end(channel));
     if (sharing != null) {
       sharing.watch(channel, () -> end(channel));
     }
@@ -119,7 +119,7 @@ final class Handshakes {
    */
   private synchronized @Nullable Channel add(Channel channel, Pending added) {
     pending.put(channel, added);
-    byIp.computeIfAbsent(added.ip, first -> new LinkedHashSet<>()).add(channel);
+    byIp.computeIfAbsent(added.ip, _ -> new LinkedHashSet<>()).add(channel);
     if (pending.size() <= max) {
       return null;
     }

@@ -50,7 +50,7 @@ final class ServerKeys extends X509ExtendedKeyManager {
   private static String requestedName(SSLEngine engine) {
     return engine.getHandshakeSession() instanceof ExtendedSSLSession session
             && !session.getRequestedServerNames().isEmpty()
-            && session.getRequestedServerNames().get(0) instanceof SNIHostName name
+            && session.getRequestedServerNames().getFirst() instanceof SNIHostName name
         ? name.getAsciiName().toLowerCase(Locale.ROOT)
         : Certificates.NO_NAME;
   }

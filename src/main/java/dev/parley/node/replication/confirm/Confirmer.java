@@ -65,7 +65,7 @@ public final class Confirmer {
         host.loop()
             .schedule(ConfirmRequest.TIMEOUT_MILLIS, () -> waiting.forEach(Unconfirmed::timedOut));
     return Future.all(results)
-        .onComplete(all -> timeout.cancel())
+        .onComplete(_ -> timeout.cancel())
         .map(all -> new ConfirmRequest.Answer(all.list()));
   }
 
@@ -74,7 +74,7 @@ public final class Confirmer {
     int bytes = one.encoded().length;
     waitingBytes += bytes;
     one.result()
-        .onComplete(done -> {
+        .onComplete(_ -> {
           waitingBytes -= bytes;
           siblings.forEach(sibling -> sibling.cancel(one));
         });
@@ -104,7 +104,7 @@ public final class Confirmer {
   private SiblingLink linkOver(Connection connection) {
     return links.compute(
         connection.remotePeer(),
-        (peer, old) ->
+        (_, old) ->
             old != null && old.connection() == connection
                 ? old
                 : new SiblingLink(connection, host.loop()));

@@ -116,7 +116,7 @@ final class Download {
   }
 
   void release(PeerDownloader source, int index) {
-    claims.computeIfPresent(index, (same, claim) -> claim.source() == source ? null : claim);
+    claims.computeIfPresent(index, (_, claim) -> claim.source() == source ? null : claim);
   }
 
   void stored(int index) {

@@ -104,7 +104,7 @@ final class Downloads {
     FileRef ref = download.file().ref();
     return files
         .write(download.file(), index, Bytes.of(bytes))
-        .onSuccess(stored -> {
+        .onSuccess(_ -> {
           fetchedBytes += bytes.length;
           download.stored(index);
           wanted.remove(new TransferRequest.Get(ref, index));

@@ -64,7 +64,7 @@ final class FileServer {
 
   private void serve(Stream stream) {
     Requests.answer(stream, host.loop(), OPTIONS, budget, request -> enqueue(stream, request))
-        .onComplete(closed -> waiting.removeIf(job -> job.stream() == stream));
+        .onComplete(_ -> waiting.removeIf(job -> job.stream() == stream));
   }
 
   private Future<Buffer> enqueue(Stream stream, Buffer encoded) {

@@ -157,7 +157,7 @@ final class PeerDownloader {
         .next()
         .compose(files -> files.isEmpty() ? Future.succeededFuture() : askWhatItHas(files))
         .onFailure(this::failed)
-        .onComplete(answered -> {
+        .onComplete(_ -> {
           asking = false;
           wake();
         });
@@ -239,7 +239,7 @@ final class PeerDownloader {
     send(new TransferRequest.Get(download.file().ref(), index))
         .compose(bytes -> received(download, index, bytes, loop.now() - sentAt))
         .onFailure(cause -> refused(download, cause))
-        .onComplete(done -> {
+        .onComplete(_ -> {
           inFlight--;
           shared.release(this, download, index);
           wake();
@@ -259,7 +259,7 @@ final class PeerDownloader {
     window = millis < SLOW_MILLIS ? Math.min(MAX_WINDOW, window + 1) : Math.max(1, window / 2);
     return shared
         .store(download, index, bytes)
-        .onSuccess(stored -> {
+        .onSuccess(_ -> {
           pauses = 0;
           if (isLimited(download.file())) {
             long size = download.file().size();

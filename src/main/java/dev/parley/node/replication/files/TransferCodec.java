@@ -66,7 +66,7 @@ final class TransferCodec {
           };
       requireEnd(in);
       return request;
-    } catch (BufferUnderflowException e) {
+    } catch (BufferUnderflowException _) {
       throw new MalformedException("a request is truncated");
     }
   }
@@ -117,7 +117,7 @@ final class TransferCodec {
       while (held.size() < files) {
         held.add(held(in));
       }
-    } catch (BufferUnderflowException e) {
+    } catch (BufferUnderflowException _) {
       throw new MalformedException("a response is truncated");
     }
     requireEnd(in);

@@ -31,7 +31,7 @@ public final class TransferVerticle extends HostVerticle {
             this.<FileWanted>consume(
                 addresses.filesWanted(),
                 wanted -> transfer.want(wanted.body().file(), wanted.body().index())))
-        .onSuccess(listening -> transfer.start());
+        .onSuccess(_ -> transfer.start());
   }
 
   @Override

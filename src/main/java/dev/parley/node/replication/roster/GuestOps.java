@@ -132,7 +132,7 @@ final class GuestOps {
         .compose(offer ->
             store
                 .rosterStatuses(List.of(guest))
-                .map(found -> found.get(0) == RosterStatus.STRANGER && permits(offer, join)))
+                .map(found -> found.getFirst() == RosterStatus.STRANGER && permits(offer, join)))
         .map(allowed -> allowed ? List.of(join) : List.of());
   }
 
@@ -182,7 +182,7 @@ final class GuestOps {
   private Map<Hash, RecordVerifier.Verified> verify(Collection<MemberOp> ops) {
     Map<Hash, RecordVerifier.Verified> verified = new HashMap<>();
     for (MemberOp op : ops) {
-      RecordVerifier.Verified one = verifier.verify(List.of(op)).get(0);
+      RecordVerifier.Verified one = verifier.verify(List.of(op)).getFirst();
       if (one.verdict() != RecordVerifier.Verdict.VALID) {
         throw new MalformedException("ops", "are forged, or ahead of this node's clock");
       }

@@ -70,8 +70,8 @@ final class JoinSession {
   /** Asks a peer that this node has dialled to admit it. */
   void start() {
     hello()
-        .compose(done ->
-            done ? Future.succeededFuture(true) : exchangeRosters().compose(both -> hello()))
+        .compose(
+            done -> done ? Future.succeededFuture(true) : exchangeRosters().compose(_ -> hello()))
         .onComplete(
             admitted -> {
               if (!admitted) {
@@ -86,7 +86,7 @@ final class JoinSession {
     Hash proof = JoinRequest.Hello.proof(context.network(), context.host().peerId(), peer);
     return nodes
         .refresh()
-        .map(fresh -> new JoinRequest.Hello(proof, nodes.accepts(peer)))
+        .map(_ -> new JoinRequest.Hello(proof, nodes.accepts(peer)))
         .compose(hello ->
             context.ask(connection, hello).map(answer -> answered(hello, Verdict.decode(answer))));
   }
@@ -104,7 +104,7 @@ final class JoinSession {
   }
 
   private Future<Void> exchangeRosters() {
-    return context.ask(connection, new JoinRequest.Show(List.of())).compose(done -> show());
+    return context.ask(connection, new JoinRequest.Show(List.of())).compose(_ -> show());
   }
 
   private String refusal() {
@@ -157,7 +157,7 @@ final class JoinSession {
     accepted = hello.accepts();
     return nodes
         .refresh()
-        .map(fresh -> {
+        .map(_ -> {
           boolean accepts = nodes.accepts(peer);
           if (accepts && accepted) {
             guest.admitOnFirstUse();
@@ -194,7 +194,7 @@ final class JoinSession {
     hasShown = true;
     return nodes
         .refresh()
-        .compose(fresh -> tips())
+        .compose(_ -> tips())
         .compose(tips -> MissingOpsSender.show(context.store(), this::send, tips, List.of()));
   }
 

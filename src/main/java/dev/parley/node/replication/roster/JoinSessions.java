@@ -49,7 +49,7 @@ final class JoinSessions implements JoinSession.Shared {
     Connection connection = guest.connection();
     JoinSession session = new JoinSession(context, this, guest);
     sessions.put(connection, session);
-    guest.admitted().onComplete(ended -> sessions.remove(connection));
+    guest.admitted().onComplete(_ -> sessions.remove(connection));
     if (connection.isInitiator()) {
       loop.execute(session::start);
     }

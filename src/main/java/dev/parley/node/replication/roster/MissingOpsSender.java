@@ -49,7 +49,7 @@ final class MissingOpsSender {
     MissingOpsSender sender = new MissingOpsSender(store, peer, had);
     return sender
         .ask(tips.subList(0, Math.min(tips.size(), JoinRequest.MAX_ITEMS)))
-        .compose(news -> sender.missing(tips, ROUNDS))
+        .compose(_ -> sender.missing(tips, ROUNDS))
         .compose(sender::send);
   }
 

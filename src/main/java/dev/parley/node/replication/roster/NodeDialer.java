@@ -87,7 +87,7 @@ final class NodeDialer implements PeerListener {
   void dial(Map<PeerId, Set<Multiaddr>> nodes) {
     targets.keySet().retainAll(nodes.keySet());
     nodes.forEach((peer, addresses) -> {
-      Target target = targets.computeIfAbsent(peer, first -> new Target(host));
+      Target target = targets.computeIfAbsent(peer, _ -> new Target(host));
       if (!target.addresses.equals(addresses)) {
         target.addresses = addresses;
         target.reset();

@@ -79,7 +79,7 @@ final class NodeIdentities {
         .records(Domain.IDENTITY, page.stream().map(Ids::identity).toList(), PAGE_BYTES)
         .compose(found -> read(found, page.contains(context.nodes().self())))
         .onFailure(failure -> LOG.debug("the list of nodes is not current: {}", failure.toString()))
-        .onComplete(done -> busy = false);
+        .onComplete(_ -> busy = false);
   }
 
   private Future<?> read(List<byte[]> records, boolean withOwn) {
@@ -114,7 +114,7 @@ final class NodeIdentities {
   private static Stream<Multiaddr> parse(String text) {
     try {
       return Stream.of(Multiaddr.parseOrUrl(text));
-    } catch (MalformedException e) {
+    } catch (MalformedException _) {
       return Stream.empty();
     }
   }

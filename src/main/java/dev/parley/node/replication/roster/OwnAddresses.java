@@ -26,9 +26,9 @@ record OwnAddresses(Host host, RosterOptions options) {
     Reach scope = shared(widest(own.stream()));
     if (!options.announced() && widest(own.stream()) != Reach.SAME_MACHINE && !own.isEmpty()) {
       // Add the public URL's host, which behind NAT is on no local interface.
-      atUrl(own.get(0).port())
+      atUrl(own.getFirst().port())
           .filter(address -> Reach.of(address) == Reach.ANYWHERE)
-          .ifPresent(address -> own.add(0, address));
+          .ifPresent(address -> own.addFirst(address));
     }
     return own.stream()
         .filter(address -> Reach.of(address).isSharedWith(scope))
@@ -87,7 +87,7 @@ record OwnAddresses(Host host, RosterOptions options) {
     }
     try {
       return Optional.of(Multiaddr.tcp(url().getHost(), port));
-    } catch (MalformedException e) {
+    } catch (MalformedException _) {
       return Optional.empty();
     }
   }

@@ -87,8 +87,8 @@ public final class PrivatePeers implements AdmissionPolicy {
   public Future<Void> start() {
     isStarted = true;
     ticks.within(TICK_MILLIS);
-    options.url().onComplete(known -> host.loop().execute(identities::refresh));
-    return nodes.refresh().onSuccess(read -> tick());
+    options.url().onComplete(_ -> host.loop().execute(identities::refresh));
+    return nodes.refresh().onSuccess(_ -> tick());
   }
 
   public void rosterChanged(RosterSummary roster) {
@@ -184,7 +184,7 @@ public final class PrivatePeers implements AdmissionPolicy {
     for (Multiaddr address : options.introducers()) {
       if (address.host() != null) {
         found
-            .computeIfAbsent(address.peer(), first -> new LinkedHashSet<>())
+            .computeIfAbsent(address.peer(), _ -> new LinkedHashSet<>())
             .add(address.withoutPeer());
       }
     }

@@ -104,7 +104,7 @@ final class RosterNodes {
   }
 
   private void found(List<Address> keys, List<RosterStatus> rosterStatuses) {
-    hasAdd |= isKnown(self, rosterStatuses.get(0));
+    hasAdd |= isKnown(self, rosterStatuses.getFirst());
     isNew = isNew == null ? Boolean.valueOf(!hasAdd) : isNew;
     for (int i = 1; i < keys.size(); i++) {
       if (isKnown(keys.get(i), rosterStatuses.get(i))) {

@@ -39,7 +39,7 @@ public interface RosterStore {
         return vertx
             .eventBus()
             .<Outcomes>request(addresses.writer(), submission)
-            .map(answer -> answer.body().outcomes().get(0));
+            .map(answer -> answer.body().outcomes().getFirst());
       }
     };
   }

@@ -35,7 +35,7 @@ final class RosterSync {
     return (connection == null ? Future.<Void>succeededFuture() : exchange(connection))
         .onFailure(failure -> LOG.debug("roster sync failed with {}: {}", peer, failure.toString()))
         .eventually(nodes::refresh)
-        .transform(done ->
+        .transform(_ ->
             context.host().connection(peer) != null
                 ? Future.succeededFuture()
                 : Future.failedFuture(
@@ -51,7 +51,7 @@ final class RosterSync {
         .map(JoinRequest::decodeIds)
         .compose(theirs -> {
           nodes.compared();
-          return nodes.refresh().compose(fresh -> show(connection, theirs));
+          return nodes.refresh().compose(_ -> show(connection, theirs));
         })
         .mapEmpty();
   }

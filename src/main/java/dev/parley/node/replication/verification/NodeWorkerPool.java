@@ -70,7 +70,7 @@ public final class NodeWorkerPool implements WorkerPool, AutoCloseable {
       completions.add(completion);
     }
     if (first) {
-      context.runOnContext(turn -> completeAll());
+      context.runOnContext(_ -> completeAll());
     }
   }
 

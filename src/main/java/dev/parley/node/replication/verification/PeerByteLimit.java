@@ -58,9 +58,9 @@ public final class PeerByteLimit {
   /** Returns a callback that charges stored bytes to a peer, even after it has disconnected. */
   public LongConsumer accountOf(String peer) {
     if (kibPerSecond == 0) {
-      return bytes -> {};
+      return _ -> {};
     }
-    Account account = accounts.computeIfAbsent(senderOf.apply(peer), first -> newAccount());
+    Account account = accounts.computeIfAbsent(senderOf.apply(peer), _ -> newAccount());
     return bytes -> {
       account.bytes += bytes;
       account.kib.takeInAdvance((int) (account.bytes / KIB), now.getAsLong());

@@ -90,7 +90,7 @@ public final class PeerBytes {
   }
 
   void add(String peer, SignedRecord record, long bytes) {
-    Day day = days.computeIfAbsent(peer, first -> new Day());
+    Day day = days.computeIfAbsent(peer, _ -> new Day());
     day.bytes[day.slot(hour())] += bytes;
     if (rosterStatuses != null && unchecked.size() < MAX_AUTHORS) {
       boolean isJoin =
@@ -108,7 +108,7 @@ public final class PeerBytes {
     List<Sender> senders = unchecked.keySet().stream().limit(AUTHORS_AT_ONCE).toList();
     requireNonNull(rosterStatuses)
         .apply(senders.stream().map(Sender::author).toList())
-        .onComplete(found -> checked(senders, found), failure -> checking = false);
+        .onComplete(found -> checked(senders, found), _ -> checking = false);
   }
 
   private void checked(List<Sender> senders, List<RosterStatus> found) {

@@ -221,7 +221,7 @@ public final class RecordVerifier implements Replica {
   @Override
   public Future<Stored> store(Domain domain, List<byte[]> records, String peer, boolean limited) {
     long bytes = records.stream().mapToLong(record -> record.length).sum();
-    LongConsumer account = limited ? limit.accountOf(peer) : stored -> {};
+    LongConsumer account = limited ? limit.accountOf(peer) : _ -> {};
     return verifyAndStore(
         domain, records, verified -> counted(store(verified), verified, peer, bytes, account));
   }
@@ -245,7 +245,7 @@ public final class RecordVerifier implements Replica {
       chunks.add(workers.run(() -> chunk.stream().map(one -> verify(domain, one)).toList()));
     }
     return Future.all(chunks)
-        .compose(done -> {
+        .compose(_ -> {
           List<Verified> verified = new ArrayList<>(records.size());
           chunks.forEach(chunk -> verified.addAll(chunk.result()));
           return storing.apply(verified).map(outcomes -> count(verified, outcomes));
@@ -255,7 +255,7 @@ public final class RecordVerifier implements Replica {
   private Verified verify(Domain domain, byte[] encoded) {
     try {
       return verify(RecordCodec.decode(domain, encoded));
-    } catch (MalformedException e) {
+    } catch (MalformedException _) {
       return new Verified(null, Verdict.FORGED);
     }
   }

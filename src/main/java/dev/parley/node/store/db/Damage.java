@@ -55,7 +55,7 @@ public final class Damage {
     Damage damage = new Damage(directory, readOnly);
     try {
       Files.readAllLines(directory.resolve(FILE)).forEach(line -> damage.read(line.split(" ")));
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return damage;
     } catch (IOException | RuntimeException e) {
       LOG.warn("cannot read {}: {}", directory.resolve(FILE), e.toString());

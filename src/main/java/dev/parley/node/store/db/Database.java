@@ -42,7 +42,7 @@ public final class Database implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Database.class);
 
-  private static final Consumer<DBOptions> UNCHANGED = db -> {};
+  private static final Consumer<DBOptions> UNCHANGED = _ -> {};
 
   private final DatabaseSettings settings;
 

@@ -44,7 +44,7 @@ public final class DatabaseCopy {
       return false;
     }
     Path log = copy.resolve(name);
-    long sound = WalFile.read(log, batch -> {}).soundLength();
+    long sound = WalFile.read(log, _ -> {}).soundLength();
     if (sound == Files.size(log)) {
       return false;
     }

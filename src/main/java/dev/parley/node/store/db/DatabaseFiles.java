@@ -56,7 +56,7 @@ final class DatabaseFiles {
   private static String owner(Path file) {
     try {
       return Files.getOwner(file).getName();
-    } catch (IOException | UnsupportedOperationException e) {
+    } catch (IOException | UnsupportedOperationException _) {
       return "somebody else";
     }
   }

@@ -38,7 +38,7 @@ record DatabaseLock(FileChannel channel) {
   static boolean isHeldElsewhere(Path directory) throws IOException {
     try (FileChannel channel = FileChannel.open(directory.resolve(FILE))) {
       return channel.tryLock(0, Long.MAX_VALUE, true) == null;
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return false;
     }
   }
@@ -46,7 +46,7 @@ record DatabaseLock(FileChannel channel) {
   private static @Nullable FileLock tryLock(FileChannel channel) throws IOException {
     try {
       return channel.tryLock();
-    } catch (OverlappingFileLockException e) {
+    } catch (OverlappingFileLockException _) {
       return null;
     }
   }

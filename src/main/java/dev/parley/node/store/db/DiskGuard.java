@@ -60,7 +60,7 @@ public final class DiskGuard {
     try {
       Path file = database.directory().resolve("LOCK");
       return Files.readAttributes(file, BasicFileAttributes.class).fileKey();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return null;
     }
   }
@@ -183,7 +183,7 @@ public final class DiskGuard {
         database.probe();
         health.recovered();
       }
-    } catch (RocksDBException e) {
+    } catch (RocksDBException _) {
       failedAt = System.nanoTime();
     }
   }

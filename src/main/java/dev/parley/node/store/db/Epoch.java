@@ -49,7 +49,7 @@ final class Epoch {
     try {
       return Objects.hash(
           Files.readString(file), Files.getAttribute(file, "creationTime").toString());
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The node could not write the file, and has logged that.
       return 0;
     }

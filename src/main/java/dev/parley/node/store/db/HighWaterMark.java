@@ -80,7 +80,7 @@ public final class HighWaterMark implements AutoCloseable {
         FileChannel.open(directory.resolve(FILE), StandardOpenOption.WRITE)) {
       channel.tryLock();
       return false;
-    } catch (OverlappingFileLockException e) {
+    } catch (OverlappingFileLockException _) {
       return true;
     }
   }
@@ -102,7 +102,7 @@ public final class HighWaterMark implements AutoCloseable {
     byte[] content;
     try {
       content = Files.readAllBytes(directory.resolve(FILE));
-    } catch (IOException e) {
+    } catch (IOException _) {
       return Mark.NONE;
     }
     ByteBuffer in = ByteBuffer.wrap(content);
@@ -158,7 +158,7 @@ public final class HighWaterMark implements AutoCloseable {
   static long bootOfMachine() {
     try {
       return Arrays.hashCode(Files.readAllBytes(BOOT)) | 1L << 32;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return 0;
     }
   }

@@ -52,7 +52,7 @@ public final class LogRecovery {
         recovery.keep(logs);
       }
       if (!logs.isEmpty()) {
-        recovery.truncateAtDamage(directory, logs.get(logs.size() - 1));
+        recovery.truncateAtDamage(directory, logs.getLast());
       }
     } catch (IOException e) {
       throw new StoreException("cannot read the log in " + directory + ": " + e, e);
@@ -76,7 +76,7 @@ public final class LogRecovery {
         FileChannel cut = FileChannel.open(log, StandardOpenOption.WRITE)) {
       // Truncate only under the lock, since another process may otherwise be appending.
       if (alone != null) {
-        cut.truncate(WalFile.read(log, batch -> {}).soundLength());
+        cut.truncate(WalFile.read(log, _ -> {}).soundLength());
       }
     }
   }

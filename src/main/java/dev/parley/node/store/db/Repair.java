@@ -244,7 +244,7 @@ public final class Repair {
         int damages = table.each((key, value) -> rescue.row(family, key, value));
         lossy |= damages > 0;
       }
-    } catch (RocksDBException e) {
+    } catch (RocksDBException _) {
       out.accept("nothing can be read from " + file.getFileName());
       lossy = true;
     }

@@ -69,7 +69,7 @@ public final class Upgrade {
       // meanwhile.
       List<Migration> migrations = layout.migrationsFrom(check.storedFormat());
       if (!migrations.isEmpty()) {
-        run(check.storedLayout(migrations.get(0).from()), migrations);
+        run(check.storedLayout(migrations.getFirst().from()), migrations);
       }
       return true;
     } finally {

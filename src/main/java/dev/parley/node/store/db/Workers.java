@@ -17,7 +17,7 @@ public final class Workers {
    */
   public static Future<Void> afterQueuedTasks(Context context) {
     Promise<Void> done = Promise.promise();
-    context.runOnContext(turn -> done.complete());
+    context.runOnContext(_ -> done.complete());
     return done.future();
   }
 

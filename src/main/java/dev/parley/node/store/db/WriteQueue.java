@@ -48,7 +48,7 @@ public final class WriteQueue<T> {
   private long waitingSince;
 
   private boolean stopped;
-  private Predicate<T> isUrgent = request -> false;
+  private Predicate<T> isUrgent = _ -> false;
 
   /**
    * @param queued counts the changes that wait or are being written
@@ -93,7 +93,7 @@ public final class WriteQueue<T> {
       waitingSince = System.nanoTime();
       // Group commit: the drain runs after the requests already queued on the context, and commits
       // them together.
-      context.runOnContext(turn -> drain());
+      context.runOnContext(_ -> drain());
     }
   }
 

@@ -72,7 +72,7 @@ final class EventCursors {
   void confirm(String peerId, String position) {
     String its = tagOf(peerId);
     parts.removeIf(part -> part.endsWith(its));
-    parts.add(0, position + its);
+    parts.addFirst(position + its);
     if (parts.size() > MAX_SIBLINGS) {
       parts.remove(MAX_SIBLINGS);
     }

@@ -53,13 +53,13 @@ public final class EventVerticle extends VerticleBase {
   @Override
   public Future<?> start() {
     EventBus bus = vertx.eventBus();
-    vertx.setPeriodic(EventQuery.CHECK_MS, timer -> forgetSilent());
+    vertx.setPeriodic(EventQuery.CHECK_MS, _ -> forgetSilent());
     sample();
     Alarm samples = Alarm.of(vertx, this::sample);
     arrivals =
         bus.localConsumer(
             addresses.arrivals(),
-            message -> {
+            _ -> {
               samples.within(RecentPositions.SAMPLE_MS);
               advance();
             });
@@ -71,8 +71,8 @@ public final class EventVerticle extends VerticleBase {
   public Future<?> stop() {
     stopped = true;
     return Future.join(queries.unregister(), arrivals.unregister())
-        .onComplete(silent -> feed = null)
-        .compose(silent -> Workers.afterQueuedTasks(context));
+        .onComplete(_ -> feed = null)
+        .compose(_ -> Workers.afterQueuedTasks(context));
   }
 
   private void sample() {
@@ -175,7 +175,7 @@ public final class EventVerticle extends VerticleBase {
     try {
       if (feed.advance()) {
         advancing = true;
-        context.runOnContext(turn -> {
+        context.runOnContext(_ -> {
           advancing = false;
           advance();
         });

@@ -122,7 +122,7 @@ final class Listener {
 
   private void send(List<Delivery> deliveries, long bytes) {
     unansweredBytes += bytes;
-    wire.send(address, new LiveEvents(++sent, deliveries)).onComplete(answer -> answered(bytes));
+    wire.send(address, new LiveEvents(++sent, deliveries)).onComplete(_ -> answered(bytes));
   }
 
   private void answered(long bytes) {

@@ -50,8 +50,7 @@ final class SubscriberRegistry {
   /** Returns the listener that sent a request, creating it if necessary, and marks it as alive. */
   Listener touchListener(String address, long now) {
     Listener listener =
-        listeners.computeIfAbsent(
-            address, absent -> new Listener(wire, address, random.nextLong()));
+        listeners.computeIfAbsent(address, _ -> new Listener(wire, address, random.nextLong()));
     listener.touch(now);
     return listener;
   }
@@ -140,12 +139,12 @@ final class SubscriberRegistry {
   }
 
   private void add(long tag, Subscriber subscriber) {
-    byTag.computeIfAbsent(tag, absent -> new HashMap<>()).merge(subscriber, 1, Integer::sum);
+    byTag.computeIfAbsent(tag, _ -> new HashMap<>()).merge(subscriber, 1, Integer::sum);
   }
 
   private void remove(long tag, Subscriber subscriber) {
     Map<Subscriber, Integer> found = requireNonNull(byTag.get(tag));
-    found.compute(subscriber, (same, count) -> count == 1 ? null : count - 1);
+    found.compute(subscriber, (_, count) -> count == 1 ? null : count - 1);
     if (found.isEmpty()) {
       byTag.remove(tag);
     }
@@ -166,9 +165,7 @@ final class SubscriberRegistry {
     Map<Listener, List<Long>> streams = new HashMap<>();
     for (Subscriber subscriber : subscribers) {
       for (Stream stream : subscriber.streams()) {
-        streams
-            .computeIfAbsent(stream.listener(), absent -> new ArrayList<>())
-            .add(stream.number());
+        streams.computeIfAbsent(stream.listener(), _ -> new ArrayList<>()).add(stream.number());
       }
     }
     return streams;

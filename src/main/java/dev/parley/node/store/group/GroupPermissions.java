@@ -233,7 +233,7 @@ final class GroupPermissions {
     for (LimitedAdd add : rows.limited(chat, link).limit(MAX_UNSEEN).toList()) {
       rows.addedBy(chat, add.id())
           .filter(join -> join.getValue().equals(op.target()))
-          .takeWhile(any -> unreferenced.size() < MAX_UNSEEN)
+          .takeWhile(_ -> unreferenced.size() < MAX_UNSEEN)
           .forEach(join -> requireAncestor(join.getKey()));
     }
   }
@@ -255,7 +255,7 @@ final class GroupPermissions {
       LimitedAdd add = adds.next();
       int before = unreferenced.size();
       rows.addedBy(chat, add.id())
-          .takeWhile(any -> unreferenced.size() < MAX_UNSEEN)
+          .takeWhile(_ -> unreferenced.size() < MAX_UNSEEN)
           .forEach(added -> requireAncestor(added.getKey()));
       // An op that descends from a limited op also descends from the Add that authorizes it.
       if (unreferenced.size() == before) {

@@ -137,7 +137,7 @@ public final class GroupReplay {
               isLimited));
       if (isLimited && state.requireGroup().kind() == ChatKind.NETWORK) {
         GroupOp join = graph.op(index);
-        wanted.putAll(GroupRows.rowsOfSuccession(chat, op(join.prev().get(0)), join));
+        wanted.putAll(GroupRows.rowsOfSuccession(chat, op(join.prev().getFirst()), join));
       }
     }
     BitSet covered = graph.withAncestors(byAdmins);

@@ -95,7 +95,7 @@ public final class GroupReplayQueue {
   /** Queues the groups that the writer could not update incrementally. Call it after writes. */
   public void schedulePending() {
     for (Hash chat : groups.takeMarkedForReplay()) {
-      if (coolingDown.computeIfPresent(chat, (group, again) -> true) == null) {
+      if (coolingDown.computeIfPresent(chat, (_, _) -> true) == null) {
         add(chat);
       }
     }
@@ -225,7 +225,7 @@ public final class GroupReplayQueue {
         groups.applyReplay(chat, changes.subList(from, to));
         written.run();
         if (to < changes.size()) {
-          vertx.runOnContext(turn -> write(chat, changes, to, tookMs));
+          vertx.runOnContext(_ -> write(chat, changes, to, tookMs));
           return;
         }
         groups.finishReplay(chat);
@@ -250,7 +250,7 @@ public final class GroupReplayQueue {
       coolingDown.put(chat, again);
       vertx.setTimer(
           millis,
-          timer -> {
+          _ -> {
             if (coolingDown.remove(chat)) {
               GroupReplayQueue.this.add(chat);
             }

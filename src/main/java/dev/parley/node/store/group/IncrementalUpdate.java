@@ -162,7 +162,7 @@ final class IncrementalUpdate {
   /** Returns the Add of an invitation or node that authorizes the op. */
   private @Nullable LimitedAdd authorizingAdd(GroupOp it) {
     LimitedAdd add =
-        it.prev().size() == 1 ? rows.limited(chat, it.author(), it.prev().get(0)) : null;
+        it.prev().size() == 1 ? rows.limited(chat, it.author(), it.prev().getFirst()) : null;
     // A terminator descends from all ops that stay authorized, so those are in the trunk already.
     return add != null && !add.ended() && add.permits(it) ? add : null;
   }

@@ -143,7 +143,7 @@ public final class Invitations {
     return adds.stream()
         .filter(add -> state(chat, add) == State.LIVE)
         .findFirst()
-        .orElse(adds.isEmpty() ? null : adds.get(0));
+        .orElse(adds.isEmpty() ? null : adds.getFirst());
   }
 
   /** Returns the creator of the invite link that granted a user's current role. */

@@ -55,7 +55,7 @@ final class KeyReplacementRules {
    * old key's closed groups, and may be a thief's. So only a replacement link admits it.
    */
   Verdict checkJoin(GroupOp join) {
-    Address old = GroupOp.of(requireNonNull(rows.op(chat, join.prev().get(0)))).replaces();
+    Address old = GroupOp.of(requireNonNull(rows.op(chat, join.prev().getFirst()))).replaces();
     if (old != null && !Consent.isInJoin(chat, old, join)) {
       return rejected(Refusal.NO_CONSENT);
     }

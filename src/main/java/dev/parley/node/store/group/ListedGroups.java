@@ -66,8 +66,7 @@ public final class ListedGroups {
             .limit(asked.limit())
             .toList();
     return new ListedGroup.Page(
-        describe(ids, asked.reader()),
-        ids.size() == asked.limit() ? ids.get(ids.size() - 1) : null);
+        describe(ids, asked.reader()), ids.size() == asked.limit() ? ids.getLast() : null);
   }
 
   public ListedGroup.Page one(Query.ListedGroupOf asked) {

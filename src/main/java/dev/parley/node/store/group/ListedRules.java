@@ -142,7 +142,7 @@ final class ListedRules {
   }
 
   private State stateOf(List<Address> keys, @Nullable Membership last, boolean forEveryone) {
-    if (rows.role(chat, keys.get(0)) != null) {
+    if (rows.role(chat, keys.getFirst()) != null) {
       return State.MEMBER;
     }
     if (isBanned(keys)) {
@@ -172,7 +172,7 @@ final class ListedRules {
    * cover only the banned key itself: successors are known to the roster alone.
    */
   private boolean isBanned(List<Address> keys) {
-    if (roster.statusOf(keys.get(0)) == RosterStatus.ADMIN) {
+    if (roster.statusOf(keys.getFirst()) == RosterStatus.ADMIN) {
       return false;
     }
     for (Address key : keys) {
@@ -255,7 +255,7 @@ final class ListedRules {
    * Whether the node has signed the group's only head, so that another op would add no ancestors.
    */
   private boolean hasSignedLast() {
-    MemberOp head = group.heads().size() == 1 ? rows.op(chat, group.heads().get(0)) : null;
+    MemberOp head = group.heads().size() == 1 ? rows.op(chat, group.heads().getFirst()) : null;
     return head != null && head.author().equals(node);
   }
 
@@ -265,7 +265,7 @@ final class ListedRules {
    * @param keys the member's current key, followed by the earlier ones
    */
   @Nullable Task taskFor(MemberRow member, RosterStatus rosterStatus, List<Address> keys) {
-    Address key = keys.get(0);
+    Address key = keys.getFirst();
     boolean isSenior = member.isAdmin() && requireNonNull(member.rank()).depth() == SENIOR_DEPTH;
     if (rosterStatus == RosterStatus.STRANGER || rosterStatus == RosterStatus.WAITING) {
       // Remove only on an unauthorized add: a missing add may just be late, or lost in a restore.

@@ -502,7 +502,7 @@ public final class MemberWrites {
     }
     GroupRow group = groups.row(chat);
     if (group != null) {
-      arrivals.addTo(batch, database, chat, group.group(), group.heads().get(0));
+      arrivals.addTo(batch, database, chat, group.group(), group.heads().getFirst());
     }
     batch.touch(chat);
     batch.write();

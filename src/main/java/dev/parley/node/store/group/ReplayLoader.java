@@ -117,8 +117,8 @@ final class ReplayLoader {
    * speculatively if that is cheap, to save rounds.
    */
   private void loadAdmins(List<Address> admins) {
-    loadAll(rows.signedBy(chat, admins.get(0)));
-    loadedAdmins.add(admins.get(0));
+    loadAll(rows.signedBy(chat, admins.getFirst()));
+    loadedAdmins.add(admins.getFirst());
     for (Address admin : admins.subList(1, admins.size())) {
       long limit = Math.min(speculativeBytes, maxBytes - usedBytes);
       Collection<GroupOp> found = read(rows.signedBy(chat, admin), limit);

@@ -111,7 +111,7 @@ public final class ReuploadPermissions {
     if (op.prev().size() != 1) {
       return null;
     }
-    LimitedAdd add = rows.limited(op.chat(), op.author(), op.prev().get(0));
+    LimitedAdd add = rows.limited(op.chat(), op.author(), op.prev().getFirst());
     return add != null && add.permits(GroupOp.of(op)) ? add : null;
   }
 

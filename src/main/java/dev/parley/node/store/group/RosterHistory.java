@@ -56,28 +56,25 @@ public final class RosterHistory {
   }
 
   public void addTo(QueryHandlers handlers) {
-    on(handlers, RosterQuery.Heads.class, (query, roster) -> roster.heads());
-    on(handlers, RosterQuery.InTrunk.class, (query, roster) -> inTrunk(query.ids()));
+    on(handlers, RosterQuery.Heads.class, (_, roster) -> roster.heads());
+    on(handlers, RosterQuery.InTrunk.class, (query, _) -> inTrunk(query.ids()));
     on(
         handlers,
         RosterQuery.Ancestors.class,
-        (query, roster) -> inOrder(query.of(), between(query.of(), query.without())));
-    on(handlers, RosterQuery.RemovalsOf.class, (query, roster) -> removalsOf(query.node()));
+        (query, _) -> inOrder(query.of(), between(query.of(), query.without())));
+    on(handlers, RosterQuery.RemovalsOf.class, (query, _) -> removalsOf(query.node()));
     on(
         handlers,
         RosterQuery.Retiring.class,
-        (query, roster) -> Stream.ofNullable(retired.retiredBy(query.key())).toList());
-    on(handlers, RosterQuery.Leaves.class, (query, roster) -> leaves(query));
+        (query, _) -> Stream.ofNullable(retired.retiredBy(query.key())).toList());
+    on(handlers, RosterQuery.Leaves.class, (query, _) -> leaves(query));
     on(
         handlers,
         RosterQuery.AddsOfDepartedAdmins.class,
-        (query, roster) -> addsOfDepartedAdmins(roster));
-    on(
-        handlers,
-        RosterQuery.AddOfEndedApprovalLink.class,
-        (query, roster) -> addOfEndedApprovalLink());
-    on(handlers, RosterQuery.JoinsOfNewAdmins.class, (query, roster) -> joinsOfNewAdmins(roster));
-    on(handlers, RosterQuery.AddOfFirstAdmin.class, (query, roster) -> addOfFirstAdmin(roster));
+        (_, roster) -> addsOfDepartedAdmins(roster));
+    on(handlers, RosterQuery.AddOfEndedApprovalLink.class, (_, _) -> addOfEndedApprovalLink());
+    on(handlers, RosterQuery.JoinsOfNewAdmins.class, (_, roster) -> joinsOfNewAdmins(roster));
+    on(handlers, RosterQuery.AddOfFirstAdmin.class, (_, roster) -> addOfFirstAdmin(roster));
   }
 
   /** Registers a handler that selects no op until the node has the roster. */

@@ -37,7 +37,7 @@ public final class InboxChats {
   /** The groups and channels of which the user is a member. */
   public Set<Hash> groups(Address user) {
     Set<Hash> groups = new HashSet<>();
-    read(user, InboxKeys.GROUPS, MAX_GROUPS, (chat, value) -> groups.add(chat));
+    read(user, InboxKeys.GROUPS, MAX_GROUPS, (chat, _) -> groups.add(chat));
     read(
         user,
         InboxKeys.REQUESTS,
@@ -53,7 +53,7 @@ public final class InboxChats {
   /** The groups and channels that the user has accepted and is in, the latest joined first. */
   public List<Hash> acceptedGroups(Address user, int limit) {
     List<Hash> groups = new ArrayList<>();
-    read(user, InboxKeys.GROUPS, limit, (chat, value) -> groups.add(chat));
+    read(user, InboxKeys.GROUPS, limit, (chat, _) -> groups.add(chat));
     return groups;
   }
 

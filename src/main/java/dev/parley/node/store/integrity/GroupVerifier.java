@@ -41,7 +41,7 @@ final class GroupVerifier {
   void run() {
     verifier.each(Column.MEMBERS, this::row);
     finishGroup();
-    verifier.each(Column.CHATS_META, (key, value) -> group(key));
+    verifier.each(Column.CHATS_META, (key, _) -> group(key));
     verifier.each(Column.USER_INBOX, this::inbox);
   }
 
@@ -152,7 +152,7 @@ final class GroupVerifier {
             row.key(),
             "is not what the group's ops lead to");
       }
-    } catch (GroupTooLargeException e) {
+    } catch (GroupTooLargeException _) {
       // The group is too large to verify with this heap.
     } catch (RuntimeException e) {
       verifier.report(Column.MEMBERS, chat.view(), "cannot be replayed: " + e.getMessage());

@@ -76,7 +76,7 @@ public final class IntegrityVerticle extends VerticleBase {
 
   @Override
   public Future<?> start() {
-    nextRound = vertx.setTimer(firstRoundMs, timer -> begin());
+    nextRound = vertx.setTimer(firstRoundMs, _ -> begin());
     if (addresses != null && !database.damage().isComplete()) {
       network = new P2pClient(vertx, addresses, System::nanoTime);
       vertx.setPeriodic(PEERS_MS, this::askPeers);
@@ -96,7 +96,7 @@ public final class IntegrityVerticle extends VerticleBase {
       database.damage().checking(true, System.currentTimeMillis(), 0, 0);
       vertx.cancelTimer(nextRound);
       // Start asynchronously, so that the reply does not wait for the first table.
-      nextRound = vertx.setTimer(1, timer -> begin());
+      nextRound = vertx.setTimer(1, _ -> begin());
     }
     request.reply(null);
   }
@@ -119,13 +119,13 @@ public final class IntegrityVerticle extends VerticleBase {
       rounds++;
       LOG.info(
           "all tables of {} were read and compared with their checksums", database.directory());
-      nextRound = vertx.setTimer(ROUND_MS, timer -> begin());
+      nextRound = vertx.setTimer(ROUND_MS, _ -> begin());
       return;
     }
     long bytes = verify(database.directory().resolve(table));
     vertx.setTimer(
         Math.max(1, bytes / BYTES_PER_MS),
-        timer -> {
+        _ -> {
           tables.remove();
           next();
         });

@@ -102,7 +102,7 @@ public final class Verifier {
           "log", "lacks writes that were acknowledged: a start of the node recovers what it can");
     }
     if (!database.damage().isComplete()) {
-      report("database", database.damage().warnings().get(0).detail());
+      report("database", database.damage().warnings().getFirst().detail());
     }
     for (String table : database.tables().keySet()) {
       try {

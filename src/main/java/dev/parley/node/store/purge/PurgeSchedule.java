@@ -59,7 +59,7 @@ public final class PurgeSchedule {
    */
   public Future<Void> start(String address) {
     check();
-    checks = vertx.setPeriodic(CHECK_MS, timer -> check());
+    checks = vertx.setPeriodic(CHECK_MS, _ -> check());
     requests = vertx.eventBus().<Void>consumer(address).handler(this::deleteUndo);
     return requests.completion();
   }
@@ -84,7 +84,7 @@ public final class PurgeSchedule {
   private void schedule(long delayMs) {
     if (!scheduled && !stopped) {
       scheduled = true;
-      vertx.setTimer(delayMs, timer -> step());
+      vertx.setTimer(delayMs, _ -> step());
     }
   }
 

@@ -38,7 +38,7 @@ public final class PurgedFiles {
     List<Path> files = undo.list();
     indexes.keySet().retainAll(files);
     for (Path file : files) {
-      Index index = indexes.computeIfAbsent(file, first -> new Index());
+      Index index = indexes.computeIfAbsent(file, _ -> new Index());
       index.readMore(file);
       if (index.contains(ref)) {
         return true;

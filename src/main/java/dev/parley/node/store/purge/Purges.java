@@ -140,7 +140,7 @@ public final class Purges {
     if (chats.contains(op.chat())) {
       return true;
     }
-    if (!isOfStranger(op, context) || op.chat().equals(ops.get(0).chat())) {
+    if (!isOfStranger(op, context) || op.chat().equals(ops.getFirst().chat())) {
       return false;
     }
     MemberOp create = op.type() == OpType.CREATE ? op : context.create(op.chat());

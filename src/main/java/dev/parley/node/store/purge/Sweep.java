@@ -90,7 +90,7 @@ final class Sweep {
       Part part = parts.element();
       boolean fits =
           slice.isEmpty()
-              || part.column() == Column.MEMBERS && slice.get(0).column() == Column.MEMBERS;
+              || part.column() == Column.MEMBERS && slice.getFirst().column() == Column.MEMBERS;
       if (!fits || !read(part, slice)) {
         break;
       }

@@ -156,7 +156,7 @@ final class UndoPass {
   private void decode(int domain, byte[] encoded, List<SignedRecord> records) {
     try {
       records.add(RecordCodec.decode(Domain.of(domain), encoded));
-    } catch (MalformedException e) {
+    } catch (MalformedException _) {
       LOG.warn("{} has a damaged record at byte {}", files.element(), position);
     }
   }

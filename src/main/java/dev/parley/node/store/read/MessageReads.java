@@ -71,7 +71,7 @@ final class MessageReads {
       byte[] prefix =
           DirectiveRows.addressedTo(MessageKeys.addressed(chat, peer != null), query.addressee());
       try (RocksIterator rows = database.within(Column.DIRECTIVES)) {
-        return page(rows, prefix, query.range(), (key, nothing) -> addressed(key, group), read);
+        return page(rows, prefix, query.range(), (key, _) -> addressed(key, group), read);
       }
     }
     try (RocksIterator rows = database.within(Column.MESSAGES);

@@ -168,7 +168,7 @@ public final class StoreReads {
     handlers.on(Query.ListedGroups.class, listedGroups::page);
     handlers.on(Query.ListedGroupOf.class, listedGroups::one);
     handlers.on(Query.MaintenanceOf.class, listedGroups::maintenance);
-    handlers.on(Query.CurrentRoster.class, query -> roster.current());
+    handlers.on(Query.CurrentRoster.class, _ -> roster.current());
     handlers.on(
         Query.RosterStatusesOf.class,
         query -> new RosterStatus.Page(query.keys().stream().map(rosterRows::statusOf).toList()));
@@ -179,17 +179,16 @@ public final class StoreReads {
 
   private void addStorageHandlers() {
     handlers.on(
-        Query.NewestMessage.class, query -> Keys.newest(database, Domain.MESSAGES, Long.MAX_VALUE));
+        Query.NewestMessage.class, _ -> Keys.newest(database, Domain.MESSAGES, Long.MAX_VALUE));
     handlers.on(Query.LiveFiles.class, files::page);
-    handlers.on(Query.ConfirmedTime.class, query -> confirmedMs.getAsLong());
+    handlers.on(Query.ConfirmedTime.class, _ -> confirmedMs.getAsLong());
     handlers.on(Query.StoredBy.class, query -> storage.storedBy(query.user()));
     handlers.on(Query.LargestAuthors.class, storage::largest);
     handlers.on(Query.UnusedGroups.class, query -> new UnusedGroups(database, purged).page(query));
     handlers.on(Query.Arrivals.class, query -> new ArrivalReads(database, purged).page(query));
-    handlers.on(Query.Condition.class, query -> health.condition(database.damage().check()));
-    handlers.on(
-        Query.Recovery.class, query -> new RecoveryState(health.saved(), recovery.roster()));
-    handlers.on(Query.Stats.class, query -> stats());
+    handlers.on(Query.Condition.class, _ -> health.condition(database.damage().check()));
+    handlers.on(Query.Recovery.class, _ -> new RecoveryState(health.saved(), recovery.roster()));
+    handlers.on(Query.Stats.class, _ -> stats());
   }
 
   private OptionalReply.Kind kindOf(Query.KindOf query) {

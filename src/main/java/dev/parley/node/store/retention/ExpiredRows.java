@@ -32,7 +32,7 @@ final class ExpiredRows {
 
   /** The keys of the oldest rows before a time. The caller deletes them, or rewinds. */
   List<byte[]> next(long before, int limit) {
-    return next(before, limit, row -> true);
+    return next(before, limit, _ -> true);
   }
 
   /** Returns the oldest rows that pass a filter. The others are skipped until the next rewind. */

@@ -21,13 +21,13 @@ public record IndexedMessage(Message message, IndexEntry seen) {
 
   /** Looks up a message by id. One in a corrupt table is treated as missing. */
   public static @Nullable IndexedMessage find(Database database, Hash id) {
-    byte[] entry = database.getReadable(Column.SEEN_MSG, List.of(id.view())).get(0);
+    byte[] entry = database.getReadable(Column.SEEN_MSG, List.of(id.view())).getFirst();
     if (entry == null) {
       return null;
     }
     IndexEntry seen = IndexEntry.of(entry);
     byte[] key = MessageKeys.of(id, seen);
-    byte[] value = database.getReadable(Column.MESSAGES, List.of(key)).get(0);
+    byte[] value = database.getReadable(Column.MESSAGES, List.of(key)).getFirst();
     return value == null ? null : new IndexedMessage(MessageValue.read(key, value), seen);
   }
 

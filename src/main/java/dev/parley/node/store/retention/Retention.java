@@ -218,7 +218,7 @@ public final class Retention {
   }
 
   private boolean isUnaddressed(byte[] row) {
-    byte[] entry = database.getReadable(Column.SEEN_MSG, List.of(idOf(row).view())).get(0);
+    byte[] entry = database.getReadable(Column.SEEN_MSG, List.of(idOf(row).view())).getFirst();
     return entry == null
         || !MessageKeys.isAddressed(MessageKeys.of(idOf(row), IndexEntry.of(entry)));
   }

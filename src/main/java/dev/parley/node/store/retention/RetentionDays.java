@@ -85,7 +85,7 @@ final class RetentionDays {
 
   private void change(long days) {
     List<Period> before = periods;
-    if (!before.isEmpty() && before.get(before.size() - 1).days() == days) {
+    if (!before.isEmpty() && before.getLast().days() == days) {
       return;
     }
     if (before.isEmpty() && hasRecords()) {

@@ -98,7 +98,7 @@ public record Arrival(long number, Domain domain, Hash key, long version, long t
     int end = cursor.indexOf('-');
     try {
       return end < 0 ? -1 : Long.parseLong(cursor, 0, end, 10);
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       return -1;
     }
   }

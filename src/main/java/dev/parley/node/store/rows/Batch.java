@@ -37,7 +37,7 @@ public final class Batch implements AutoCloseable {
   private final Set<FileRef> files = new LinkedHashSet<>();
   private final List<Runnable> undoActions = new ArrayList<>();
   private boolean anyFile;
-  private Consumer<FilesChanged> filesListener = changed -> {};
+  private Consumer<FilesChanged> filesListener = _ -> {};
   private List<SignedRecord> committing = new ArrayList<>();
   private List<SignedRecord> committed = new ArrayList<>();
 

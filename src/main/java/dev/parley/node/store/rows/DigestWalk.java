@@ -32,7 +32,7 @@ final class DigestWalk implements AutoCloseable {
 
   /** The source of saved digest rows. */
   interface Rows {
-    Rows NONE = block -> null;
+    Rows NONE = _ -> null;
 
     byte @Nullable [] of(Range block);
   }

@@ -27,7 +27,7 @@ final class EraserCounts {
     for (Map.Entry<Bytes, Long> change : changes.entrySet()) {
       byte[] key = change.getKey().view();
       // A corrupt table must not fail the whole batch. Its repair counts again.
-      byte[] stored = database.getReadable(Column.DIRECTIVES, List.of(key)).get(0);
+      byte[] stored = database.getReadable(Column.DIRECTIVES, List.of(key)).getFirst();
       long count = (stored == null ? 0 : Keys.longAt(stored, 0)) + change.getValue();
       if (count > 0) {
         batch.put(Column.DIRECTIVES, key, ByteBuffer.allocate(Long.BYTES).putLong(count).array());

@@ -51,7 +51,7 @@ public final class GroupRows {
   private final LongAdder scannedRows = new LongAdder();
 
   public GroupRows(Database database) {
-    this(database, chat -> false);
+    this(database, _ -> false);
   }
 
   /**
@@ -117,7 +117,7 @@ public final class GroupRows {
 
   /** Everybody who is or was a member. */
   public Stream<Address> users(Hash chat) {
-    return scan(GroupKeys.prefix(chat, GroupKeys.MEMBER), (key, row) -> GroupKeys.userOf(key));
+    return scan(GroupKeys.prefix(chat, GroupKeys.MEMBER), (key, _) -> GroupKeys.userOf(key));
   }
 
   /** Returns all current and former members with their rows. */
@@ -222,7 +222,7 @@ public final class GroupRows {
 
   /** The invitations of which a key is the author or the inviter, by their key. */
   public Stream<LimitedAdd> madeBy(Hash chat, Address maker) {
-    return scan(GroupKeys.of(chat, GroupKeys.MADE, maker), (key, none) -> key)
+    return scan(GroupKeys.of(chat, GroupKeys.MADE, maker), (key, _) -> key)
         .map(key -> limited(chat, GroupKeys.addressOf(key), GroupKeys.opOf(key)))
         .filter(Objects::nonNull);
   }
@@ -261,7 +261,7 @@ public final class GroupRows {
   }
 
   public Stream<Address> bannedUsers(Hash chat) {
-    return scan(GroupKeys.prefix(chat, GroupKeys.BAN), (key, none) -> GroupKeys.userOf(key))
+    return scan(GroupKeys.prefix(chat, GroupKeys.BAN), (key, _) -> GroupKeys.userOf(key))
         .distinct();
   }
 
@@ -275,7 +275,7 @@ public final class GroupRows {
     OpPosition opPosition = grant.isAdmin() ? null : opPosition(chat, grant.seniority().op());
     return opPosition == null || opPosition.prev().size() != 1
         ? null
-        : limited(chat, grant.by(), opPosition.prev().get(0));
+        : limited(chat, grant.by(), opPosition.prev().getFirst());
   }
 
   /**
@@ -286,12 +286,12 @@ public final class GroupRows {
     return scan(
         GroupKeys.prefix(chat, GroupKeys.LEFT),
         GroupKeys.seniority(chat, GroupKeys.LEFT, seniority),
-        (key, user) -> Address.of(user));
+        (_, user) -> Address.of(user));
   }
 
   /** The authors of the ops that give up a role and name this op. */
   public Stream<Address> leaversNaming(Hash chat, Hash op) {
-    return scan(GroupKeys.of(chat, GroupKeys.NAMED, op), (key, none) -> GroupKeys.addressOf(key));
+    return scan(GroupKeys.of(chat, GroupKeys.NAMED, op), (key, _) -> GroupKeys.addressOf(key));
   }
 
   /** Whether a key has an authorized Add, in any role, revoked or not. */
@@ -302,7 +302,7 @@ public final class GroupRows {
 
   /** The op ids at the end of the keys that begin with a prefix. */
   public Stream<Hash> ids(byte[] prefix) {
-    return scan(prefix, (key, value) -> GroupKeys.opOf(key));
+    return scan(prefix, (key, _) -> GroupKeys.opOf(key));
   }
 
   <T> Stream<T> scan(byte[] prefix, BiFunction<byte[], byte[], T> read) {
@@ -314,7 +314,7 @@ public final class GroupRows {
     Iterator<T> rows = new PagedRows<>(database, prefix, first, read);
     return StreamSupport.stream(
             Spliterators.spliteratorUnknownSize(rows, Spliterator.ORDERED), false)
-        .peek(row -> scannedRows.increment());
+        .peek(_ -> scannedRows.increment());
   }
 
   public static MemberOp decode(byte[] op) {
@@ -365,7 +365,7 @@ public final class GroupRows {
       Hash chat, ChatKind kind, GroupOp op, Seniority seniority, boolean isLimitedOp) {
     if (isLimitedOp) {
       return Map.of(
-          Bytes.of(GroupKeys.of(chat, GroupKeys.ADDED, op.prev().get(0), op.id())),
+          Bytes.of(GroupKeys.of(chat, GroupKeys.ADDED, op.prev().getFirst(), op.id())),
           op.target().view());
     }
     if (kind != ChatKind.NETWORK || op.terms().isEmpty()) {

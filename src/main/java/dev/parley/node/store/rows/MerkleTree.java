@@ -49,7 +49,7 @@ public final class MerkleTree {
 
   /** Computes the root of a domain's tree from its records, without the saved inner nodes. */
   static RangeDigest computeRoot(Database database, Domain domain) {
-    return computeRoot(database, domain, (block, row) -> {});
+    return computeRoot(database, domain, (_, _) -> {});
   }
 
   private static RangeDigest computeRoot(
@@ -63,12 +63,11 @@ public final class MerkleTree {
 
   /** The digest of all records. */
   public RangeDigest root() {
-    return digests(List.of(ROOT)).get(0);
+    return digests(List.of(ROOT)).getFirst();
   }
 
   public List<RangeDigest> digests(List<Range> ranges) {
-    try (DigestWalk walk =
-        new DigestWalk(database, domain, this::row, changed, (block, row) -> {})) {
+    try (DigestWalk walk = new DigestWalk(database, domain, this::row, changed, (_, _) -> {})) {
       return ranges.stream().map(walk::digest).toList();
     }
   }
@@ -100,7 +99,7 @@ public final class MerkleTree {
    */
   void save(long records) throws RocksDBException {
     if (!changed.isEmpty()) {
-      write(records, row -> {});
+      write(records, _ -> {});
       markSaved();
     }
   }

@@ -17,6 +17,6 @@ public final class NodeIdCache {
       Caffeine.newBuilder().maximumSize(MAX_KNOWN).executor(Runnable::run).build();
 
   public NodeId of(byte[] publicKey) {
-    return known.get(Bytes.of(publicKey), key -> NodeId.ofPublicKey(publicKey));
+    return known.get(Bytes.of(publicKey), _ -> NodeId.ofPublicKey(publicKey));
   }
 }

@@ -44,6 +44,6 @@ public record RecentMessages(
 
   /** Whether the lines contain all messages after {@code position}. */
   public boolean reaches(long position) {
-    return whole || !lines.isEmpty() && lines.get(lines.size() - 1).hlc() <= position;
+    return whole || !lines.isEmpty() && lines.getLast().hlc() <= position;
   }
 }

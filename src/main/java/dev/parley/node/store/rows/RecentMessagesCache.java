@@ -29,7 +29,7 @@ public final class RecentMessagesCache {
   private final Cache<Hash, RecentMessages> cache =
       Caffeine.newBuilder()
           .maximumWeight(MAX_BYTES)
-          .weigher((Hash chat, RecentMessages messages) -> weight(messages.last()))
+          .weigher((Hash _, RecentMessages messages) -> weight(messages.last()))
           .executor(Runnable::run)
           .build();
 

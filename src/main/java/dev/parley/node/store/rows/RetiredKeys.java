@@ -109,7 +109,7 @@ public final class RetiredKeys {
   }
 
   private byte @Nullable [] firstKey(byte[] prefix, byte[] from) {
-    return groups.scan(prefix, from, (key, none) -> key).findFirst().orElse(null);
+    return groups.scan(prefix, from, (key, _) -> key).findFirst().orElse(null);
   }
 
   /** A position after all rows that begin with the first bytes of a key. */
@@ -166,7 +166,7 @@ public final class RetiredKeys {
       groups
           .scan(
               GroupKeys.of(roster, GroupKeys.PREDECESSOR, keys.get(i)),
-              (row, none) -> GroupKeys.addressOf(row))
+              (row, _) -> GroupKeys.addressOf(row))
           .limit(Limits.KEY_CHANGES)
           .filter(old -> !keys.contains(old) && nextKey(old).equals(later))
           .forEach(keys::add);
@@ -178,8 +178,7 @@ public final class RetiredKeys {
   public People people() {
     Map<Address, Address> successors = new HashMap<>();
     groups
-        .scan(
-            GroupKeys.prefix(rosterId(), GroupKeys.REPLACED), (row, none) -> GroupKeys.userOf(row))
+        .scan(GroupKeys.prefix(rosterId(), GroupKeys.REPLACED), (row, _) -> GroupKeys.userOf(row))
         .distinct()
         .limit(MAX_SUCCESSIONS)
         .forEach(old -> nextKey(old).ifPresent(next -> successors.put(old, next)));

@@ -85,7 +85,7 @@ public final class RosterRows {
   public NetworkSettings settings() {
     NetworkSettings settings = NetworkSettings.DEFAULTS;
     Iterator<Terms> changes =
-        all(GroupKeys.CONFIGURE, (key, value) -> new Terms(Bytes.of(value))).iterator();
+        all(GroupKeys.CONFIGURE, (_, value) -> new Terms(Bytes.of(value))).iterator();
     while (changes.hasNext()) {
       settings = settings.with(changes.next());
     }
@@ -94,9 +94,9 @@ public final class RosterRows {
 
   /** Returns the listed groups that all members join automatically. */
   public List<Hash> groupsForEveryone() {
-    return all(GroupKeys.CONFIGURE, (key, value) -> new Terms(Bytes.of(value)))
+    return all(GroupKeys.CONFIGURE, (_, value) -> new Terms(Bytes.of(value)))
         .filter(terms -> terms.mentions(Term.EVERYONE))
-        .reduce((older, younger) -> younger)
+        .reduce((_, younger) -> younger)
         .map(terms -> terms.ids(Term.EVERYONE))
         .orElse(List.of());
   }
@@ -140,7 +140,7 @@ public final class RosterRows {
 
   /** Lazily streams everybody who has ever joined by a link with approval, with duplicates. */
   public Stream<Address> applicants() {
-    return all(GroupKeys.APPROVAL, (key, none) -> GroupKeys.opOf(key)).toList().stream()
+    return all(GroupKeys.APPROVAL, (key, _) -> GroupKeys.opOf(key)).toList().stream()
         .flatMap(link -> groups.addedBy(rosterId(), link))
         .map(Map.Entry::getValue);
   }
@@ -195,7 +195,7 @@ public final class RosterRows {
   }
 
   private Stream<MemberOp> ops(byte form) {
-    return all(form, (key, none) -> GroupKeys.opOf(key))
+    return all(form, (key, _) -> GroupKeys.opOf(key))
         .map(op -> requireNonNull(groups.op(rosterId(), op)));
   }
 
@@ -220,8 +220,7 @@ public final class RosterRows {
     Map<Address, Integer> byAuthor = new HashMap<>();
     all(
             GroupKeys.NODE,
-            (key, none) ->
-                groups.limited(rosterId(), GroupKeys.addressOf(key), GroupKeys.opOf(key)))
+            (key, _) -> groups.limited(rosterId(), GroupKeys.addressOf(key), GroupKeys.opOf(key)))
         .filter(add -> add != null && !nodes.containsKey(add.key()))
         .filter(add -> byAuthor.merge(add.author(), 1, Integer::sum) <= MAX_NODES_OF_AUTHOR)
         .limit(MAX_NODES)

@@ -102,7 +102,7 @@ public final class SyncIndex {
     }
 
     public RecordCounts counts() {
-      return saved == null ? RecordCounts.scan(database, records -> {}) : saved.counts();
+      return saved == null ? RecordCounts.scan(database, _ -> {}) : saved.counts();
     }
 
     /**
@@ -118,7 +118,7 @@ public final class SyncIndex {
   private static Optional<SyncIndex> tryLoad(Database database) {
     try {
       return Optional.of(load(database));
-    } catch (MalformedException | StoreException e) {
+    } catch (MalformedException | StoreException _) {
       return Optional.empty();
     }
   }
@@ -275,7 +275,7 @@ public final class SyncIndex {
   }
 
   private void verify(BiConsumer<byte[], String> disagreement) {
-    RecordCounts scanned = RecordCounts.scan(database, records -> {});
+    RecordCounts scanned = RecordCounts.scan(database, _ -> {});
     for (Domain domain : Domain.values()) {
       if (counts.of(domain) != scanned.of(domain)) {
         disagreement.accept(

@@ -73,7 +73,7 @@ final class Expiry {
     timer =
         vertx.setTimer(
             delayMs,
-            fired -> {
+            _ -> {
               deleted = 0;
               stored = 0;
               slice();
@@ -108,7 +108,7 @@ final class Expiry {
       if (count == limit) {
         long sliceNanos = (System.nanoTime() - start) * SLICE / limit;
         long pauseMs = 1 + TimeUnit.NANOSECONDS.toMillis(PAUSE_FACTOR * sliceNanos);
-        timer = vertx.setTimer(Math.min(pauseMs, MAX_PAUSE_MS), fired -> slice());
+        timer = vertx.setTimer(Math.min(pauseMs, MAX_PAUSE_MS), _ -> slice());
         return;
       }
       if (deleted > 0) {
@@ -183,7 +183,7 @@ final class Expiry {
               ? requested.ended(DatabaseDirectory.bytes(database.directory()))
               : requested.failed(String.valueOf(failure.getMessage()));
     } else if (requested.running()) {
-      vertx.runOnContext(turn -> freeSpace());
+      vertx.runOnContext(_ -> freeSpace());
     }
   }
 
@@ -203,7 +203,7 @@ final class Expiry {
       RetractedMessages.compacted(database, retracted, startedMs);
       LOG.info("compacted after deletions: the store takes {} MiB", database.diskBytes() >> 20);
       if (PurgedRows.count(database) > 0) {
-        vertx.runOnContext(turn -> freeSpace());
+        vertx.runOnContext(_ -> freeSpace());
       }
     } catch (RocksDBException e) {
       LOG.error("cannot write: {}", e.getMessage());
@@ -219,7 +219,7 @@ final class Expiry {
     }
     database.rocks().abortAllCompactions();
     return compaction
-        .andThen(ended -> database.rocks().resumeAllCompactions())
+        .andThen(_ -> database.rocks().resumeAllCompactions())
         .eventually(compactor::close);
   }
 }

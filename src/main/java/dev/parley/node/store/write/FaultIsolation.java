@@ -48,7 +48,7 @@ final class FaultIsolation {
   List<Outcome> together(Commit commit) throws RocksDBException {
     List<Outcome> first = new ArrayList<>();
     try {
-      commit.apply((record, rules) -> rules.apply(), first);
+      commit.apply((_, rules) -> rules.apply(), first);
       return first;
     } catch (StoreException storageFailure) {
       throw storageFailure;

@@ -298,7 +298,7 @@ public final class RecordWrites implements AutoCloseable {
             restore,
             undo,
             () -> retention.confirmedMs().orElseGet(clock::nowMs));
-    roster.onChange(changed -> purger.rosterChanged());
+    roster.onChange(_ -> purger.rosterChanged());
     return purger;
   }
 

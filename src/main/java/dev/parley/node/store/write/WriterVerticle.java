@@ -139,19 +139,19 @@ public final class WriterVerticle extends VerticleBase {
   public Future<?> stop() {
     return consumer
         .unregister()
-        .onComplete(silent -> queue.stop())
+        .onComplete(_ -> queue.stop())
         .eventually(cursors::unregister)
         .eventually(compactions::unregister)
         .eventually(purges::stop)
         .eventually(replays::stop)
         .eventually(expiry::stop)
-        .onComplete(silent -> writes.close())
-        .compose(closed -> Workers.afterQueuedTasks(context));
+        .onComplete(_ -> writes.close())
+        .compose(_ -> Workers.afterQueuedTasks(context));
   }
 
   /** Starts the next expiry now, instead of at its time. The future completes at its end. */
   public Future<Void> expireNow() {
-    return Future.future(ended -> context.runOnContext(turn -> expiry.runNow().onComplete(ended)));
+    return Future.future(ended -> context.runOnContext(_ -> expiry.runNow().onComplete(ended)));
   }
 
   private WriteQueue.Bounds<Submission> bounds() {
@@ -210,7 +210,7 @@ public final class WriterVerticle extends VerticleBase {
   private void wakeEventFeed() {
     try {
       vertx.eventBus().send(addresses.arrivals(), null, LOCAL);
-    } catch (RejectedExecutionException e) {
+    } catch (RejectedExecutionException _) {
       // A closing Vert.x stops all verticles at once. The write has succeeded nevertheless.
       LOG.debug("the event feed has stopped before the writer");
     }

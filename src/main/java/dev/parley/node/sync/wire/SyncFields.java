@@ -78,7 +78,7 @@ final class SyncFields implements AutoCloseable {
   /** Reads a list of ranges, which must be ascending and disjoint. */
   List<Range> ranges() {
     field("ranges");
-    List<Range> ranges = list(SyncCodec.MAX_RANGES, i -> bounds());
+    List<Range> ranges = list(SyncCodec.MAX_RANGES, _ -> bounds());
     for (int i = 1; i < ranges.size(); i++) {
       require(ranges.get(i - 1).to().compareTo(ranges.get(i).from()) <= 0);
     }
@@ -126,7 +126,7 @@ final class SyncFields implements AutoCloseable {
 
   List<byte[]> records() {
     field("records");
-    return list(SyncCodec.MAX_RECORDS, i -> in.bytes(Limits.RECORD_BYTES));
+    return list(SyncCodec.MAX_RECORDS, _ -> in.bytes(Limits.RECORD_BYTES));
   }
 
   boolean more() {
@@ -138,7 +138,7 @@ final class SyncFields implements AutoCloseable {
     field("digests");
     return list(
         SyncCodec.MAX_RANGES,
-        i -> {
+        _ -> {
           require(in.array() == 2);
           long count = in.uint();
           require(count <= SyncCodec.MAX_COUNT);

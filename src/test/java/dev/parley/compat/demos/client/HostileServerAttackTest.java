@@ -83,7 +83,7 @@ class HostileServerAttackTest {
         "{\"type\":\"register\",\"payload\":{\"success\":false}}"
       })
   void garbage_before_an_answer_is_ignored(String nonsense) {
-    server.registering((socket, frame) -> {
+    server.registering((socket, _) -> {
       socket.writeTextMessage(nonsense);
       socket.writeBinaryMessage(Buffer.buffer(nonsense));
       socket.writeTextMessage(PEERS);
@@ -105,7 +105,7 @@ class HostileServerAttackTest {
   @Test
   void an_oversized_message_closes_the_connection_and_takes_no_memory() {
     AtomicInteger huge = new AtomicInteger();
-    server.registering((socket, frame) -> {
+    server.registering((socket, _) -> {
       if (huge.getAndIncrement() == 0) {
         endless(socket);
       } else {
@@ -130,15 +130,15 @@ class HostileServerAttackTest {
 
   @Test
   void a_slow_listener_causes_backpressure() {
-    server.registering((socket, frame) -> {});
+    server.registering((_, _) -> {});
     Promise<Void> taken = Promise.promise();
     AtomicInteger shown = new AtomicInteger();
     SignalingClient client =
-        connected(message -> {
+        connected(_ -> {
           shown.incrementAndGet();
           return taken.future();
         });
-    ServerWebSocket socket = server.sockets().get(0);
+    ServerWebSocket socket = server.sockets().getFirst();
     String message = message(60_000);
     AtomicInteger written = new AtomicInteger();
     Promise<Void> full = Promise.promise();
@@ -155,11 +155,11 @@ class HostileServerAttackTest {
   /** Writes while the socket takes it; what is not taken within a second never will be. */
   private void writeUntilFull(
       ServerWebSocket socket, String message, AtomicInteger written, Promise<Void> full) {
-    long timer = vertx.setTimer(1_000, late -> full.tryComplete());
+    long timer = vertx.setTimer(1_000, _ -> full.tryComplete());
     written.incrementAndGet();
     socket
         .writeTextMessage(message)
-        .onComplete(done -> {
+        .onComplete(_ -> {
           if (vertx.cancelTimer(timer) && written.get() <= 2_000) {
             writeUntilFull(socket, message, written, full);
           } else {
@@ -177,7 +177,7 @@ class HostileServerAttackTest {
 
   @Test
   void an_invalid_key_is_not_used_for_encryption() {
-    server.registering((socket, frame) -> {
+    server.registering((socket, _) -> {
       JsonArray numbers = new JsonArray();
       for (int i = 0; i < 1184; i++) {
         numbers.add(255);
@@ -197,7 +197,7 @@ class HostileServerAttackTest {
 
   @Test
   void endless_incoming_messages_take_bounded_memory() {
-    server.script((socket, frame) -> {
+    server.script((socket, _) -> {
       JsonObject payload = new JsonObject().put("success", true);
       socket.writeTextMessage(frame("registered", payload).encode());
       for (int i = 0; i < 1_000; i++) {
@@ -211,7 +211,7 @@ class HostileServerAttackTest {
     L2psOptions options =
         new L2psOptions(
             server.options(), KEYS.signing(ProofAlgorithm.ED25519), "net", InstantSource.system());
-    L2psClient client = L2psClient.create(vertx, options, message -> Future.succeededFuture());
+    L2psClient client = L2psClient.create(vertx, options, _ -> Future.succeededFuture());
     await(client.connect());
     await().until(() -> client.online().contains("last"));
     assertThat(client.online()).allMatch(peer -> peer.length() <= 128);

@@ -214,7 +214,7 @@ class L2psClientTest {
 
   @Test
   void a_refusal_explains_what_to_do() {
-    server.script((socket, request) -> {
+    server.script((socket, _) -> {
       JsonObject refusal =
           new JsonObject()
               .put("code", "RATE_LIMITED")

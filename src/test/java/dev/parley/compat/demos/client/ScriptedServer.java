@@ -23,7 +23,7 @@ final class ScriptedServer implements AutoCloseable {
   private final List<ServerWebSocket> sockets = new CopyOnWriteArrayList<>();
   private final BlockingQueue<JsonObject> received = new LinkedBlockingQueue<>();
 
-  private volatile BiConsumer<ServerWebSocket, JsonObject> script = (socket, frame) -> {};
+  private volatile BiConsumer<ServerWebSocket, JsonObject> script = (_, _) -> {};
 
   private ScriptedServer(HttpServer server) {
     this.server = server;
@@ -39,7 +39,7 @@ final class ScriptedServer implements AutoCloseable {
 
   private void accept(ServerWebSocket socket) {
     sockets.add(socket);
-    socket.closeHandler(end -> sockets.remove(socket));
+    socket.closeHandler(_ -> sockets.remove(socket));
     socket.textMessageHandler(text -> {
       JsonObject frame = new JsonObject(text);
       received.add(frame);

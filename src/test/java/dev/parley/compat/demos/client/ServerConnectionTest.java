@@ -28,7 +28,7 @@ class ServerConnectionTest {
 
   @Test
   void close_waits_for_all_frames_when_one_is_finished_just_as_the_socket_closes() {
-    server.script((socket, request) -> {
+    server.script((_, _) -> {
       for (int i = 0; i < 3; i++) {
         server.push(ScriptedServer.frame("message", new JsonObject().put("number", i)));
       }
@@ -45,7 +45,7 @@ class ServerConnectionTest {
     ServerConnection connection =
         new ServerConnection(vertx, vertx.getOrCreateContext(), server.options(), socket, owner);
     connection.write("{}");
-    return connection.close().map(closed -> List.copyOf(owner.stored));
+    return connection.close().map(_ -> List.copyOf(owner.stored));
   }
 
   /** Stores the first message when the socket closes, and each of the others after a delay. */
@@ -57,7 +57,7 @@ class ServerConnectionTest {
     public Future<Void> received(ServerConnection from, JsonObject frame) {
       int number = DemosFrameReader.payload(frame).getInteger("number");
       Future<Void> ready = number == 0 ? closed.future() : vertx.timer(10);
-      return ready.onSuccess(now -> stored.add(number));
+      return ready.onSuccess(_ -> stored.add(number));
     }
 
     @Override

@@ -112,7 +112,7 @@ class SignalingClientTest {
   @ParameterizedTest
   @EnumSource
   void it_proves_its_encryption_key_with_any_algorithm(ProofAlgorithm algorithm) {
-    server.registering((socket, frame) -> {});
+    server.registering((_, _) -> {});
     SignalingClient proving = client(server.options(), algorithm);
     await(proving.connect());
 
@@ -154,7 +154,7 @@ class SignalingClientTest {
 
   @Test
   void an_id_that_is_a_key_registers_on_a_server_without_challenges() {
-    server.registering((socket, frame) -> {});
+    server.registering((_, _) -> {});
     SignalingClient own = client(keyId(), server.options());
     await(own.connect());
     server.next("register_challenge");
@@ -174,13 +174,13 @@ class SignalingClientTest {
 
   @Test
   void a_refused_registration_is_reported_and_can_be_retried() {
-    server.script((socket, frame) ->
-        write(socket, error("CLIENT_ID_TAKEN", "Client ID alice is already taken")));
+    server.script(
+        (socket, _) -> write(socket, error("CLIENT_ID_TAKEN", "Client ID alice is already taken")));
     assertThatThrownBy(() -> await(client.connect()))
         .hasRootCauseInstanceOf(DemosException.class)
         .hasMessageContaining("already taken");
 
-    server.registering((socket, frame) -> {});
+    server.registering((_, _) -> {});
     await(client.connect());
   }
 
@@ -277,7 +277,7 @@ class SignalingClientTest {
 
   @Test
   void messages_questions_and_disconnects_reach_the_listener() {
-    server.registering((socket, frame) -> {});
+    server.registering((_, _) -> {});
     await(client.connect());
     JsonObject message = forAlice("hi");
 
@@ -312,7 +312,7 @@ class SignalingClientTest {
 
   @Test
   void only_what_the_listener_has_taken_is_acknowledged() {
-    server.registering((socket, frame) -> {});
+    server.registering((_, _) -> {});
     SignalingListener choosy =
         message ->
             message.text().equals("good")
@@ -339,14 +339,14 @@ class SignalingClientTest {
   @Test
   void messages_sent_before_the_close_still_arrive() {
     JsonObject delivery = delivery("late");
-    server.registering((socket, frame) -> {
+    server.registering((socket, _) -> {
       write(socket, frame("discover", new JsonObject().put("peers", new JsonArray())));
       for (int i = 0; i < 50; i++) {
         write(socket, delivery);
       }
     });
     await(client.connect());
-    await(client.discover().compose(peers -> client.close()));
+    await(client.discover().compose(_ -> client.close()));
 
     for (int i = 0; i < 50; i++) {
       assertThat(told.next(Incoming.class).text()).isEqualTo("late");
@@ -363,9 +363,9 @@ class SignalingClientTest {
         message ->
             vertx
                 .timer(10, TimeUnit.MILLISECONDS)
-                .onSuccess(done -> stored.add(message.text()))
+                .onSuccess(_ -> stored.add(message.text()))
                 .mapEmpty();
-    server.registering((socket, frame) -> {
+    server.registering((socket, _) -> {
       write(socket, frame("discover", new JsonObject().put("peers", new JsonArray())));
       sent.forEach(text -> write(socket, delivery(text)));
     });
@@ -381,7 +381,7 @@ class SignalingClientTest {
             slow);
     await(reader.connect());
 
-    await(reader.discover().compose(peers -> reader.close()));
+    await(reader.discover().compose(_ -> reader.close()));
 
     assertThat(stored).isEqualTo(sent);
   }
@@ -398,7 +398,7 @@ class SignalingClientTest {
   @Test
   void a_server_of_the_other_protocol_is_recognized() {
     JsonObject l2ps = new JsonObject().put("code", "INVALID_MESSAGE").put("message", "Missing");
-    server.script((socket, frame) -> write(socket, frame("error", l2ps)));
+    server.script((socket, _) -> write(socket, frame("error", l2ps)));
     assertThatThrownBy(() -> await(client.connect()))
         .hasMessageContaining("this is an L2PS server; signaling has another port");
   }
@@ -406,7 +406,7 @@ class SignalingClientTest {
   @Test
   void the_client_reconnects_and_pending_calls_continue() {
     AtomicBoolean cut = new AtomicBoolean();
-    server.registering((socket, frame) -> {
+    server.registering((socket, _) -> {
       if (cut.compareAndSet(false, true)) {
         socket.close();
       } else {
@@ -428,7 +428,7 @@ class SignalingClientTest {
 
   @Test
   void an_unanswered_call_fails_and_the_client_reconnects() {
-    server.registering((socket, frame) -> {});
+    server.registering((_, _) -> {});
     DemosOptions impatient =
         OptionsEditor.with(
             server.options(),
@@ -446,7 +446,7 @@ class SignalingClientTest {
 
   @Test
   void an_unresponsive_server_is_disconnected() {
-    server.registering((socket, frame) -> socket.pause());
+    server.registering((socket, _) -> socket.pause());
     SignalingClient watchful =
         client(
             OptionsEditor.with(server.options(), "keepAlive", Duration.ofMillis(50)),

@@ -34,7 +34,7 @@ class AuditLogTamperingAttackTest {
 
   /** What the attacker signs with. */
   private static final Signer OTHER =
-      new Signer(TestMail.SIGNER.key(), message -> new byte[AuditEntry.HASH]);
+      new Signer(TestMail.SIGNER.key(), _ -> new byte[AuditEntry.HASH]);
 
   @TempDir Path data;
 

@@ -50,7 +50,7 @@ class AuditLogTest {
   void an_entry_has_sender_recipient_time_and_content_hash() throws Exception {
     PostResult posted = mail.post(letter("ann", "bob", "h", "hi"), true);
 
-    AuditEntry entry = entries().get(0);
+    AuditEntry entry = entries().getFirst();
     byte[] content =
         MessageDigest.getInstance("SHA-256").digest("hi".getBytes(StandardCharsets.UTF_8));
     assertThat(entry)
@@ -101,7 +101,7 @@ class AuditLogTest {
 
     LetterPage page =
         mail.get(client -> client.history(TestMail.REALM, "bob", "ann", Long.MAX_VALUE, null, 10));
-    assertThat(page.letters().get(0).record()).isEqualTo(entries().get(0).hash());
+    assertThat(page.letters().getFirst().record()).isEqualTo(entries().getFirst().hash());
   }
 
   @Test
@@ -175,7 +175,7 @@ class AuditLogTest {
 
   private AuditLog.Summary verify() {
     try (AuditLog log = AuditLog.open(mail.options.store().directory())) {
-      return log.verify(TestMail::objection, null, problem -> {});
+      return log.verify(TestMail::objection, null, _ -> {});
     }
   }
 

@@ -93,7 +93,7 @@ public final class MailBenchmark {
     CountDownLatch done = new CountDownLatch(1);
     posted = 0;
     answered = 0;
-    vertx.runOnContext(turn -> {
+    vertx.runOnContext(_ -> {
       MailClient client = new MailClient(vertx, addresses, atOnce);
       for (int i = 0; i < atOnce; i++) {
         next(client, count, done);
@@ -135,7 +135,7 @@ public final class MailBenchmark {
     try (AuditLog log = AuditLog.open(options.store().directory())) {
       AuditLog.Summary summary =
           log.verify(
-              (by, message, signature) ->
+              (_, message, signature) ->
                   key.publicKey().verify(message, signature) ? null : "is not right",
               null,
               System.out::println);

@@ -60,7 +60,7 @@ class MailRepairTest {
     }
     DamagedFiles.delete(options.store().directory(), files);
 
-    assertThat(Mail.repair(options.store(), false, line -> {})).isTrue();
+    assertThat(Mail.repair(options.store(), false, _ -> {})).isTrue();
     try (TestMail mail = new TestMail(vertx, options)) {
       List<WaitingLetter> waiting = mail.get(client -> client.waiting(REALM, "bob", 0, 500));
       assertThat(waiting).hasSize(LETTERS);
@@ -82,7 +82,7 @@ class MailRepairTest {
       mail.get(client -> client.delivered(REALM, "bob", sequences));
     }
 
-    assertThat(Mail.repair(options.store(), true, line -> {})).isTrue();
+    assertThat(Mail.repair(options.store(), true, _ -> {})).isTrue();
     try (TestMail mail = new TestMail(vertx, options)) {
       assertThat(mail.waiting("bob")).hasSize(LETTERS - 100);
     }
@@ -95,7 +95,7 @@ class MailRepairTest {
       letters("").forEach(letter -> mail.post(letter, true));
       DamagedFiles.killed(options.store().directory(), killed);
     }
-    Path log = DamagedFiles.files(killed, ".*\\.log").get(0);
+    Path log = DamagedFiles.files(killed, ".*\\.log").getFirst();
     DamagedFiles.alter(log, (int) log.toFile().length() / 2);
 
     try (TestMail mail = new TestMail(vertx, TestMail.options(data.resolve("killed")))) {

@@ -145,7 +145,7 @@ class MailTest {
   @Test
   void a_delivered_letter_frees_the_quota_of_its_sender_once() {
     List<PostResult> posted = mail.postAll(letters("bob", 2), true, 2);
-    List<Long> first = List.of(posted.get(0).sequence());
+    List<Long> first = List.of(posted.getFirst().sequence());
     mail.get(client -> client.delivered(REALM, "bob", first));
     mail.get(client -> client.delivered(REALM, "bob", first));
 
@@ -246,7 +246,7 @@ class MailTest {
     while (more) {
       LetterPage page = history(before, null, 3);
       page.letters().forEach(letter -> seen.add(letter.hash()));
-      before = page.letters().get(page.letters().size() - 1).timeMs();
+      before = page.letters().getLast().timeMs();
       more = page.more();
     }
     assertThat(seen).containsExactly("h9", "h8", "h7", "h6", "h5", "h4", "h3", "h2", "h1", "h0");
@@ -266,7 +266,7 @@ class MailTest {
       if (!page.more()) {
         break;
       }
-      Kept last = page.letters().get(page.letters().size() - 1);
+      Kept last = page.letters().getLast();
       page = history(last.timeMs(), last.id(), 3);
     }
     assertThat(seen).hasSize(11).doesNotHaveDuplicates();
@@ -282,7 +282,7 @@ class MailTest {
         .startsWith("h18")
         .endsWith("h3");
     assertThat(mail.waiting("bob")).hasSize(16);
-    assertThat(mail.post(letters("bob", 1).get(0), true).kind()).isEqualTo(Kind.KEPT);
+    assertThat(mail.post(letters("bob", 1).getFirst(), true).kind()).isEqualTo(Kind.KEPT);
   }
 
   @Test

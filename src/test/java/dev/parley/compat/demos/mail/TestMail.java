@@ -92,7 +92,7 @@ final class TestMail implements AutoCloseable {
   /** Asks on the client's context. */
   <T> Future<T> ask(Function<MailClient, Future<T>> question) {
     return Future.future(
-        asked -> context.runOnContext(turn -> question.apply(client).onComplete(asked)));
+        asked -> context.runOnContext(_ -> question.apply(client).onComplete(asked)));
   }
 
   <T> T get(Function<MailClient, Future<T>> question) {

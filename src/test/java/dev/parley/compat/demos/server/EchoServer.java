@@ -53,13 +53,13 @@ final class EchoServer extends VerticleBase implements SocketHandler, AutoClosea
 
   Future<Void> stopServing() {
     Promise<Void> stopped = Promise.promise();
-    context.runOnContext(turn -> server.close().onComplete(stopped));
+    context.runOnContext(_ -> server.close().onComplete(stopped));
     return stopped.future();
   }
 
   /** Lets go of a message that begins with "hold". */
   void release(String message) {
-    context.runOnContext(turn -> held.remove(message).complete());
+    context.runOnContext(_ -> held.remove(message).complete());
   }
 
   @Override
@@ -86,7 +86,7 @@ final class EchoServer extends VerticleBase implements SocketHandler, AutoClosea
       Promise<Void> later = Promise.promise();
       held.put(text, later);
       handled.add(text);
-      return Handled.when(later.future().onSuccess(done -> socket.send(message)));
+      return Handled.when(later.future().onSuccess(_ -> socket.send(message)));
     }
     if (text.startsWith("fail")) {
       throw new IllegalStateException(text);

@@ -89,7 +89,7 @@ class QueueDeliveryTest {
           }
         };
     context.runOnContext(
-        turn -> new QueueDelivery(vertx, mail, order, "realm", "bob", client).start());
+        _ -> new QueueDelivery(vertx, mail, order, "realm", "bob", client).start());
     return received;
   }
 }

@@ -39,7 +39,7 @@ class SocketServerTest {
                 server.port(),
                 "Sec-WebSocket-Extensions: permessage-deflate; client_max_window_bits",
                 "Sec-WebSocket-Protocol: one, two")) {
-      assertThat(client.handshake().get(0)).startsWith("HTTP/1.1 101");
+      assertThat(client.handshake().getFirst()).startsWith("HTTP/1.1 101");
       assertThat(client.handshake())
           .noneMatch(line -> line.toLowerCase(Locale.ROOT).contains("extensions"));
       assertThat(client.handshake())

@@ -140,7 +140,7 @@ public final class TestSocket implements AutoCloseable {
     try {
       raw(bytes);
       return true;
-    } catch (UncheckedIOException e) {
+    } catch (UncheckedIOException _) {
       return false;
     }
   }
@@ -182,7 +182,7 @@ public final class TestSocket implements AutoCloseable {
         length = in.readLong();
       }
       return new Frame(opcode, in.readNBytes((int) length));
-    } catch (EOFException | SocketException e) {
+    } catch (EOFException | SocketException _) {
       return null;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -206,7 +206,7 @@ public final class TestSocket implements AutoCloseable {
       in.mark(0);
       int first = in.read();
       throw new AssertionError("heard " + first);
-    } catch (SocketTimeoutException e) {
+    } catch (SocketTimeoutException _) {
       return true;
     } catch (IOException e) {
       throw new UncheckedIOException(e);

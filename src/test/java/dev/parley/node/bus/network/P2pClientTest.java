@@ -146,7 +146,7 @@ class P2pClientTest {
       return;
     }
     if (message.body() instanceof MeshQuery query) {
-      message.reply(new Outcomes(List.of(Outcome.stored(query.keys().get(0), 1))));
+      message.reply(new Outcomes(List.of(Outcome.stored(query.keys().getFirst(), 1))));
     } else {
       message.reply(state);
     }
@@ -174,7 +174,7 @@ class P2pClientTest {
   /** Asks on the client's context. */
   private <T> T onContext(Supplier<Future<T>> question) {
     Promise<T> promise = Promise.promise();
-    context.runOnContext(turn -> question.get().onComplete(promise));
+    context.runOnContext(_ -> question.get().onComplete(promise));
     return await(promise.future());
   }
 }

@@ -123,7 +123,7 @@ class CompareApiTest {
       HttpTestUser ada = new HttpTestUser(node);
       write(node, RecordFactory.user(1), ada.address(), 300, "hi");
       List<JsonObject> one = List.of(dialog(RecordFactory.user(1)));
-      List<JsonObject> full = Collections.nCopies(256, one.get(0));
+      List<JsonObject> full = Collections.nCopies(256, one.getFirst());
 
       assertThat(Stream.generate(() -> compare(ada, one).status()).limit(10)).containsOnly(200);
       assertThat(Stream.generate(() -> compare(ada, full).status()).limit(8).toList())
@@ -180,9 +180,9 @@ class CompareApiTest {
         next = ((JsonObject) part).getString("next");
       }
       if (next == null) {
-        open.remove(0);
+        open.removeFirst();
       } else {
-        open.get(0).put("after", next);
+        open.getFirst().put("after", next);
       }
     }
     return messages;

@@ -115,9 +115,9 @@ class GroupsApiTest {
     Reply first = alice.ops(chat, body, "?wait=committed");
     Reply second = alice.ops(chat, body, "");
     assertThat(first.status()).isEqualTo(201);
-    assertThat(results(first).get(0).getString("status")).isEqualTo("committed");
+    assertThat(results(first).getFirst().getString("status")).isEqualTo("committed");
     assertThat(second.status()).isEqualTo(200);
-    assertThat(results(second).get(0).getString("status")).isEqualTo("known");
+    assertThat(results(second).getFirst().getString("status")).isEqualTo("known");
   }
 
   @Test
@@ -167,7 +167,7 @@ class GroupsApiTest {
 
     Reply again = alice.ops(chat, alice.create(chat, nonce, GROUP, "T"));
     refused(again, 409, "exists");
-    assertThat(results(again).get(0).getString("code")).isEqualTo("exists");
+    assertThat(results(again).getFirst().getString("code")).isEqualTo("exists");
   }
 
   @Test
@@ -285,8 +285,8 @@ class GroupsApiTest {
 
     Reply reply = bob.ops(chat, bob.title(chat, GROUP, "Mine"));
     assertThat(reply.status()).isEqualTo(403);
-    assertThat(results(reply).get(0).getString("status")).isEqualTo("rejected");
-    assertThat(results(reply).get(0).getString("code")).isEqualTo("not_admin");
+    assertThat(results(reply).getFirst().getString("status")).isEqualTo("rejected");
+    assertThat(results(reply).getFirst().getString("code")).isEqualTo("not_admin");
     assertThat(alice.get("/groups/" + chat + "/members").json().getString("title")).isEqualTo("T");
   }
 

@@ -127,14 +127,15 @@ class MessagesApiTest {
     alice.version = SigningString.PERSONAL_SIGN;
 
     assertThat(alice.send(bob.address(), "by wallet").status()).isEqualTo(202);
-    assertThat(messages(alice, bob.address(), "").get(0).getInteger("sig_version")).isEqualTo(2);
+    assertThat(messages(alice, bob.address(), "").getFirst().getInteger("sig_version"))
+        .isEqualTo(2);
   }
 
   @Test
   void a_control_message_carries_bytes() {
     assertThat(alice.control(bob.address(), 1, new byte[] {0, 1, -1}).status()).isEqualTo(202);
 
-    JsonObject message = messages(bob, alice.address(), "").get(0);
+    JsonObject message = messages(bob, alice.address(), "").getFirst();
     assertThat(message.getString("control")).isEqualTo("AAH/");
     assertThat(message.getInteger("msg_type")).isEqualTo(1);
     assertThat(message.getString("text")).isEmpty();

@@ -87,7 +87,7 @@ class OverloadTest {
       store.hold();
       List<CompletableFuture<Reply>> waiting =
           IntStream.range(0, 3)
-              .mapToObj(i ->
+              .mapToObj(_ ->
                   CompletableFuture.supplyAsync(
                       () -> new HttpTestUser(node).send(alice.address(), "hold")))
               .toList();
@@ -167,7 +167,7 @@ class OverloadTest {
     try (HttpTestNode node = HttpTestNode.with(store, options)) {
       HttpTestUser alice = new HttpTestUser(node);
       List<Integer> statuses =
-          IntStream.range(0, 6).mapToObj(i -> open(alice, "/nothing").status()).toList();
+          IntStream.range(0, 6).mapToObj(_ -> open(alice, "/nothing").status()).toList();
 
       assertThat(statuses).contains(404, 429);
       limited(alice.send(stranger(node), "hi"));

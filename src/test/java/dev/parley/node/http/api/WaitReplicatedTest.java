@@ -51,7 +51,7 @@ class WaitReplicatedTest {
   private final Address bob = new HttpTestUser(node).address();
   private final Hash group = Ids.groupChat(alice.address(), GROUP, NONCE);
   private final List<SignedRecord> asked = new CopyOnWriteArrayList<>();
-  private volatile Predicate<SignedRecord> confirms = record -> true;
+  private volatile Predicate<SignedRecord> confirms = _ -> true;
   private MessageConsumer<ConfirmRequest> peers;
 
   @BeforeAll
@@ -112,9 +112,9 @@ class WaitReplicatedTest {
             () -> alice.publish(new byte[] {1}));
 
     for (Supplier<Reply> write : writes) {
-      confirms = record -> false;
+      confirms = _ -> false;
       assertThat(answer(write.get())).isEqualTo("202 committed");
-      confirms = record -> true;
+      confirms = _ -> true;
       assertThat(answer(write.get())).isEqualTo("201 replicated");
     }
     assertThat(answer(alice.leave(group, GROUP))).isEqualTo("201 replicated");
@@ -126,12 +126,12 @@ class WaitReplicatedTest {
   @Test
   void a_repeat_asks_again_with_the_stored_copy_also_when_its_signature_is_old() {
     long ts = alice.ts;
-    confirms = record -> false;
+    confirms = _ -> false;
     Reply first = alice.send(bob, "once");
     alice.ts = ts;
     assertThat(answer(alice.send(bob, "once"))).isEqualTo("202 committed");
 
-    confirms = record -> true;
+    confirms = _ -> true;
     node.later.set(Duration.ofMinutes(5));
     alice.ts = ts;
     Reply last = alice.send(bob, "once");
@@ -141,8 +141,8 @@ class WaitReplicatedTest {
     assertThat(asked)
         .map(RecordCodec::encode)
         .hasSize(3)
-        .containsOnly(RecordCodec.encode(asked.get(0)));
-    assertThat(Long.toString(asked.get(0).hlc())).isEqualTo(first.json().getString("hlc"));
+        .containsOnly(RecordCodec.encode(asked.getFirst()));
+    assertThat(Long.toString(asked.getFirst().hlc())).isEqualTo(first.json().getString("hlc"));
   }
 
   @Test
@@ -183,10 +183,10 @@ class WaitReplicatedTest {
   void a_batch_of_ops_gets_201_only_if_all_stored_ones_are_confirmed() {
     JsonObject create = alice.create(group, NONCE, GROUP, "Lunch");
     JsonObject add = alice.add(group, GROUP, bob, Role.MEMBER);
-    confirms = record -> record.equals(asked.get(0));
+    confirms = record -> record.equals(asked.getFirst());
     assertThat(answers(alice.ops(group, create, add))).isEqualTo("202 [replicated, committed]");
 
-    confirms = record -> true;
+    confirms = _ -> true;
     assertThat(answers(alice.ops(group, create, add))).isEqualTo("201 [replicated, replicated]");
   }
 
@@ -208,7 +208,7 @@ class WaitReplicatedTest {
 
   @Test
   void a_peer_to_peer_side_that_hangs_gives_202() {
-    peers.handler(request -> {});
+    peers.handler(_ -> {});
 
     assertThat(answer(alice.send(bob, "hello"))).isEqualTo("202 committed");
   }

@@ -78,7 +78,7 @@ class EventsApiTest {
 
   private static List<String> ids(TestStream stream, int count) {
     return IntStream.range(0, count)
-        .mapToObj(i -> stream.next().data().getString("msg_id"))
+        .mapToObj(_ -> stream.next().data().getString("msg_id"))
         .toList();
   }
 

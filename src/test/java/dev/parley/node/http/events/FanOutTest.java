@@ -34,7 +34,7 @@ class FanOutTest {
     CountDownLatch written = test.checkpoint().asLatch(batches);
     Checkpoint verified = test.checkpoint();
 
-    vertx.runOnContext(turn -> {
+    vertx.runOnContext(_ -> {
       for (int number = 1; number <= batches; number++) {
         fanOut.write(new LiveEvents(number, List.of(delivery)), written::countDown);
       }

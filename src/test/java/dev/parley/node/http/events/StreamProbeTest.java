@@ -30,7 +30,7 @@ class StreamProbeTest {
       for (int i = 0; i < 20; i++) {
         heads.add(probe(node));
       }
-      assertThat(heads.get(0)).startsWith("HTTP/1.1 200");
+      assertThat(heads.getFirst()).startsWith("HTTP/1.1 200");
       assertThat(heads)
           .filteredOn(head -> head.startsWith("HTTP/1.1 429"))
           .isNotEmpty()

@@ -24,13 +24,13 @@ class StreamQuotaTest {
       new StreamQuota(EventStreamLimits.defaults().withCounts(2, 8), 16, nanos::get);
 
   private Slot take(Object ip) {
-    return quota.take(ip, random.address(), reason -> lost.add(ip));
+    return quota.take(ip, random.address(), _ -> lost.add(ip));
   }
 
   @Test
   void a_user_is_present_between_two_polls_but_not_for_longer() {
     Address alice = random.address();
-    Slot poll = quota.take("1", alice, reason -> {});
+    Slot poll = quota.take("1", alice, _ -> {});
     quota.expectPoll(alice);
     quota.free(poll);
 
@@ -43,15 +43,15 @@ class StreamQuotaTest {
   @Test
   void the_limit_per_user_applies_across_addresses() {
     Address alice = random.address();
-    Slot first = quota.take("1", alice, reason -> {});
-    quota.take("2", alice, reason -> {});
+    Slot first = quota.take("1", alice, _ -> {});
+    quota.take("2", alice, _ -> {});
 
-    assertThatThrownBy(() -> quota.take("3", alice, reason -> {})).hasMessageContaining("address");
+    assertThatThrownBy(() -> quota.take("3", alice, _ -> {})).hasMessageContaining("address");
 
     quota.free(first);
     quota.free(first);
-    quota.take("3", alice, reason -> {});
-    assertThatThrownBy(() -> quota.take("3", alice, reason -> {})).isInstanceOf(HttpError.class);
+    quota.take("3", alice, _ -> {});
+    assertThatThrownBy(() -> quota.take("3", alice, _ -> {})).isInstanceOf(HttpError.class);
   }
 
   @Test

@@ -55,7 +55,7 @@ class TwoNodesStatusTest {
     operator = network.client(first, key);
 
     PrivateKey throwaway = PrivateKey.generate(KeyType.ED25519, new SecureRandom());
-    Multiaddr address = Multiaddr.parse(first.peerAddresses().get(0));
+    Multiaddr address = Multiaddr.parse(first.peerAddresses().getFirst());
     dialler = await(Libp2p.host(vertx, HostOptions.of(throwaway)));
     dialler.loop().execute(() -> dialler.connect(address));
     await().until(() -> identifiedPeers() == 2);
@@ -107,6 +107,6 @@ class TwoNodesStatusTest {
   }
 
   private Buffer get(Endpoint endpoint) {
-    return Buffer.buffer(await(operator.requests().getBytes(endpoint.template(), body -> true)));
+    return Buffer.buffer(await(operator.requests().getBytes(endpoint.template(), _ -> true)));
   }
 }

@@ -503,7 +503,7 @@ class ListedGroupsTest {
         new WriterClient(
             network.node.vertx(), Addresses.of(network.node.id), Submission.Source.DEVICE, 1);
     MemberOp stamped = signed(key, end).withHlc(Hlc.of(System.currentTimeMillis() - 1_000, 0));
-    assertThat(await(device.reupload(mara.address(), List.of(stamped))).get(0).refusal())
+    assertThat(await(device.reupload(mara.address(), List.of(stamped))).getFirst().refusal())
         .isEqualTo(Refusal.NOT_MEMBER);
 
     network.receive(List.of(signed(key, end)));

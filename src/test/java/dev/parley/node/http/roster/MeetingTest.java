@@ -107,7 +107,7 @@ class MeetingTest {
 
       List<RawConnection> ofStranger = open(club.node, club.stranger().claiming(ada.address()), 11);
 
-      assertThat(ofStranger.get(0).readAnswer()).isEmpty();
+      assertThat(ofStranger.getFirst().readAnswer()).isEmpty();
       assertThat(ofAda).allSatisfy(one -> assertThat(ask(one, ada)).startsWith("HTTP/1.1 200"));
       Stream.concat(ofAda.stream(), ofStranger.stream()).forEach(RawConnection::close);
     }

@@ -110,7 +110,9 @@ class RecordReplayAttackTest {
       author.get("/conversations");
       HttpRequest seen = author.send(author.address(), "hi").response().request();
       StringBuilder replay = new StringBuilder("POST " + seen.uri().getPath() + " HTTP/1.1\r\n");
-      seen.headers().map().forEach((name, all) -> replay.append(name + ": " + all.get(0) + "\r\n"));
+      seen.headers()
+          .map()
+          .forEach((name, all) -> replay.append(name + ": " + all.getFirst() + "\r\n"));
       replay.append("host: localhost\r\ncontent-length: 13\r\n\r\n{\"text\":\"hi\"}");
 
       try (RawConnection first = new RawConnection(network.node.port())) {

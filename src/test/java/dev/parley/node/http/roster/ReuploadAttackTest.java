@@ -354,13 +354,13 @@ class ReuploadAttackTest {
     for (Link link : List.of(expired, usedUp, revoked, toNetwork)) {
       MemberOp join = join(link, friend);
       HttpTestUser admin = link == toNetwork ? network.admin : ada;
-      Hash head = heads(admin, link.chat()).get(0);
+      Hash head = heads(admin, link.chat()).getFirst();
       List<MemberOp> covers =
           List.of(
               add(mallory, link.chat(), friend, head, join.key()),
               add(mallory.claiming(admin.address()), link.chat(), friend, head, join.key()),
               add(admin, link.chat(), friend, join.key(), RecordFactory.fileId(1)),
-              add(mallory, hers, friend, heads(mallory, hers).get(0), join.key()));
+              add(mallory, hers, friend, heads(mallory, hers).getFirst(), join.key()));
       assertThat(reupload(mallory, join)).doesNotContain("accepted");
       for (MemberOp cover : covers) {
         assertThat(reupload(mallory, join, cover)).doesNotContain("accepted", "known");
@@ -411,13 +411,13 @@ class ReuploadAttackTest {
         .forEach(admin -> ops.add(add(admin, group, friend, makeAdmin(admin))));
     change(ada, group, OpType.REMOVE, removed.address(), Role.MEMBER, Terms.NONE);
     // The node replays the group for this op, and answers when that is done.
-    assertThat(reupload(mallory, remove(gone, gone, ops.get(1).prev().get(0))))
+    assertThat(reupload(mallory, remove(gone, gone, ops.get(1).prev().getFirst())))
         .containsExactly("accepted");
     network.remove(outside);
     HttpTestUser promoted = network.member();
     makeAdmin(promoted);
     ops.add(add(promoted, group, friend, malloryAdded));
-    ops.add(remove(removed, removed, ops.get(0).prev().get(0)));
+    ops.add(remove(removed, removed, ops.get(0).prev().getFirst()));
 
     assertThat(reupload(mallory, ops))
         .containsExactly("not_admin", "not_admin", "not_admin", "stale_prev", "not_member");
@@ -475,8 +475,7 @@ class ReuploadAttackTest {
             .toList();
 
     assertThat(
-            IntStream.range(0, 30)
-                .anyMatch(round -> reupload(mallory, ops).contains("rate_limited")))
+            IntStream.range(0, 30).anyMatch(_ -> reupload(mallory, ops).contains("rate_limited")))
         .isTrue();
 
     assertThat(reupload(admin, ops)).containsOnly("stale_prev");

@@ -123,12 +123,12 @@ class MemoryBudgetTest {
     budget.tick();
     assertThat(closed).isEmpty();
 
-    held.get(0).progress();
+    held.getFirst().progress();
     queue("ip", "a");
     budget.tick();
     assertThat(closed).hasSize(1);
     assertThat(granted).hasSize(1);
-    assertThat(held.get(0)).satisfies(moving -> moving.release());
+    assertThat(held.getFirst()).satisfies(moving -> moving.release());
   }
 
   @Test
@@ -146,7 +146,7 @@ class MemoryBudgetTest {
   void an_estimate_is_corrected_and_lets_others_in() {
     List<Lease> held = takeAll("ip", "a");
     queue("ip", "a");
-    held.get(0).resize(1_000);
+    held.getFirst().resize(1_000);
 
     assertThat(granted).hasSize(1);
   }

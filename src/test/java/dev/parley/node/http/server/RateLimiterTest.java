@@ -17,7 +17,7 @@ class RateLimiterTest {
 
   @Test
   void a_full_bucket_gives_its_burst_and_then_waits() {
-    assertThat(IntStream.range(0, 4).mapToLong(i -> limiter.take("a", 1))).containsOnly(0L);
+    assertThat(IntStream.range(0, 4).mapToLong(_ -> limiter.take("a", 1))).containsOnly(0L);
     assertThat(limiter.take("a", 1)).isEqualTo(SECOND / 2);
   }
 
@@ -67,7 +67,7 @@ class RateLimiterTest {
   void a_rate_of_zero_means_unlimited() {
     RateLimiter off = new RateLimiter("test", RateLimit.OFF, now::get);
 
-    assertThat(IntStream.range(0, 10_000).mapToLong(i -> off.take("a", 9))).containsOnly(0L);
+    assertThat(IntStream.range(0, 10_000).mapToLong(_ -> off.take("a", 9))).containsOnly(0L);
   }
 
   @Test

@@ -59,7 +59,7 @@ public final class TlsLoad {
     TlsLoad load = new TlsLoad(TestTls.node(Files.createTempDirectory("load"), TestTls.options()));
     // The node's threads would keep the process alive.
     Thread.currentThread()
-        .setUncaughtExceptionHandler((thread, failure) -> {
+        .setUncaughtExceptionHandler((_, failure) -> {
           failure.printStackTrace();
           System.exit(1);
         });
@@ -104,7 +104,7 @@ public final class TlsLoad {
 
   private <T> T onLoop(Supplier<Future<T>> task) {
     Promise<T> done = Promise.promise();
-    loop.runOnContext(turn -> task.get().onComplete(done));
+    loop.runOnContext(_ -> task.get().onComplete(done));
     return await(done.future());
   }
 
@@ -120,7 +120,7 @@ public final class TlsLoad {
         .compose(request -> request.send(next.body))
         .expecting(HttpResponseExpectation.SC_ACCEPTED)
         .compose(HttpClientResponse::end)
-        .onComplete(answered -> send(connection, left, done), done::fail);
+        .onComplete(_ -> send(connection, left, done), done::fail);
     return done.future();
   }
 

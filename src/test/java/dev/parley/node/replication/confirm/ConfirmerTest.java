@@ -176,8 +176,8 @@ class ConfirmerTest {
       results.add(siblings.ask(longest));
     }
 
-    assertThat(results.get(results.size() - 1).result()).isEqualTo(OVERLOADED);
-    assertThat(network.cluster().await(results.get(0))).isEqualTo(REPLICATED);
+    assertThat(results.getLast().result()).isEqualTo(OVERLOADED);
+    assertThat(network.cluster().await(results.getFirst())).isEqualTo(REPLICATED);
     network.run(10_000);
     assertThat(confirmOne()).isEqualTo(IN_ONE_ROUND_TRIP);
   }

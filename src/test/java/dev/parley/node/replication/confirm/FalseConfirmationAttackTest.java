@@ -46,7 +46,7 @@ class FalseConfirmationAttackTest {
         ConfirmProtocol.ID,
         StreamLimits.DEFAULT,
         RequestOptions.DEFAULT,
-        request -> Future.succeededFuture(Buffer.buffer(answer)));
+        _ -> Future.succeededFuture(Buffer.buffer(answer)));
     network.connect(liar, siblings.origin.host());
     network.run(1_000);
     return liar;

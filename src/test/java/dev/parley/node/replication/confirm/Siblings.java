@@ -56,7 +56,7 @@ final class Siblings {
               batches.add(records.size());
               Promise<Void> synced = Promise.promise();
               peer.host().loop().schedule(commitMillis, synced::complete);
-              return synced.future().map(done -> peer.commit(records));
+              return synced.future().map(_ -> peer.commit(records));
             })
         .start();
     network.connect(origin.host(), peer.host());
@@ -74,7 +74,7 @@ final class Siblings {
   Future<ConfirmResult> ask(SignedRecord record) {
     return confirmer
         .confirm(new ConfirmRequest(List.of(record)))
-        .map(answer -> answer.results().get(0));
+        .map(answer -> answer.results().getFirst());
   }
 
   Timed confirm(SignedRecord record) {

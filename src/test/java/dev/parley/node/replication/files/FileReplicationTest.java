@@ -85,7 +85,7 @@ class FileReplicationTest {
     Future<List<Attachment>> sent =
         client(first.node())
             .send(chat, List.of(upload), Content.Text.of(""), false, Future::succeededFuture);
-    Attachment file = await(sent).get(0);
+    Attachment file = await(sent).getFirst();
 
     long size = Pieces.sizeFor(content.length);
     await().until(() -> await(second.bytes().stats()).bytes() == size);

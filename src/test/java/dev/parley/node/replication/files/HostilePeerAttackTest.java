@@ -29,7 +29,7 @@ class HostilePeerAttackTest {
 
   @Test
   void peer_that_sent_a_wrong_piece_is_not_asked_again_after_it_reconnects() {
-    hostile.files().onRead = bytes -> Bytes.of(new byte[] {1, 2, 3});
+    hostile.files().onRead = _ -> Bytes.of(new byte[] {1, 2, 3});
     LiveFile file = network.upload(hostile, pieces(2));
     network.connect(hostile, victim);
     network.run(SECOND);
@@ -77,7 +77,7 @@ class HostilePeerAttackTest {
 
   @Test
   void peer_that_offers_pieces_and_sends_none_cannot_keep_them_from_the_node() {
-    hostile.files().onRead = bytes -> null;
+    hostile.files().onRead = _ -> null;
     network.connect(victim, hostile);
     network.connect(victim, honest);
     LiveFile file = network.upload(hostile, pieces(2));
@@ -146,8 +146,7 @@ class HostilePeerAttackTest {
     Stream stream =
         network.cluster.await(from.open(victim.host().peerId(), TransferCodec.PROTOCOL));
     open.add(stream);
-    stream.closeHandler(cause -> open.remove(stream));
-    return new FramedStream(stream, Prefix.INT32, TransferCodec.MAX_ANSWER_BYTES)
-        .handler(any -> {});
+    stream.closeHandler(_ -> open.remove(stream));
+    return new FramedStream(stream, Prefix.INT32, TransferCodec.MAX_ANSWER_BYTES).handler(_ -> {});
   }
 }

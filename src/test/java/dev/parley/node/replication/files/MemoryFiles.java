@@ -47,7 +47,7 @@ final class MemoryFiles implements LocalFiles {
 
   /** Stores the list and a range of pieces, as an upload does. */
   void hold(LiveFile file, int from, int to) {
-    held.computeIfAbsent(file.ref(), first -> new BitSet()).set(from, to);
+    held.computeIfAbsent(file.ref(), _ -> new BitSet()).set(from, to);
   }
 
   boolean has(LiveFile file, int index) {
@@ -94,7 +94,7 @@ final class MemoryFiles implements LocalFiles {
     reads++;
     mostReadsAtOnce = Math.max(mostReadsAtOnce, ++reading);
     return after(readMillis, () -> has(file, index) ? onRead.apply(piece(file, index)) : null)
-        .onComplete(done -> reading--);
+        .onComplete(_ -> reading--);
   }
 
   private static Bytes piece(LiveFile file, int index) {

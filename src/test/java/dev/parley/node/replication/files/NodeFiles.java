@@ -41,7 +41,7 @@ public record NodeFiles(Vertx vertx, Parley node) {
     Outcomes outcomes =
         await(vertx.eventBus().<Outcomes>request(Addresses.of(node.peerId()).writer(), submission))
             .body();
-    assertThat(outcomes.outcomes().get(0).refusal()).isNull();
+    assertThat(outcomes.outcomes().getFirst().refusal()).isNull();
   }
 
   /** Stores the list and all pieces of a live file. */

@@ -68,7 +68,7 @@ final class TransferNetwork {
   }
 
   void connect(Host from, Host to) {
-    cluster.await(from.connect(to.addresses().get(0).withPeer(to.peerId())));
+    cluster.await(from.connect(to.addresses().getFirst().withPeer(to.peerId())));
   }
 
   /** A record without bytes. */

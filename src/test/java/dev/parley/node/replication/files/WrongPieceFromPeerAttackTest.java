@@ -41,7 +41,7 @@ class WrongPieceFromPeerAttackTest {
     TestNetwork network = TestNetwork.empty(vertx, directory);
     NodeFiles victim = new NodeFiles(vertx, network.addNode("victim"));
     victim.announce(ada, file, file.size(), Duration.ofMinutes(1));
-    Multiaddr address = Multiaddr.parse(victim.node().peerAddresses().get(0));
+    Multiaddr address = Multiaddr.parse(victim.node().peerAddresses().getFirst());
 
     Host liar = liar(victim.live(file));
     liar.loop().execute(() -> liar.connect(address));

@@ -21,7 +21,7 @@ public record HostileGuest(Host host, Connection connection, Hash network) {
   public Future<?> show(List<List<byte[]>> requests) {
     Future<?> shown = Future.succeededFuture();
     for (List<byte[]> ops : requests) {
-      shown = shown.compose(before -> ask(new JoinRequest.Ops(ops)));
+      shown = shown.compose(_ -> ask(new JoinRequest.Ops(ops)));
     }
     return shown;
   }

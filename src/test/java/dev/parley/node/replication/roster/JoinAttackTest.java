@@ -251,7 +251,7 @@ class JoinAttackTest {
     Arrays.fill(known, first.addOf(first));
     hello(network.id);
 
-    Stream.generate(() -> show(known)).limit(20).forEach(answer -> {});
+    Stream.generate(() -> show(known)).limit(20).forEach(_ -> {});
 
     assertThat(connection.isClosed()).isTrue();
     assertThat(first.host().stats().bytesIn()).isBetween(200_000L, 350_000L);

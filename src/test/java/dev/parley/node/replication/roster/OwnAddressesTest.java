@@ -24,9 +24,7 @@ class OwnAddressesTest {
     Host host =
         (Host)
             Proxy.newProxyInstance(
-                Host.class.getClassLoader(),
-                new Class<?>[] {Host.class},
-                (self, method, args) -> own);
+                Host.class.getClassLoader(), new Class<?>[] {Host.class}, (_, _, _) -> own);
     List<Multiaddr> introducers = Stream.ofNullable(joinedAt).map(Multiaddr::parseOrUrl).toList();
     Future<URI> known = Future.succeededFuture(URI.create(url));
     return new OwnAddresses(host, new RosterOptions(null, introducers, "", known, false, false));

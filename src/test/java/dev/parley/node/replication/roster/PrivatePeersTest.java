@@ -128,7 +128,7 @@ class PrivatePeersTest {
     MemberOp add = first.by(admin, OpType.ADD, link.address(), Role.INVITATION);
     for (int done = 0; done < people; done += 15) {
       MemberOp[] joins = new MemberOp[15];
-      Arrays.setAll(joins, i -> first.join(link, add, network.key().address(), Role.MEMBER));
+      Arrays.setAll(joins, _ -> first.join(link, add, network.key().address(), Role.MEMBER));
       first.by(admin, OpType.CONFIGURE, admin.address(), Role.MEMBER, joins);
     }
   }
@@ -272,7 +272,7 @@ class PrivatePeersTest {
 
     network.untilEqual(first, second.boot());
 
-    assertThat(second.received.get(0).key()).isEqualTo(change.key());
+    assertThat(second.received.getFirst().key()).isEqualTo(change.key());
   }
 
   @Test
@@ -339,7 +339,11 @@ class PrivatePeersTest {
     network.cluster.run(2_000);
 
     NetworkState.Contact contact =
-        first.peers.state(NetworkState.Discovery.NONE, NetworkState.Files.NONE).contacts().get(0);
+        first
+            .peers
+            .state(NetworkState.Discovery.NONE, NetworkState.Files.NONE)
+            .contacts()
+            .getFirst();
     assertThat(contact.bytes() - before.bytes()).isBetween(46_000L, 47_500L);
     assertThat(contact.strangerBytes()).isBetween(36_000L, 37_000L);
   }

@@ -250,7 +250,7 @@ final class RosterNetwork implements AutoCloseable {
     List<Bytes> roots() {
       return Stream.of(Domain.values())
           .map(domain -> new SyncQuery.Digests(domain, List.of(Range.ALL)))
-          .map(all -> store.answer(all).digests().get(0).hash())
+          .map(all -> store.answer(all).digests().getFirst().hash())
           .toList();
     }
 
@@ -259,7 +259,7 @@ final class RosterNetwork implements AutoCloseable {
     }
 
     RosterStatus rosterStatus(Address key) {
-      return rosterStatuses(List.of(key)).result().get(0);
+      return rosterStatuses(List.of(key)).result().getFirst();
     }
 
     <R extends SignedRecord> R sign(SigningKey key, Function<Signed, R> content) {
@@ -300,7 +300,7 @@ final class RosterNetwork implements AutoCloseable {
       Hash add = tracker.current().node(node.address()).add();
       return (MemberOp)
           RecordCodec.decode(
-              Domain.MEMBERS, records(Domain.MEMBERS, List.of(add), 1 << 20).result().get(0));
+              Domain.MEMBERS, records(Domain.MEMBERS, List.of(add), 1 << 20).result().getFirst());
     }
 
     /** What a client's request does. Returns the record with its stamp. */
@@ -310,7 +310,7 @@ final class RosterNetwork implements AutoCloseable {
 
     @SuppressWarnings("unchecked")
     <R extends SignedRecord> R write(R record, Source source) {
-      Outcome outcome = apply(List.of(record), source).get(0);
+      Outcome outcome = apply(List.of(record), source).getFirst();
       if (outcome.refusal() != null) {
         throw new AssertionError("refused: " + outcome.refusal());
       }
@@ -327,7 +327,7 @@ final class RosterNetwork implements AutoCloseable {
 
     @Override
     public Future<Outcome> publish(SignedRecord record) {
-      return Future.succeededFuture(apply(List.of(record), Source.LOCAL).get(0));
+      return Future.succeededFuture(apply(List.of(record), Source.LOCAL).getFirst());
     }
 
     @Override

@@ -32,7 +32,7 @@ class RosterNodesTest {
       new RosterStore() {
         @Override
         public Future<List<RosterStatus>> rosterStatuses(List<Address> keys) {
-          return Future.succeededFuture(keys.stream().map(key -> rosterStatus).toList());
+          return Future.succeededFuture(keys.stream().map(_ -> rosterStatus).toList());
         }
 
         @Override

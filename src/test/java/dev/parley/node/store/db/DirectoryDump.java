@@ -119,7 +119,7 @@ public final class DirectoryDump {
 
   private ColumnFamilyHandle create(String name) throws RocksDBException {
     columns.add(rocks.createColumnFamily(new ColumnFamilyDescriptor(name.getBytes(US_ASCII))));
-    return columns.get(columns.size() - 1);
+    return columns.getLast();
   }
 
   private void closeDatabase() throws RocksDBException {

@@ -92,7 +92,7 @@ class LargeTablesTest {
         Path file = database.directory().resolve(table.getKey());
         TableFile.verify(file);
         try (TableFile opened = TableFile.open(file)) {
-          assertThat(opened.each((key, value) -> rows.incrementAndGet())).isZero();
+          assertThat(opened.each((_, _) -> rows.incrementAndGet())).isZero();
         }
       }
     }

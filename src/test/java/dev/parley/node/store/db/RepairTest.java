@@ -71,7 +71,7 @@ class RepairTest {
     List<String> problems = new ArrayList<>();
     Verifier.verify(
         StoreOptions.at(directory),
-        record -> true,
+        _ -> true,
         (place, problem) -> problems.add(place + " " + problem));
     return problems;
   }
@@ -106,7 +106,7 @@ class RepairTest {
     assertThat(repair()).isTrue();
     assertThat(told).anyMatch(line -> line.matches("damaged: \\d+\\.sst: .*"));
     long messages = held().get(Domain.MESSAGES.ordinal());
-    assertThat(messages).isBetween(held.get(0) * 6 / 10, held.get(0) - 1);
+    assertThat(messages).isBetween(held.getFirst() * 6 / 10, held.getFirst() - 1);
     assertThat(verify())
         .singleElement()
         .asString()
@@ -119,7 +119,7 @@ class RepairTest {
 
   @Test
   void a_missing_table_costs_its_own_records_only() {
-    Path table = DamagedFiles.files(directory, ".*\\.sst").get(0);
+    Path table = DamagedFiles.files(directory, ".*\\.sst").getFirst();
     DamagedFiles.delete(directory, table.getFileName().toString());
 
     assertThatThrownBy(this::open).hasMessageContaining("parley repair");
@@ -143,11 +143,11 @@ class RepairTest {
       directory = DamagedFiles.killed(directory, data.resolve("killed").resolve("db"));
     }
     DamagedFiles.delete(directory, "CURRENT");
-    Path log = DamagedFiles.files(directory, ".*\\.log").get(0);
+    Path log = DamagedFiles.files(directory, ".*\\.log").getFirst();
     DamagedFiles.alter(log, (int) log.toFile().length() / 2);
 
     assertThat(repair()).isTrue();
-    assertThat(held().get(0)).isEqualTo(held.get(0) + 299);
+    assertThat(held().getFirst()).isEqualTo(held.getFirst() + 299);
     assertThat(verify()).singleElement().asString().contains("1 acknowledged");
   }
 

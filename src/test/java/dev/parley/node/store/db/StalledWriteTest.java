@@ -28,13 +28,13 @@ class StalledWriteTest {
       WriteQueue<String> queue =
           new WriteQueue<>(
               vertx.getOrCreateContext(),
-              new WriteQueue.Bounds<>(one -> 1, 10, one -> 1, 10, true),
+              new WriteQueue.Bounds<>(_ -> 1, 10, _ -> 1, 10, true),
               queued,
               new DiskGuard(store.options, store.database, health),
               health,
               taken -> {
                 pass(20);
-                taken.get(0).reply(longestSeconds());
+                taken.getFirst().reply(longestSeconds());
               });
       vertx.eventBus().<String>consumer("writer", queue::add);
 

@@ -127,7 +127,7 @@ class UpgradeTest {
   @Test
   void a_migration_that_fails_leaves_nothing_behind() {
     DatabaseLayout failing =
-        newest(rows -> {
+        newest(_ -> {
           throw new RocksDBException("No space left on device");
         });
     assertThatThrownBy(() -> open(failing))
@@ -221,7 +221,7 @@ class UpgradeTest {
   void a_repair_does_not_misread_an_old_format() throws IOException {
     Files.delete(directory.resolve("CURRENT"));
     assertThatThrownBy(
-            () -> Repair.database(StoreOptions.at(directory), NEWEST, null, false, line -> {}))
+            () -> Repair.database(StoreOptions.at(directory), NEWEST, null, false, _ -> {}))
         .hasMessageContaining("has format 1, and this version repairs only format 3");
   }
 

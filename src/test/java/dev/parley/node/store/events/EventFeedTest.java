@@ -279,7 +279,7 @@ class EventFeedTest {
     TestStream other = feed.open(bob);
     feed.close(closed);
     send(alice, bob, 1);
-    assertThat(feed.sent.get(0).deliveries())
+    assertThat(feed.sent.getFirst().deliveries())
         .singleElement()
         .satisfies(delivery -> assertThat(delivery.streams()).containsExactly(other.number));
   }

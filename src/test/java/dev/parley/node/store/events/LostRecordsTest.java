@@ -78,10 +78,10 @@ class LostRecordsTest {
       case RESTORED_COPY -> {
         return DamagedFiles.killed(directory, data.resolve("copy"));
       }
-      case REPAIR -> Store.repair(StoreOptions.at(directory), true, line -> {});
+      case REPAIR -> Store.repair(StoreOptions.at(directory), true, _ -> {});
       case LOST_LOG -> DamagedFiles.delete(directory, ".*\\.log");
       case DAMAGE_IN_THE_MIDDLE_OF_THE_LOG -> {
-        Path log = DamagedFiles.files(directory, ".*\\.log").get(0);
+        Path log = DamagedFiles.files(directory, ".*\\.log").getFirst();
         DamagedFiles.alter(log, (int) (log.toFile().length() / 2));
       }
     }

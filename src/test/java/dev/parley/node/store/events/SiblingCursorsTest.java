@@ -83,7 +83,7 @@ class SiblingCursorsTest {
     atFirst.advance();
     confirm();
 
-    Event onlyOneRead = atFirst.open(alice, before).events.get(0);
+    Event onlyOneRead = atFirst.open(alice, before).events.getFirst();
 
     assertThat(atSecond.open(alice, onlyOneRead.cursor()).keys()).contains(unread.key());
   }

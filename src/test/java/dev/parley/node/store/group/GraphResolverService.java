@@ -75,7 +75,7 @@ public final class GraphResolverService {
   }
 
   private boolean storeAgrees(List<MemberOp> ops, GroupState state) {
-    Hash chat = ops.get(0).chat();
+    Hash chat = ops.getFirst().chat();
     List<MemberOp> arriving = new ArrayList<>(ops);
     if (random.nextBoolean()) {
       Collections.shuffle(arriving, random);
@@ -95,7 +95,9 @@ public final class GraphResolverService {
     byte[] nonce = new byte[earlier.isEmpty() ? Limits.NONCE_BYTES : 0];
     random.nextBytes(nonce);
     return MemberOp.of(
-        earlier.isEmpty() ? Ids.groupChat(author, kind, Bytes.of(nonce)) : earlier.get(0).chat(),
+        earlier.isEmpty()
+            ? Ids.groupChat(author, kind, Bytes.of(nonce))
+            : earlier.getFirst().chat(),
         Address.parse(json.getString("target")),
         constant(OpType.class, json.getString("op")),
         constant(Role.class, json.getString("role")),

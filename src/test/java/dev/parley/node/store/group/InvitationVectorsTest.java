@@ -75,7 +75,7 @@ class InvitationVectorsTest {
     }
     for (int seed = 0; seed < 2; seed++) {
       StoreOptions options =
-          StoreOptions.at(directory.resolve("store" + seed)).withNetwork(ops.get(0).chat());
+          StoreOptions.at(directory.resolve("store" + seed)).withNetwork(ops.getFirst().chat());
       try (TestStore store = new TestStore(options, VECTORS.get("now").asLong())) {
         ops.forEach(store::replica);
         assertRows(store, ops, state, result);
@@ -86,7 +86,7 @@ class InvitationVectorsTest {
 
   private static void assertRows(
       TestStore store, List<MemberOp> ops, GroupState state, JsonNode result) {
-    Hash chat = ops.get(0).chat();
+    Hash chat = ops.getFirst().chat();
     GroupRows rows = new GroupRows(store.database);
     Invitations invitations = new Invitations(rows, store.roster, () -> store.nowMs);
     assertThat(store.verify()).isEmpty();

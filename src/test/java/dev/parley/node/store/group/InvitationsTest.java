@@ -223,7 +223,7 @@ class InvitationsTest {
       roster.accepted(roster.remove(ada, user(i), MEMBER, List.of(join.key())));
     }
 
-    assertThat(reads.get(reads.size() - 1)).isPositive().isLessThan(2 * reads.get(10));
+    assertThat(reads.getLast()).isPositive().isLessThan(2 * reads.get(10));
   }
 
   private long rowsRead(Runnable work) {
@@ -429,7 +429,7 @@ class InvitationsTest {
         .returns(6L, NetworkSettings::quota)
         .returns(7L, NetworkSettings::messageDays);
     assertThat(now).returns(2, RosterSummary::people).returns(root, RosterSummary::root);
-    assertThat(now.lastRemoval()).isLessThan(published.get(0).version());
+    assertThat(now.lastRemoval()).isLessThan(published.getFirst().version());
     assertThat(store.inbox(ben)).isEmpty();
     assertThat(rosterStatuses(ada, ben, node, cem))
         .containsExactly(
@@ -456,7 +456,7 @@ class InvitationsTest {
   @Test
   void a_group_takes_a_description_and_pins_from_an_admin_and_with_no_other_term() {
     Terms described = GroupInfo.termsOf("Rowing");
-    Terms pinned = GroupInfo.termsOf(List.of(new GroupInfo.Pin(group.heads().get(0), 1)));
+    Terms pinned = GroupInfo.termsOf(List.of(new GroupInfo.Pin(group.heads().getFirst(), 1)));
     group.accepted(group.add(ada, ben, MEMBER, NONE));
     group.accepted(group.op(ada, OpType.CONFIGURE, ada, MEMBER, described, group.heads()));
     group.accepted(group.op(ada, OpType.CONFIGURE, ada, MEMBER, pinned, group.heads()));

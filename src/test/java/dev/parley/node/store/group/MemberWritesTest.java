@@ -224,7 +224,7 @@ class MemberWritesTest {
     MemberOp admin = stored(admin(alice, bob, member));
     stored(title(alice, "other", admin));
     assertThat(store.local(remove(alice, bob, admin)).refusal()).isEqualTo(Refusal.STALE_PREV);
-    assertThat(store.apply(List.of(remove(alice, bob, admin)), Source.UNDO).get(0).status())
+    assertThat(store.apply(List.of(remove(alice, bob, admin)), Source.UNDO).getFirst().status())
         .isEqualTo(Status.STORED);
     assertThat(store.members(alice, group)).containsOnlyKeys(alice, carol);
   }

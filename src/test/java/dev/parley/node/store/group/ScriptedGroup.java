@@ -84,7 +84,7 @@ public final class ScriptedGroup {
   }
 
   public Outcome undo(MemberOp op) {
-    return store.apply(List.of(op), Source.UNDO).get(0);
+    return store.apply(List.of(op), Source.UNDO).getFirst();
   }
 
   public MemberOp replica(MemberOp op) {

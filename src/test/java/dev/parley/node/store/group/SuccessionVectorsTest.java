@@ -92,7 +92,7 @@ class SuccessionVectorsTest {
   }
 
   private void append(JsonNode vector) {
-    MemberOp last = ops.get(ops.size() - 1);
+    MemberOp last = ops.getLast();
     boolean isAdd = vector.has("add");
     long ts = START_MS + ops.size() + (vector.has("postdated") ? 1_000 : 0);
     MemberOp op =

@@ -118,8 +118,8 @@ class VoidOpsAttackTest {
   @Test
   void of_many_leaves_only_the_first_is_listed() {
     group.accepted(group.add(ada, mallory, MEMBER, NONE));
-    List<MemberOp> leaves = flood(i -> group.remove(mallory, mallory, MEMBER, List.of()));
-    MemberOp first = leaves.get(0);
+    List<MemberOp> leaves = flood(_ -> group.remove(mallory, mallory, MEMBER, List.of()));
+    MemberOp first = leaves.getFirst();
     Collections.reverse(leaves);
     leaves.subList(0, 20).forEach(group::replica);
     push(leaves);
@@ -196,7 +196,7 @@ class VoidOpsAttackTest {
 
   private List<MemberOp> chain(Address author, Hash first) {
     List<MemberOp> ops = new ArrayList<>();
-    for (Hash last = first; ops.size() < FLOOD; last = ops.get(ops.size() - 1).key()) {
+    for (Hash last = first; ops.size() < FLOOD; last = ops.getLast().key()) {
       ops.add(group.op(author, OpType.ADD, user(100 + ops.size()), ADMIN, NONE, List.of(last)));
     }
     return ops;

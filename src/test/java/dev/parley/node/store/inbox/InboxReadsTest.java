@@ -148,7 +148,7 @@ class InboxReadsTest {
           RecordFactory.op(bob, channel, OpType.ADD, member, Role.MEMBER, ChatKind.CHANNEL, NOW));
     }
     store.local(RecordFactory.toGroup(bob, channel, ChatKind.CHANNEL, "news", NOW));
-    Line before = line(store.inbox(alice).get(0), alice);
+    Line before = line(store.inbox(alice).getFirst(), alice);
     List<Message> responses = new ArrayList<>();
     for (int i = 0; i < 1_000; i++) {
       responses.add(
@@ -157,7 +157,7 @@ class InboxReadsTest {
 
     assertThat(store.apply(responses, Source.LOCAL)).allMatch(one -> one.refusal() == null);
 
-    assertThat(line(store.inbox(alice).get(0), alice)).isEqualTo(before);
+    assertThat(line(store.inbox(alice).getFirst(), alice)).isEqualTo(before);
     assertUnread(alice, 1, false);
   }
 
@@ -294,7 +294,7 @@ class InboxReadsTest {
       List<Message> messages,
       long since) {
     long position = history.position(user, chat);
-    Message last = messages.isEmpty() ? null : messages.get(messages.size() - 1);
+    Message last = messages.isEmpty() ? null : messages.getLast();
     long unread =
         messages.stream()
             .filter(message -> message.hlc() > position && message.type() == 0)

@@ -65,7 +65,7 @@ final class Inboxes implements AutoCloseable {
   /** Whether the user's only conversation is accepted. */
   boolean isAccepted(Address user) {
     Query.Conversations query = new Query.Conversations(user, InboxFilter.ACCEPTED, 1, null);
-    return store.reads.answer(query).conversations().get(0).accepted();
+    return store.reads.answer(query).conversations().getFirst().accepted();
   }
 
   void remove(Address author, Hash group, Address member) {

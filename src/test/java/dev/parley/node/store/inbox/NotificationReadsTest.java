@@ -55,7 +55,7 @@ class NotificationReadsTest {
     inboxes.writes(alice, bob);
     assertThat(inboxes.notifies(alice, notification)).isTrue();
 
-    long last = inboxes.store.inbox(alice).get(0).last().hlc();
+    long last = inboxes.store.inbox(alice).getFirst().last().hlc();
     inboxes.store.local(
         ReadMark.of(notification.chat(), last, RecordFactory.signed(alice, RecordFactory.NOW)));
     assertThat(inboxes.notifies(alice, notification)).isFalse();

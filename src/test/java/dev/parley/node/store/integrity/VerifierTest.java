@@ -66,7 +66,7 @@ class VerifierTest {
   void a_store_can_be_verified_while_its_node_runs() {
     List<String> problems = new ArrayList<>();
     Verifier.Summary summary =
-        Verifier.verify(store.options, record -> true, (place, problem) -> problems.add(problem));
+        Verifier.verify(store.options, _ -> true, (_, problem) -> problems.add(problem));
     assertThat(problems).isEmpty();
     long records =
         Arrays.stream(Domain.values()).mapToLong(domain -> store.counts.of(domain)).sum();
@@ -84,7 +84,7 @@ class VerifierTest {
               checked.add(record);
               return false;
             },
-            (place, problem) -> assertThat(problem).isEqualTo("is not signed by its author"));
+            (_, problem) -> assertThat(problem).isEqualTo("is not signed by its author"));
     assertThat(summary.disagreements()).isEqualTo(checked.size()).isEqualTo(summary.records());
   }
 
@@ -157,7 +157,7 @@ class VerifierTest {
 
   @Test
   void a_second_copy_of_a_message_is_named() {
-    Row row = rows(Column.MESSAGES).get(0);
+    Row row = rows(Column.MESSAGES).getFirst();
     Hash otherId = Hash.of(new byte[Hash.LENGTH]);
     byte[] second =
         MessageKeys.message(
@@ -179,9 +179,9 @@ class VerifierTest {
     if (column == Column.DIRECTIVES) {
       // Each of the three forms has many rows.
       return List.of(
-          rows.get(0),
+          rows.getFirst(),
           rows.stream().filter(row -> DirectiveRows.isCount(row.key())).findFirst().get(),
-          rows.get(rows.size() - 1));
+          rows.getLast());
     }
     return rows.subList(0, Math.min(ROWS, rows.size()));
   }

@@ -45,7 +45,7 @@ final class PrivateStore implements AutoCloseable {
   InlineStore store;
   long nowMs = RecordFactory.NOW;
   long spareBytes = Long.MAX_VALUE;
-  Predicate<SignedRecord> signatures = record -> true;
+  Predicate<SignedRecord> signatures = _ -> true;
 
   PrivateStore(Path directory) {
     options = StoreOptions.at(directory.resolve("db")).withNetwork(ID);
@@ -129,7 +129,7 @@ final class PrivateStore implements AutoCloseable {
   }
 
   Outcome offer(SignedRecord record) {
-    return store.apply(List.of(stamped(record)), Source.REPLICA).outcomes().get(0);
+    return store.apply(List.of(stamped(record)), Source.REPLICA).outcomes().getFirst();
   }
 
   static SignedRecord stamped(SignedRecord record) {
@@ -163,7 +163,7 @@ final class PrivateStore implements AutoCloseable {
       store = null;
     }
     List<String> problems = new ArrayList<>();
-    Verifier.verify(options, record -> true, (place, what) -> problems.add(place + " " + what));
+    Verifier.verify(options, _ -> true, (place, what) -> problems.add(place + " " + what));
     assertThat(problems).isEmpty();
   }
 }

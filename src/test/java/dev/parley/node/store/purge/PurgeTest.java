@@ -118,7 +118,7 @@ class PurgeTest {
         .containsExactly(other, club.adaAdded);
     assertThat(inbox(CLEO)).containsExactly(other.chat());
     assertThat(club.store.heads(group.chat())).isEmpty();
-    assertThat(club.store.apply(List.of(create(BEN)), Source.LOCAL).outcomes().get(0).refusal())
+    assertThat(club.store.apply(List.of(create(BEN)), Source.LOCAL).outcomes().getFirst().refusal())
         .isEqualTo(Refusal.PURGED);
   }
 
@@ -287,7 +287,7 @@ class PurgeTest {
     club.purge(Terms.NONE.with(Term.AUTHORS, BEN));
     club.close();
 
-    assertThat(Store.repair(club.options, true, line -> {})).isTrue();
+    assertThat(Store.repair(club.options, true, _ -> {})).isTrue();
 
     club.open();
     assertThat(club.bytesOf(BEN)).isZero();

@@ -142,7 +142,7 @@ class PurgeUndoTest {
   void a_record_with_a_wrong_signature_and_a_cut_off_one_are_not_restored() throws IOException {
     SignedRecord[] messages = write(3);
     club.purge(OF_BEN);
-    Path file = club.undoFiles().get(0);
+    Path file = club.undoFiles().getFirst();
     byte[] bytes = Files.readAllBytes(file);
     Files.write(file, Arrays.copyOf(bytes, bytes.length - 5));
     club.signatures = record -> !record.key().equals(messages[0].key());
@@ -159,7 +159,7 @@ class PurgeUndoTest {
     club.purge(OF_BEN);
     byte[] garbage = new byte[1_000];
     Arrays.fill(garbage, (byte) 0x7f);
-    Files.write(club.undoFiles().get(0), garbage);
+    Files.write(club.undoFiles().getFirst(), garbage);
 
     club.undoAda();
     club.finish();

@@ -40,7 +40,7 @@ class PurgedFilesTest {
     store = club.openStore(club.options);
     club.store = store.inline();
     directory = FileDirectory.in(data);
-    files = new FileStore(directory, new StoreLiveness(store), Durability.NEVER, bytes -> true);
+    files = new FileStore(directory, new StoreLiveness(store), Durability.NEVER, _ -> true);
     club.receive(record(file.size()));
     file.putInto(files, 0);
   }

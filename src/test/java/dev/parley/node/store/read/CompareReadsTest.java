@@ -69,12 +69,12 @@ class CompareReadsTest {
           new Query.Messages(
               user(1), Ids.dmChat(user(1), user(2)), user(2), MessageRange.latest(100));
 
-      Compare.Answer answer = compare(store, IntStream.range(0, 256).mapToObj(i -> chat).toList());
+      Compare.Answer answer = compare(store, IntStream.range(0, 256).mapToObj(_ -> chat).toList());
 
       assertThat(answer.rows()).isBetween(Compare.MAX_ROWS * 4 / 5, Compare.MAX_ROWS);
       assertThat(answer.results()).hasSizeBetween(30, 40);
-      List<Compare.Part> last = answer.results().get(answer.results().size() - 1).parts();
-      assertThat(last).isSubsetOf(answer.results().get(0).parts()).hasSizeLessThan(3);
+      List<Compare.Part> last = answer.results().getLast().parts();
+      assertThat(last).isSubsetOf(answer.results().getFirst().parts()).hasSizeLessThan(3);
     }
   }
 

@@ -68,7 +68,7 @@ class ExpiryClockTest {
   void the_warning_says_what_the_clock_says_and_what_to_do() {
     store.jump(32 * DAY);
     store.expiryClock.nowMs();
-    assertThat(store.reads.stats().warnings().get(0).detail())
+    assertThat(store.reads.stats().warnings().getFirst().detail())
         .contains(
             "says 2026-02-02T00:00:00Z", "32 days later than expected", "If it is wrong, set");
   }

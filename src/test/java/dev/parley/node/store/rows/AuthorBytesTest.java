@@ -82,7 +82,7 @@ class AuthorBytesTest {
     store.replica(message(bob, 88, NOW));
     store.nowMs += 2 * Hlc.DAY_MS;
     store.writes.expire(10);
-    assertThat(authors.largest(10, author -> true)).containsExactly(new Sum(bob, 600));
+    assertThat(authors.largest(10, _ -> true)).containsExactly(new Sum(bob, 600));
     assertThat(authors.total()).isEqualTo(600);
     assertThat(store.verify()).isEmpty();
   }
@@ -102,7 +102,7 @@ class AuthorBytesTest {
     store.apply(
         IntStream.range(0, 3_000).mapToObj(i -> message(user(i), 1, NOW)).toList(), Source.REPLICA);
     int[] read = {0};
-    assertThat(authors.largest(5, author -> ++read[0] > 0)).hasSize(5);
+    assertThat(authors.largest(5, _ -> ++read[0] > 0)).hasSize(5);
     assertThat(read[0]).isEqualTo(1_005);
   }
 
@@ -121,7 +121,7 @@ class AuthorBytesTest {
     killed.apply(List.of(message(alice, 88, NOW)), Source.REPLICA);
     killed.kill();
     assertThat(storedByAlice(options)).isEqualTo(600L);
-    Store.repair(options, true, line -> {});
+    Store.repair(options, true, _ -> {});
     assertThat(storedByAlice(options)).isEqualTo(600L);
   }
 

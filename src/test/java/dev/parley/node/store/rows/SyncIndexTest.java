@@ -151,7 +151,7 @@ class SyncIndexTest {
   private void assertRebuilt(Told before, String reason) {
     restart(directory.resolve("db"));
     assertThat(told()).isEqualTo(before);
-    assertThat(log.list.get(0).getFormattedMessage())
+    assertThat(log.list.getFirst().getFormattedMessage())
         .contains(reason, "rebuilt from about 2000 records");
     assertThat(store.verify()).isEmpty();
     log.list.clear();

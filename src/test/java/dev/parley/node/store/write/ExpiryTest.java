@@ -137,7 +137,7 @@ class ExpiryTest {
     store.nowMs = LATER;
     vertx = Vertx.vertx();
     Promise<Object> stopped = Promise.promise();
-    vertx.runOnContext(turn -> {
+    vertx.runOnContext(_ -> {
       Expiry expiry = new Expiry(vertx, "test", store.database, store.writes);
       expiry.stored(500);
       expiry.slice();

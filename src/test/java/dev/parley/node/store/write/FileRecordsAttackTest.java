@@ -133,9 +133,9 @@ class FileRecordsAttackTest {
 
     assertThat(changed)
         .containsExactlyElementsOf(begun.stream().limit(3).map(FileRecord::ref).toList());
-    assertThat(store.file(begun.get(0).ref(), null)).isNull();
+    assertThat(store.file(begun.getFirst().ref(), null)).isNull();
     assertThat(store.bytesOf(mallory)).isEqualTo(RECORD + 2);
-    assertThat(store.replica(stamped(begun.get(0))).refusal()).isEqualTo(Refusal.INVALID);
+    assertThat(store.replica(stamped(begun.getFirst())).refusal()).isEqualTo(Refusal.INVALID);
   }
 
   @Test

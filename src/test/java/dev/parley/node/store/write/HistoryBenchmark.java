@@ -73,7 +73,7 @@ final class HistoryBenchmark {
       store.nowMs += SAMPLE;
       write(SAMPLE, i -> now + i);
       print("new message", SAMPLE);
-      write(SAMPLE, i -> FIRST_MS + random.nextLong(history));
+      write(SAMPLE, _ -> FIRST_MS + random.nextLong(history));
       print("late message", SAMPLE);
       readPages();
     }

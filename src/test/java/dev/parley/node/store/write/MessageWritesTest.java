@@ -82,7 +82,7 @@ class MessageWritesTest {
                 bob, 42, "grüß dich \uD83D\uDE00", control, RecordFactory.signed(alice, NOW + 321))
             .withHlc(Hlc.of(NOW, 3));
     store.replica(message);
-    Message read = store.dialog(alice, bob).get(0);
+    Message read = store.dialog(alice, bob).getFirst();
     assertThat(RecordCodec.encode(read)).isEqualTo(RecordCodec.encode(message));
   }
 

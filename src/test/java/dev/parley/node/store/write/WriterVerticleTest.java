@@ -123,11 +123,11 @@ class WriterVerticleTest {
     }
     release.countDown();
     for (int i = 0; i < 10; i++) {
-      assertThat(await(answers.get(i)).outcomes().get(0).status()).isEqualTo(Status.STORED);
+      assertThat(await(answers.get(i)).outcomes().getFirst().status()).isEqualTo(Status.STORED);
     }
     assertThat(Refusal.of(failure(answers.get(10)))).isEqualTo(Refusal.OVERLOADED);
     assertThat(Refusal.of(failure(answers.get(11)))).isEqualTo(Refusal.OVERLOADED);
-    assertThat(await(running.local(message(10))).outcomes().get(0).status())
+    assertThat(await(running.local(message(10))).outcomes().getFirst().status())
         .isEqualTo(Status.STORED);
     assertThat(running.queued.get()).isLessThanOrEqualTo(1);
   }
@@ -203,7 +203,7 @@ class WriterVerticleTest {
     assertThat(announced(running, message(3))).hasSize(5);
     assertThat(await(running.ask(new Query.Stats())).writable()).isTrue();
     // The arrival log has no gap.
-    assertThat(ArrivalLog.after(store.database, 0, MANY, arrival -> {}))
+    assertThat(ArrivalLog.after(store.database, 0, MANY, _ -> {}))
         .isEqualTo(ArrivalLog.last(store.database).number());
     store.damage(Column.SEEN_MSG, bad.key().view(), null);
     assertThat(store.verify()).isEmpty();

@@ -69,7 +69,7 @@ public class SyncCodecTest {
         requests().stream()
             .filter(request -> request.getClass().getSimpleName().equals(name))
             .findFirst()
-            .orElse(requests().get(0));
+            .orElse(requests().getFirst());
     return SyncCodec.decodeAnswer(named, encoded);
   }
 

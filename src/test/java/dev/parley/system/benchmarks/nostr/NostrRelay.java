@@ -45,7 +45,7 @@ final class NostrRelay implements ComparedServer {
     client =
         vertx.createWebSocketClient(
             new WebSocketClientOptions().setMaxConnections(CONNECTIONS + 2 * LISTENERS));
-    connections = IntStream.range(0, CONNECTIONS).mapToObj(i -> connect(() -> {})).toList();
+    connections = IntStream.range(0, CONNECTIONS).mapToObj(_ -> connect(() -> {})).toList();
   }
 
   @Override
@@ -66,20 +66,20 @@ final class NostrRelay implements ComparedServer {
       return connection
           .request(query)
           .expecting(notes -> notes == PAGE)
-          .compose(notes -> connection.socket.writeTextMessage(CLOSE));
+          .compose(_ -> connection.socket.writeTextMessage(CLOSE));
     };
   }
 
   @Override
   public Request broadcast(String text) {
-    return publish(authors.get(0), topic("all"), text);
+    return publish(authors.getFirst(), topic("all"), text);
   }
 
   @Override
   public Listeners listen(Runnable onDelivery) {
     String query = subscription("live", topic("all"), 0);
     List<Connection> listeners =
-        IntStream.range(0, LISTENERS).mapToObj(i -> connect(onDelivery)).toList();
+        IntStream.range(0, LISTENERS).mapToObj(_ -> connect(onDelivery)).toList();
     await(Future.all(listeners.stream().map(listener -> listener.request(query)).toList()));
     return () -> Future.all(listeners.stream().map(listener -> listener.socket.close()).toList());
   }
@@ -141,7 +141,7 @@ final class NostrRelay implements ComparedServer {
       this.socket = socket;
       this.onDelivery = onDelivery;
       socket.textMessageHandler(this::receive);
-      socket.closeHandler(closed -> fail("the connection was closed"));
+      socket.closeHandler(_ -> fail("the connection was closed"));
     }
 
     /** Completes with the number of notes that came before the end of the response. */

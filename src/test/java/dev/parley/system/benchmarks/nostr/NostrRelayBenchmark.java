@@ -89,7 +89,7 @@ final class NostrRelayBenchmark {
 
   private void record(Map<String, Double> node, Map<String, Double> relay) {
     for (String name : node.keySet()) {
-      Row row = rows.computeIfAbsent(name, key -> new Row(new ArrayList<>(), new ArrayList<>()));
+      Row row = rows.computeIfAbsent(name, _ -> new Row(new ArrayList<>(), new ArrayList<>()));
       row.node().add(node.get(name));
       row.relay().add(relay.get(name));
     }

@@ -89,7 +89,7 @@ final class ParleyNode implements ComparedServer {
   public Request read(int chat) {
     RequestOptions request =
         get(users.get(chat), "/dialogs/" + peerIn(chat) + "/messages?limit=" + PAGE);
-    return connection ->
+    return _ ->
         client
             .request(request)
             .compose(open ->
@@ -156,7 +156,7 @@ final class ParleyNode implements ComparedServer {
         signed(HttpMethod.POST, chatPath + "/messages?wait=committed", message.signed())
             .putHeader("Content-Type", "application/json");
     String body = JsonObject.of("text", message.text()).encode();
-    return connection ->
+    return _ ->
         client
             .request(request)
             .compose(open ->

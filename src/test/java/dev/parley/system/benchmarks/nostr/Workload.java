@@ -102,7 +102,7 @@ final class Workload {
     long cpuBefore = cpuMicros(server);
     long start = System.nanoTime();
     List<Promise<Void>> connections =
-        IntStream.range(0, CONNECTIONS).mapToObj(i -> Promise.<Void>promise()).toList();
+        IntStream.range(0, CONNECTIONS).mapToObj(_ -> Promise.<Void>promise()).toList();
     for (int connection = 0; connection < CONNECTIONS; connection++) {
       sendNext(requests, connection, connections.get(connection));
     }
@@ -121,7 +121,7 @@ final class Workload {
     }
     request
         .send(connection)
-        .onSuccess(response -> sendNext(requests, connection, drained))
+        .onSuccess(_ -> sendNext(requests, connection, drained))
         .onFailure(drained::fail);
   }
 

@@ -83,14 +83,14 @@ final class L2psDelivery {
     int quota = recipient == null ? offlineLimit : Integer.MAX_VALUE;
     Future<Void> settled =
         mail.post(mailing.letter(), mailing.away(), quota)
-            .onComplete(answer -> posting--)
+            .onComplete(_ -> posting--)
             .onComplete(answer -> unmarkUnlessQueued(mailing, recipient, answer))
             .recover(failure -> Future.failedFuture(explained(failure)))
             .compose(posted -> settle(mailing, posted))
             .onFailure(failure -> refuse(mailing, failure));
     Future<Void> done =
         mailing.away() ? settled : mailing.room().order.decide(mailing.letter().to(), settled);
-    done.onComplete(answered -> mailing.place().leave());
+    done.onComplete(_ -> mailing.place().leave());
     boolean more = sender.turns.size() < MAX_POSTING && posting < MANY_POSTING;
     return more ? new Handled(Future.succeededFuture(), done) : Handled.when(done);
   }
@@ -201,11 +201,11 @@ final class L2psDelivery {
       if (recipient != null) {
         recipient.markLive(letter);
       }
-      return toQueue(mailing, posted).compose(queuedNow -> kept(mailing, posted));
+      return toQueue(mailing, posted).compose(_ -> kept(mailing, posted));
     }
     recipient
         .sendDirectly(answers.message(letter.from(), letter.content(), letter.hash(), false, null))
-        .onFailure(gone -> deliverLater(mailing, posted));
+        .onFailure(_ -> deliverLater(mailing, posted));
     answer(mailing, false, false);
     return Future.succeededFuture();
   }
@@ -218,7 +218,7 @@ final class L2psDelivery {
   /** Queues a message whose recipient disconnected before confirming it. */
   private void deliverLater(Mailing mailing, PostResult posted) {
     toQueue(mailing, posted)
-        .onSuccess(kept -> {
+        .onSuccess(_ -> {
           Member back = mailing.room().member(mailing.letter().to());
           if (back != null) {
             back.delivery().onNewMessage(posted.sequence());
@@ -259,7 +259,7 @@ final class L2psDelivery {
     return proofs
         .signed(own, List.of(text), proof.text())
         .recover(failure -> Future.failedFuture(historyRefusal(failure)))
-        .compose(signed -> page(session, requireNonNull(room), own, other, request, before, limit));
+        .compose(_ -> page(session, requireNonNull(room), own, other, request, before, limit));
   }
 
   private Future<Void> page(

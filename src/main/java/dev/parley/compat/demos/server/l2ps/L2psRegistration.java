@@ -66,8 +66,8 @@ final class L2psRegistration {
     return proofs
         .signed(address, texts(request, room, key.text()), proof.text())
         .recover(failure -> Future.failedFuture(explained(failure)))
-        .compose(signed -> permitted(request, room, address))
-        .onSuccess(permitted -> welcome(session, request, room, address, acknowledges));
+        .compose(_ -> permitted(request, room, address))
+        .onSuccess(_ -> welcome(session, request, room, address, acknowledges));
   }
 
   /**

@@ -86,11 +86,11 @@ final class Proofs {
     String turn = realm + '/' + address;
     Future<?> before = turns.getOrDefault(turn, Future.succeededFuture());
     Future<Void> mine =
-        before.transform(done ->
+        before.transform(_ ->
             mail.value(realm, address)
                 .compose(known -> remember(realm, address, known, request.timestampMs())));
     turns.put(turn, mine);
-    return mine.onComplete(done -> turns.remove(turn, mine));
+    return mine.onComplete(_ -> turns.remove(turn, mine));
   }
 
   private Future<Void> remember(String realm, String address, Optional<Bytes> known, long ms) {

@@ -36,7 +36,7 @@ record Request(Json type, Json payload, Json timestamp, @Nullable Bytes id) {
           members.get("payload"),
           members.get("timestamp"),
           known ? id.raw() : null);
-    } catch (InvalidJson e) {
+    } catch (InvalidJson _) {
       throw INVALID_MESSAGE.because("Invalid JSON");
     }
   }

@@ -25,7 +25,7 @@ final class ClientNames {
     try {
       String text = name.text();
       return text.indexOf('\0') < 0 && Utf8.encode(text, "name").length <= maxBytes;
-    } catch (MalformedException e) {
+    } catch (MalformedException _) {
       return false;
     }
   }

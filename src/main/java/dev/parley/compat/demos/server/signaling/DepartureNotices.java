@@ -35,7 +35,7 @@ final class DepartureNotices {
     left.add(id);
     if (!telling) {
       telling = true;
-      vertx.setTimer(GATHERED_MS, timer -> send());
+      vertx.setTimer(GATHERED_MS, _ -> send());
     }
   }
 
@@ -63,11 +63,11 @@ final class DepartureNotices {
     }
     int reached = next;
     if (!frames.isEmpty() && reached < all.size()) {
-      vertx.setTimer(1, timer -> send(frames, all, reached));
+      vertx.setTimer(1, _ -> send(frames, all, reached));
     } else if (left.isEmpty()) {
       telling = false;
     } else {
-      vertx.setTimer(GATHERED_MS, timer -> send());
+      vertx.setTimer(GATHERED_MS, _ -> send());
     }
   }
 }

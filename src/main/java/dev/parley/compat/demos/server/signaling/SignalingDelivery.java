@@ -121,7 +121,7 @@ final class SignalingDelivery {
                 return client.session().deliver(letters);
               }
             });
-    return client.delivery.start().onComplete(read -> registered.run());
+    return client.delivery.start().onComplete(_ -> registered.run());
   }
 
   private Mailing mailing(
@@ -140,7 +140,7 @@ final class SignalingDelivery {
     try {
       Letter letter = new Letter(SignalingServer.REALM, sender.id(), to, "", message.raw());
       return new Mailing(sender, letter, isAway(clients.get(to)), messageId, sender.turns.take());
-    } catch (MalformedException e) {
+    } catch (MalformedException _) {
       throw INTERNAL_ERROR.because("Failed to store message");
     }
   }
@@ -163,10 +163,10 @@ final class SignalingDelivery {
     posting++;
     Future<Void> settled =
         mail.post(mailing.letter(), mailing.away(), quota(mailing.letter().to()))
-            .onComplete(answer -> posting--)
+            .onComplete(_ -> posting--)
             .transform(answer -> settle(mailing, answer));
     Future<Void> done = mailing.away() ? settled : order.decide(mailing.letter().to(), settled);
-    done.onComplete(answered -> mailing.place().leave());
+    done.onComplete(_ -> mailing.place().leave());
     boolean more = mailing.sender().turns.size() < MAX_POSTING && posting < MANY_POSTING;
     return more ? new Handled(Future.succeededFuture(), done) : Handled.when(done);
   }
@@ -225,7 +225,7 @@ final class SignalingDelivery {
         .session()
         .receipts()
         .sendDirectly(ServerFrames.message(letter.content(), letter.from()))
-        .onFailure(gone -> deliverLater(letter, posted));
+        .onFailure(_ -> deliverLater(letter, posted));
     acknowledge(mailing, posted);
     return Future.succeededFuture();
   }
@@ -250,7 +250,7 @@ final class SignalingDelivery {
   /** Queues a message whose recipient disconnected before confirming it. */
   private void deliverLater(Letter letter, PostResult posted) {
     toQueue(letter, posted)
-        .onSuccess(kept -> {
+        .onSuccess(_ -> {
           Client back = clients.get(letter.to());
           if (back != null) {
             back.delivery.onNewMessage(posted.sequence());

@@ -84,7 +84,7 @@ final class SignalingRegistration {
     } catch (ErrorType.Refused refused) {
       return Future.failedFuture(refused);
     }
-    return verified(wanted).compose(holds -> registerInOrder(wanted));
+    return verified(wanted).compose(_ -> registerInOrder(wanted));
   }
 
   private Wanted read(SignalingSession session, Json payload) {
@@ -159,7 +159,7 @@ final class SignalingRegistration {
   private Future<Void> verified(Wanted wanted) {
     Promise<Void> verified = Promise.promise();
     long timeoutTimer =
-        vertx.setTimer(PROOF_MS, late -> verified.tryFail(INTERNAL_ERROR.because(FAILED)));
+        vertx.setTimer(PROOF_MS, _ -> verified.tryFail(INTERNAL_ERROR.because(FAILED)));
     workers
         .executeBlocking(() -> verified.future().isComplete() || wanted.proof().holds(), false)
         .onComplete(answer -> {
@@ -179,9 +179,9 @@ final class SignalingRegistration {
   /** Serializes concurrent registrations of one id. */
   private Future<Client> registerInOrder(Wanted wanted) {
     Future<?> before = turns.getOrDefault(wanted.id(), Future.succeededFuture());
-    Future<Client> mine = before.transform(done -> admit(wanted));
+    Future<Client> mine = before.transform(_ -> admit(wanted));
     turns.put(wanted.id(), mine);
-    return mine.onComplete(done -> turns.remove(wanted.id(), mine));
+    return mine.onComplete(_ -> turns.remove(wanted.id(), mine));
   }
 
   private Future<Client> admit(Wanted wanted) {
@@ -189,9 +189,9 @@ final class SignalingRegistration {
     KnownClient registering = wanted.known();
     return mail.value(SignalingServer.REALM, wanted.id())
         .compose(known -> permitted(wanted.id(), known, registering))
-        .compose(may -> mail.setValue(SignalingServer.REALM, wanted.id(), registering.encoded()))
+        .compose(_ -> mail.setValue(SignalingServer.REALM, wanted.id(), registering.encoded()))
         .recover(failure -> Future.failedFuture(explained(failure)))
-        .map(remembered -> {
+        .map(_ -> {
           Client client = new Client(wanted.id(), wanted.publicKey(), wanted.session());
           wanted.session().receipts().useClientAcks(wanted.acknowledges());
           clients.add(client);

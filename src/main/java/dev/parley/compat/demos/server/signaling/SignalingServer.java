@@ -149,8 +149,7 @@ final class SignalingServer implements SocketHandler {
     }
     session.socket().charge(COST_OF_DISK);
     return mail.value(REALM, id)
-        .recover(
-            failure -> Future.failedFuture(INTERNAL_ERROR.because("Failed to retrieve public key")))
+        .recover(_ -> Future.failedFuture(INTERNAL_ERROR.because("Failed to retrieve public key")))
         .map(known -> sendStoredKey(session, id, known));
   }
 

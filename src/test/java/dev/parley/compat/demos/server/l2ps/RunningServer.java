@@ -69,7 +69,7 @@ final class RunningServer implements AutoCloseable {
 
   private void start() {
     Addresses addresses = Addresses.of(NODE);
-    Signer signer = new Signer(Bytes.EMPTY, message -> new byte[0]);
+    Signer signer = new Signer(Bytes.EMPTY, _ -> new byte[0]);
     mail =
         Mail.open(
             MailOptions.at(data, StoreOptions.at(data), signer),

@@ -35,7 +35,7 @@ class RecordedClientTest {
         JsonObject payload = sent.getJsonObject("payload");
         alice.socket.send(frame);
         switch (sent.getString("type")) {
-          case "register" -> registered(alice, payload, frame.equals(frames.get(0)));
+          case "register" -> registered(alice, payload, frame.equals(frames.getFirst()));
           case "discover" ->
               assertThat(alice.socket.read())
                   .isEqualTo("{\"type\":\"discover\",\"payload\":{\"peers\":[\"bob\",\"alice\"]}}");

@@ -49,7 +49,7 @@ final class RunningSignaling implements AutoCloseable {
   }
 
   static RunningSignaling start(Path data, SignalingServerOptions options) {
-    Signer signer = new Signer(Bytes.of(new byte[] {1}), message -> new byte[] {2});
+    Signer signer = new Signer(Bytes.of(new byte[] {1}), _ -> new byte[] {2});
     return start(MailOptions.at(data, StoreOptions.at(data.resolve("db")), signer), options);
   }
 
